@@ -1,5 +1,7 @@
-// A test as a user would edit it. The search leaves statements out, which is cheap, but not quite the same: a line that is
-// deleted can take a node, a name or a second statement with it. So a report names only edits that were made in the text.
+// Confirms a suspected cause by editing the test's source text, as a user would, and running the result.
+//
+// The search only skips statements, which is cheap but not the same as deleting their lines: a deleted line
+// can take a node, a variable or a second statement with it. So a report names only confirmed edits.
 
 import type { BlamedLine, Edit, Failure, TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
@@ -10,15 +12,15 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { blamed, type Suspect } from './suspects.ts';
 import type { Budget, Cure, Trials, Work } from './trials.ts';
 
-/** The most lines that may have to go with those that are named. With enough of them, every test passes. */
+/** The most dependent lines that an edit may delete. With enough lines deleted, every test passes. */
 const DEPENDENT_MAX = 5;
 
 type Place = Pick<BlamedLine, 'file' | 'line'>;
 
-/** A cure that works in the text. */
+/** A removal that also makes the test pass when its lines are deleted from the source text. */
 export interface ProvenCure extends Cure {
   readonly edit: Edit;
-  /** The test after that edit. */
+  /** The test, parsed from the edited text. */
   readonly edited: TestCase;
 }
 
@@ -36,38 +38,44 @@ export class Editor {
     this.budget = budget;
   }
 
-  /** Null unless the whole test passes without the lines of a cure, and a few that fail once those are gone. */
-  *proven(cure: Cure): Work<ProvenCure | null> {
-    const { without } = cure;
+  /**
+   * Deletes the removal's lines from the text and reruns the test. A line that then fails, such as `restart 0`
+   * without `crash 0`, is deleted too. Returns null if the test still does not pass, or if the line that
+   * failed originally would have to go.
+   */
+  *proven(removal: Cure): Work<ProvenCure | null> {
+    const { without } = removal;
     const { goal } = this.trials;
-    const dependent = [...cure.casualties];
+    const dependent = [...removal.casualties];
     while (dependent.length <= DEPENDENT_MAX) {
-      const gone = [...without, ...dependent];
-      if (goal !== undefined && gone.some((each) => isStatement(each) && isAt(each, goal))) break;
-      const edited = this.without(gone);
+      const removed = [...without, ...dependent];
+      if (goal !== undefined && removed.some((each) => isStatement(each) && isAt(each, goal)))
+        break;
+      const edited = this.without(removed);
       let obstacle = edited !== undefined && 'statements' in edited ? undefined : edited;
       if (edited !== undefined && 'statements' in edited) {
         const result = yield* this.run(edited);
-        if (result?.verdict === 'passed') return { ...cure, edited, edit: editOf(cure, dependent) };
+        if (result?.verdict === 'passed')
+          return { ...removal, edited, edit: editOf(removal, dependent) };
         obstacle = result?.verdict === 'failed' ? placeOf(result.failure) : undefined;
       }
       const next = this.trials.suspects.find(
         (each) => obstacle !== undefined && isStatement(each) && isAt(each, obstacle),
       );
-      if (next === undefined || gone.includes(next)) break;
+      if (next === undefined || removed.includes(next)) break;
       dependent.push(next);
     }
     return null;
   }
 
   /** Whether the test fails as before without some lines. */
-  *failsWithout(gone: readonly Suspect[]): Work<boolean> {
-    const edited = this.without(gone);
+  *failsWithout(removed: readonly Suspect[]): Work<boolean> {
+    const edited = this.without(removed);
     if (edited === undefined || !('statements' in edited)) return false;
     return this.trials.failsAlike(yield* this.run(edited));
   }
 
-  /** Whether a line passes once it has another text. */
+  /** Whether the test gets past the line at `place` when that line is replaced by `text`. */
   *passesAs(place: Place, text: string): Work<boolean> {
     const edited = this.rewritten([[place, () => text]]);
     if (edited === undefined || !('statements' in edited)) return false;
@@ -81,13 +89,16 @@ export class Editor {
     return yield* this.budget.finish(new TestRun(test, this.options));
   }
 
-  /** Lines become empty, so that the others keep their numbers. */
-  private without(gone: readonly Suspect[]): TestCase | Place | undefined {
+  /** Parses the test without these lines and options. Lines are blanked, so the others keep their numbers. */
+  private without(removed: readonly Suspect[]): TestCase | Place | undefined {
     const { file, cluster, clusterSpan: span } = this.test;
-    const changes = gone.filter(isStatement).map((each): Change => [each, () => '']);
-    const options = cluster.options.filter((option) => !gone.some(({ part }) => part === option));
+    const changes = removed.filter(isStatement).map((each): Change => [each, () => '']);
+    const options = cluster.options.filter(
+      (option) => !removed.some(({ part }) => part === option),
+    );
     if (options.length === cluster.options.length) return this.rewritten(changes);
-    // Another wording of `cluster of` can stand for several statements, which the printed form would lose.
+    // An alternative wording of `cluster of` can expand to several statements. Reprinting the line would lose
+    // them.
     if (this.test.statements.some((each) => each.span.line === span.line)) return undefined;
     const [text = ''] = printStatements([{ span, action: { ...cluster, options } }]);
     const shorten = (old: string): string =>
@@ -95,7 +106,7 @@ export class Editor {
     return this.rewritten([...changes, [{ file, line: span.line }, shorten]]);
   }
 
-  /** The test with other lines, or the place of the first error in them. */
+  /** Parses the test with the changes applied. If that fails, returns the location of the first error. */
   private rewritten(changes: readonly Change[]): TestCase | Place | undefined {
     const { test } = this;
     const read = (path: string): string | undefined => {
@@ -112,11 +123,11 @@ export class Editor {
       undefined,
       test.edition,
     );
-    const again = parsed.tests.at(test.index);
-    if (again === undefined)
+    const reparsed = parsed.tests.at(test.index);
+    if (reparsed === undefined)
       return placeOf(parsed.diagnostics.find(({ severity }) => severity === 'error'));
-    // The rest may come from the command line.
-    const { cluster, statements, define, sources } = again;
+    // Keep the test's other fields, which the command line may have set.
+    const { cluster, statements, define, sources } = reparsed;
     return { ...test, cluster, statements, define, sources };
   }
 }

@@ -1,11 +1,14 @@
-// How the built-in Raft's result of a test compares with a failure on something else.
+// Compares a failure of a library or a planted bug with the built-in Raft's result on the same test.
 
 import { divergenceOf, findRule } from '../../sim/index.ts';
 import type { Failure, Reference, TestResult } from '../run/results/result.ts';
 import { placeOf } from './sentence.ts';
 import { isSameFailure } from './trials.ts';
 
-/** `isTwin`: the failure is that of a planted bug. */
+/**
+ * `result` is that of the built-in Raft. `isTwin` means that `failure` comes from a copy of it with a planted
+ * bug.
+ */
 export function referenceOf(failure: Failure, result: TestResult, isTwin: boolean): Reference {
   const other = result.failure;
   const [outcome, does] = comparison(failure, result);
@@ -22,7 +25,7 @@ export function referenceOf(failure: Failure, result: TestResult, isTwin: boolea
         ...(other.refusal !== undefined && { refusal: other.refusal }),
       },
     }),
-    // Unrelated implementations differ from the first message on.
+    // A library's trace differs from the first message on, so only a planted bug's trace is worth comparing.
     divergence: isTwin ? divergenceOf(failure.events, result.trace ?? []) : null,
   };
 }

@@ -18,24 +18,27 @@ import { Budget, type Cure, reduced, Trials, type Work } from './trials.ts';
 
 /** Simulated ticks that a search spends on changed tests, unless its options say otherwise. */
 const BUDGET_TICKS = 200_000;
-/** The work that each of those ticks allows. A unit takes far longer behind an adapter, and longest in a whole server. */
+/**
+ * The work budget, in `Meter` units, for each tick of the tick budget. A unit takes far more CPU time behind
+ * an adapter, and most in a whole server (`view`).
+ */
 const WORK_PER_TICK = { builtIn: 40, adapter: 3, view: 0.1 };
-/** Ticks up to which a run is repeated for its events. Those of a longer run would fill the memory. */
+/** The longest run that is repeated with a trace. A longer trace would fill the memory. */
 export const TRACED_TICKS_MAX = 50_000;
 /** Seeds that show whether a failure is a matter of chance. */
 const SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
 /** The options of the run that failed, and how to search. */
 export interface CauseOptions extends RunOptions {
-  /** Simulated ticks to spend on changed tests. Default 200,000. */
+  /** The budget for all reruns, in simulated ticks. Default 200,000. */
   readonly budget?: number;
-  /** Work to spend on them, as `ShrinkProgress.work` counts it. Default: a few seconds' worth. */
+  /** The budget for all reruns, in the units of `ShrinkProgress.work`. Default: a few seconds' worth. */
   readonly budgetWork?: number | undefined;
   /** Starts a test on the same implementation without a planted bug. */
   readonly twin?: ((test: TestCase, options: RunOptions) => TestRun) | undefined;
 }
 
-/** `findCause` without pauses. */
+/** Runs `findCause` to completion, without reporting progress. */
 export function withCause(test: TestCase, result: TestResult, options: CauseOptions): TestResult {
   const search = findCause(test, result, options);
   for (;;) {
@@ -55,12 +58,13 @@ export function* findCause(
   given: CauseOptions,
 ): Work<TestResult> {
   const { failure: first, verdict } = result;
-  const isUnmet = first?.span.line === test.expectedViolation?.span.line;
-  const isOfRun = (verdict === 'failed' && !isUnmet) || first?.property !== undefined;
-  if (first === undefined || first.difference !== undefined || !isOfRun) return result;
-  // No line of a test is the cause of that.
+  const isAtExpectViolation = first?.span.line === test.expectedViolation?.span.line;
+  const canHaveCause =
+    (verdict === 'failed' && !isAtExpectViolation) || first?.property !== undefined;
+  if (first === undefined || first.difference !== undefined || !canHaveCause) return result;
+  // The Raft does not implement replication yet, so no line of the test is to blame.
   if (first.suggestedStage?.stage === 'elections') return result;
-  // Each changed test would search again, and a finding has no line to spare.
+  // Every rerun would repeat the whole exploration, and the scenario that `explore` finds is already minimal.
   if (explores(test)) return result;
   const options = { ...given, seed: result.seed, trace: false };
   const trace = result.ticks <= TRACED_TICKS_MAX;
@@ -72,7 +76,7 @@ export function* findCause(
   const kind = options.raft?.about.server === undefined ? 'adapter' : 'view';
   const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : kind];
   const budget = new Budget(ticks, options.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS));
-  // The failure has just repeated itself without remembered answers.
+  // The failure has just reproduced without a cache, so the reruns can use cached adapter responses.
   const raft = options.raft?.remembering?.() ?? options.raft;
   const search = new Search(test, { ...options, raft }, failure, original, budget);
   const findings = yield* search.findings();
@@ -89,7 +93,7 @@ class Search {
   private readonly budget: Budget;
   /** The statements that the failed run carried out. */
   private readonly recorded: readonly Statement[];
-  /** The suspects that it reached. */
+  /** The suspects that the failed run executed, except the failing statement. */
   private readonly reached: readonly Suspect[];
   private readonly untried: string[] = [];
 
@@ -105,7 +109,7 @@ class Search {
     this.failure = failure;
     this.budget = budget;
     this.trials = new Trials(test, options, failure, budget);
-    // With a budget of its own, so that a long search can still prove what it has found.
+    // The editor has its own budget, so that a search that runs out of budget can still confirm its results.
     this.editor = new Editor(test, options, this.trials, new Budget(BUDGET_TICKS, budget.work));
     this.recorded = original.recording.statements;
     const lines = new Set([test.clusterSpan.line, ...this.recorded.map(({ span }) => span.line)]);
@@ -118,35 +122,43 @@ class Search {
     const random = this.reached.filter(
       ({ part }) => 'action' in part && part.action.kind === 'runRandom',
     );
-    const calm = random.length === 0 ? null : yield* this.trials.cure(random);
-    // If the budget allows only one run, this one tells the most. Its result is remembered.
+    const withoutRandom = random.length === 0 ? null : yield* this.trials.cure(random);
+    // First remove all faults: if the budget allows only one rerun, this one tells the most. The result is
+    // cached.
     const faults = this.withRoles('fault');
-    if (calm === null && faults.length > 0) yield* this.trials.cure(faults);
-    const later = yield* this.patience();
-    const cures = yield* this.proven(calm === null ? yield* this.cures() : [calm]);
-    const plan = calm === null || cures.length === 0 ? [] : yield* this.plan(random);
-    const isStrong = cures.some(isInterference);
-    const seeds = isStrong || failure.property !== undefined ? null : yield* this.chance();
-    // A check that comes too early also passes without the write that it waits for, which explains nothing.
-    // Nor does the election before a refusal.
+    if (withoutRandom === null && faults.length > 0) yield* this.trials.cure(faults);
+    const later = yield* this.tryMoreTime();
+    const removals = yield* this.confirmed(
+      withoutRandom === null ? yield* this.removals() : [withoutRandom],
+    );
+    const plan = withoutRandom === null || removals.length === 0 ? [] : yield* this.plan(random);
+    const hasLikelyCause = removals.some(isInterference);
+    const seeds =
+      hasLikelyCause || failure.property !== undefined ? null : yield* this.tryOtherSeeds();
+    // Ignore removals that explain nothing: the write that a premature check waits for, or the election that
+    // precedes a rejected request.
     const isRoutine =
       failure.refusal !== undefined &&
-      cures.every((cure) => rankOf(cure) > ROLES.indexOf('request'));
-    const best = isStrong || (later === null && !isRoutine) ? bestOf(cures, failure) : [];
+      removals.every((removal) => rankOf(removal) > ROLES.indexOf('request'));
+    const best = hasLikelyCause || (later === null && !isRoutine) ? bestOf(removals, failure) : [];
     const lines = best.flatMap(({ without }) => without);
-    const others = cures.filter((cure) => {
-      const [{ role }, ...more] = cure.without;
+    const others = removals.filter((removal) => {
+      const [{ role }, ...more] = removal.without;
       // The report of a wrong answer lists the requests anyway.
       const isPlain = role === 'routine' || (role === 'request' && failure.request !== undefined);
-      return !best.includes(cure) && !isPlain && more.length + cure.edit.dependent.length === 0;
+      return (
+        !best.includes(removal) && !isPlain && more.length + removal.edit.dependent.length === 0
+      );
     });
     const isBlameless = best.length === 0 && later === null && faults.length > 0;
-    const isNeedless = isBlameless && (yield* this.editor.failsWithout(faults));
-    const passing = yield* this.eventsWith(best.at(0));
+    const failsWithoutFaults = isBlameless && (yield* this.editor.failsWithout(faults));
+    const passing = yield* this.traceAfter(best.at(0));
     const divergence = passing === undefined ? null : divergenceOf(failure.events, passing);
     const reference = yield* this.reference();
     const own =
-      calm === null ? lines.filter(({ file }) => file === test.file).map(({ line }) => line) : [];
+      withoutRandom === null
+        ? lines.filter(({ file }) => file === test.file).map(({ line }) => line)
+        : [];
     const start = failure.events.find(({ line }) => lines.some((each) => each.line === line));
     const from = Math.min(start?.i ?? Infinity, divergence?.event ?? 0);
     return {
@@ -156,13 +168,13 @@ class Search {
       otherEdits: others.map(({ edit }) => edit),
       edits: best.map(({ edit }) => edit),
       broken: uniquePlaces(best.flatMap(({ edit }) => edit.dependent)),
-      needless: isNeedless ? uniquePlaces(faults.map(blamed)) : [],
+      needless: failsWithoutFaults ? uniquePlaces(faults.map(blamed)) : [],
       plan,
       later,
       seeds,
       divergence,
       reference,
-      // A violation contradicts something earlier, which is part of its story.
+      // A violation contradicts an earlier event, so its timeline can reach back to the start of the run.
       steps: stepsTo(failure, {
         passing,
         lines: own,
@@ -179,38 +191,38 @@ class Search {
     return roles.flatMap((role) => this.reached.filter((each) => each.role === role));
   }
 
-  /** Ways to make the failure go away: without faults, without one line, or else without two. */
-  private *cures(): Work<readonly Cure[]> {
-    const deeds = this.withRoles('fault', 'setting', 'operation', 'request', 'routine');
+  /** Finds removals that prevent the failure: a set of faults, single lines, or else a pair of lines. */
+  private *removals(): Work<readonly Cure[]> {
+    const candidates = this.withRoles('fault', 'setting', 'operation', 'request', 'routine');
     const together =
-      (yield* this.fewestOf(this.withRoles('fault'))) ??
-      (yield* this.fewestOf(this.withRoles('fault', 'setting', 'operation')));
+      (yield* this.minimalRemoval(this.withRoles('fault'))) ??
+      (yield* this.minimalRemoval(this.withRoles('fault', 'setting', 'operation')));
     if (this.budget.isSpent) {
       this.untried.push(together === null ? 'without any faults' : 'without fewer of these lines');
     }
-    const singles = yield* this.singles(deeds);
-    const isOwn =
+    const singles = yield* this.singles(candidates);
+    const beatsSingleLines =
       together !== null && !singles.some((single) => rankOf(single) <= rankOf(together));
-    if (isOwn) return [together, ...singles];
+    if (beatsSingleLines) return [together, ...singles];
     if (singles.length > 0) return singles;
-    for (const [at, one] of deeds.entries()) {
-      for (const other of deeds.slice(at + 1)) {
-        const cure = yield* this.trials.cure([one, other]);
-        if (cure !== null) return [cure];
+    for (const [at, one] of candidates.entries()) {
+      for (const other of candidates.slice(at + 1)) {
+        const removal = yield* this.trials.cure([one, other]);
+        if (removal !== null) return [removal];
         if (!this.budget.isSpent) continue;
         this.untried.push('without each pair of lines');
         return [];
       }
     }
-    // Without time, nothing happens, so no property would ever be violated.
+    // Never blame a wait for a violation: if no time passed, no property could ever be violated.
     return this.failure.property === undefined ? yield* this.singles(this.withRoles('time')) : [];
   }
 
   private *singles(suspects: readonly Suspect[]): Work<readonly Cure[]> {
-    const cures: Cure[] = [];
+    const removals: Cure[] = [];
     for (const [at, suspect] of suspects.entries()) {
-      const cure = yield* this.trials.cure([suspect]);
-      if (cure !== null) cures.push(cure);
+      const removal = yield* this.trials.cure([suspect]);
+      if (removal !== null) removals.push(removal);
       else if (this.budget.isSpent) {
         const left = suspects.length - at - 1;
         this.untried.push(
@@ -219,11 +231,11 @@ class Search {
         break;
       }
     }
-    return cures;
+    return removals;
   }
 
-  /** If the failure goes away without all of some lines: a part of them that is enough. */
-  private *fewestOf(all: readonly Suspect[]): Work<Cure | null> {
+  /** Minimizes `all` to a subset whose removal still prevents the failure. Null if removing all does not help. */
+  private *minimalRemoval(all: readonly Suspect[]): Work<Cure | null> {
     const { trials } = this;
     if (all.length === 0 || (yield* trials.cure(all)) === null) return null;
     const suffices = function* (part: readonly Suspect[]): Work<boolean> {
@@ -233,7 +245,7 @@ class Search {
     return yield* trials.cure(fewest);
   }
 
-  /** The generated statements that the failure needs. */
+  /** Minimizes the statements that `run random` generated to those that the failure needs, and prints them. */
   private *plan(random: readonly Suspect[]): Work<readonly string[]> {
     const plan = { ...this.test, statements: this.recorded, plan: true };
     const trials = new Trials(plan, this.options, this.failure, this.budget);
@@ -249,8 +261,8 @@ class Search {
     return printStatements(needed.flatMap(({ part }) => ('action' in part ? part : [])));
   }
 
-  /** Whether a check or wait that failed would pass with more time. */
-  private *patience(): Work<Cause['later']> {
+  /** If the failed check or wait passes with more time, returns the extra ticks and the line to write instead. */
+  private *tryMoreTime(): Work<Cause['later']> {
     const { goal } = this.trials;
     const last = this.recorded.at(-1);
     if (last === undefined || last.span.line !== goal?.line) return null;
@@ -269,14 +281,14 @@ class Search {
     if (waited?.verdict !== 'passed' || waited.ticks === failed.ticks) return null;
     const ticks = waited.ticks - failed.ticks;
     const wait = `${action.kind === 'tickUntil' ? 'tick until' : 'eventually'} ${this.failure.expected}`;
-    // A wait cannot be longer than the whole run.
+    // The length of the whole run is a safe bound for a wait that may need more than the default.
     const within = waited.ticks > 1_000 && action.kind !== 'check' ? ` within ${waited.ticks}` : '';
     const line = `${wait}${within}`;
     return (yield* this.editor.passesAs(goal, line)) ? { ticks, line } : null;
   }
 
   /** The other seeds with which the test passes. */
-  private *chance(): Work<Cause['seeds']> {
+  private *tryOtherSeeds(): Work<Cause['seeds']> {
     const tried = SEEDS.filter((seed) => seed !== this.options.seed);
     const passing: string[] = [];
     for (const seed of tried) {
@@ -289,24 +301,26 @@ class Search {
     return { tried: tried.length, passing };
   }
 
-  /** Those of the cures that work in the text. */
-  private *proven(cures: readonly Cure[]): Work<readonly ProvenCure[]> {
-    const proven: ProvenCure[] = [];
-    for (const cure of cures) {
-      const each = yield* this.editor.proven(cure);
-      if (each !== null) proven.push(each);
+  /** Keeps the removals that still work when their lines are deleted from the source text. */
+  private *confirmed(removals: readonly Cure[]): Work<readonly ProvenCure[]> {
+    const confirmed: ProvenCure[] = [];
+    for (const removal of removals) {
+      const each = yield* this.editor.proven(removal);
+      if (each !== null) confirmed.push(each);
     }
-    return proven;
+    return confirmed;
   }
 
-  /** The events of the run that shows a cure. It has a budget of its own, so that a long search still ends with it. */
-  private *eventsWith(cure: ProvenCure | undefined): Work<readonly TraceEvent[] | undefined> {
-    if (cure === undefined || this.failure.events.length === 0) return undefined;
-    const run = new TestRun(cure.edited, { ...this.options, trace: true });
+  /**
+   * The trace of the edited, passing test. This run has its own budget, because the search may have spent all.
+   */
+  private *traceAfter(removal: ProvenCure | undefined): Work<readonly TraceEvent[] | undefined> {
+    if (removal === undefined || this.failure.events.length === 0) return undefined;
+    const run = new TestRun(removal.edited, { ...this.options, trace: true });
     return (yield* new Budget(TRACED_TICKS_MAX, this.budget.work).finish(run))?.trace;
   }
 
-  /** What the same command makes of the test without the adapter or the bug, and without their known findings. */
+  /** Runs the test on the plain built-in Raft, with no list of known bugs, and compares the results. */
   private *reference(): Work<Cause['reference']> {
     const { twin, raft } = this.options;
     if (twin === undefined && raft === undefined) return null;
@@ -316,7 +330,7 @@ class Search {
     const work = WORK_PER_TICK.builtIn * TRACED_TICKS_MAX;
     const result = yield* new Budget(TRACED_TICKS_MAX, work).finish(run);
     if (result === null) return null;
-    // A recorded run goes on without the options that an implementation lacks.
+    // A recorded run silently drops unsupported options, so list those as not checked.
     const gaps = [
       ...(result.gaps ?? []),
       ...gapsWithoutLacks(this.test, run.scope.world.raft.about),
@@ -333,22 +347,27 @@ function rankOf({ without }: Cure): number {
   return Math.min(...without.map(({ role }) => ROLES.indexOf(role)));
 }
 
-/** Whether a cure removes a fault, a setting or an operation. */
-function isInterference(cure: Cure): boolean {
-  return rankOf(cure) <= ROLES.indexOf('operation');
+/** Whether the removal includes a fault, a setting or an operation, which are the likely causes. */
+function isInterference(removal: Cure): boolean {
+  return rankOf(removal) <= ROLES.indexOf('operation');
 }
 
-/** The cures that people would call the cause: one of several lines, or several of one line each. `all` are in order of rank. */
+/**
+ * Chooses what to report as the cause: one removal of several lines, or several alternatives of one line each.
+ * `all` is sorted by rank, the likeliest cause first.
+ */
 function bestOf(all: readonly ProvenCure[], { property }: Failure): readonly ProvenCure[] {
   // A line that only prepares another one is not the cause.
-  const prepares = (cure: Cure, other: Cure): boolean =>
-    rankOf(other) <= rankOf(cure) && other.without.every((line) => cure.casualties.includes(line));
-  const cures = all.filter((cure) => !all.some((other) => prepares(cure, other)));
-  const [first = all[0]] = cures;
+  const prepares = (removal: Cure, other: Cure): boolean =>
+    rankOf(other) <= rankOf(removal) &&
+    other.without.every((line) => removal.casualties.includes(line));
+  const removals = all.filter((removal) => !all.some((other) => prepares(removal, other)));
+  const [first = all[0]] = removals;
   if (first === undefined) return [];
-  if (first.without.length > 1 || cures.length === 0) return [first];
-  // Properties hold with all settings, so a setting is at most a circumstance of a violation.
-  return cures.filter(
-    (cure) => rankOf(cure) === rankOf(first) || (property === undefined && isInterference(cure)),
+  if (first.without.length > 1 || removals.length === 0) return [first];
+  // Properties must hold under every setting, so for a violation only the likeliest kind of line is blamed.
+  return removals.filter(
+    (removal) =>
+      rankOf(removal) === rankOf(first) || (property === undefined && isInterference(removal)),
   );
 }

@@ -1,17 +1,17 @@
-// The findings of a search for the cause, in words.
+// Turns the results of the search for a failure's cause into the sentences of the report.
 
 import { type Divergence, grouped } from '../../sim/index.ts';
 import type { BlamedLine, Cause, Edit, Failure } from '../run/results/result.ts';
 
-/** A cause without its words. */
+/** The data of a `Cause`, without the sentences that are derived from it. */
 export type Findings = Required<Omit<Cause, Words>>;
 type Words = 'sentence' | 'symptom' | 'blame' | 'covered' | 'facts';
 
-/** The most edits of a sentence, and the most lines of an edit that are quoted. */
+/** The most alternative edits that one sentence lists. */
 const EDITS_MAX = 4;
 const QUOTED_MAX = 3;
 
-/** What went wrong, and what the search has found. `obstacle` is what blocks the whole cluster. */
+/** Builds the text fields of a `Cause`. `obstacle` says what blocks the whole cluster, if anything does. */
 export function wordsOf(
   findings: Findings,
   failure: Failure,
@@ -26,13 +26,15 @@ export function wordsOf(
   return { sentence: `${symptom}${symptom.includes(': ') ? ';' : ':'} ${blame}`, blame, ...words };
 }
 
-/** What went wrong. The message about a condition only points at its line. */
+/** Says what went wrong. A failed condition's own message only says "this", so it cannot stand alone. */
 function symptomOf({ message, symptom, observed, statement }: Failure): string {
   if (symptom === undefined) return message;
   return observed.length <= 80 && !/[;\n]/.test(observed) ? observed : `\`${statement}\` fails`;
 }
 
-/** Undefined if no changed test has shown anything. */
+/**
+ * The clause that names the cause, such as "the test passes without …". Undefined if the reruns found nothing.
+ */
 function blameOf(findings: Findings, failure: Failure): string | undefined {
   const { edits, later, seeds, needless } = findings;
   if (edits.length > 0) return `the test passes ${withoutText(edits, failure)}`;
@@ -42,7 +44,7 @@ function blameOf(findings: Findings, failure: Failure): string | undefined {
   return `the test fails in the same way without its faults (${placesOf(needless, failure)})`;
 }
 
-/** ``without `crash 0` (line 4), or without the option `preVote off` `` */
+/** Describes the edits, as in "without `crash 0` (line 4), or without the option `preVote off`". */
 function withoutText(edits: readonly Edit[], failure: Failure): string {
   const texts = edits.slice(0, EDITS_MAX).map(({ lines, options, dependent }) => {
     const quoted = lines.map((each) => `\`${each.text}\` (${placeOf(each, failure)})`);
@@ -115,7 +117,7 @@ export function placeOf({ file, line }: Omit<BlamedLine, 'text'>, failure: Failu
   return file === failure.file ? `line ${line}` : `${file}:${line}`;
 }
 
-/** `lines 4, 7 and 9` */
+/** Lists line numbers, as in "lines 4, 7 and 9". */
 function placesOf(lines: readonly BlamedLine[], failure: Failure): string {
   const isPlain = lines.length > 1 && lines.every(({ file }) => file === failure.file);
   if (!isPlain) return listed(lines.map((line) => placeOf(line, failure)));

@@ -23,7 +23,7 @@ export const ROLES = [
 ] as const;
 export type Role = (typeof ROLES)[number];
 
-/** A statement, or an option of `cluster of`. */
+/** A statement, or an option of `cluster of`, that the search can remove to see whether the test then passes. */
 export interface Suspect extends BlamedLine {
   readonly role: Role;
   readonly part: Statement | ClusterAction['options'][number];
@@ -32,7 +32,7 @@ export interface Suspect extends BlamedLine {
 /** The options and statements of a test, with those of its blocks and of the definitions that it calls. */
 export function suspectsOf(test: TestCase): readonly Suspect[] {
   const { cluster, clusterSpan: span } = test;
-  // An option has several names, and users look for the one that they wrote.
+  // Quote each option as the user wrote it, because an option has several spellings.
   const source = textAt(test.sources.get(test.file) ?? '', span);
   const written = /\swith\s(.*)/i.exec(source)?.[1].split(',') ?? [];
   const found = cluster.options.map((part, at): Suspect => {

@@ -8,17 +8,17 @@ import { TestRun } from '../run/test-run.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { type Suspect, suspectsOf } from './suspects.ts';
 
-/** Long work. It pauses every few hundred ticks to yield the percentage of the budget that is spent. */
+/** A long computation that yields every few hundred ticks, with the percentage of its budget that is spent. */
 export type Work<Result> = Generator<number, Result, void>;
 
-/** Ticks between two pauses. */
+/** How many ticks a rerun advances before it yields. */
 const SLICE_TICKS = 200;
-/** The most other lines that are left out because they fail in a changed test. */
+/** Limits how many further lines are skipped because a removal makes them fail. */
 const CASUALTIES_MAX = 8;
 
 /**
- * Simulated ticks to spend, and work as `Meter` counts it, because a livelock takes no ticks. A statement counts as a tick,
- * and a tick of more than five nodes as several.
+ * Limits the cost of reruns, both in simulated ticks and in `Meter` units. Ticks alone would not do, because a
+ * livelock takes none. A statement counts as a tick, and a tick counts once for every five nodes.
  */
 export class Budget {
   private readonly ticks: number;
@@ -32,7 +32,7 @@ export class Budget {
     this.work = work;
   }
 
-  /** The ticks after which it ends, or has ended for lack of work. */
+  /** The tick limit to report: the ticks spent if the work ran out first, and otherwise the whole allowance. */
   get lastTick(): number {
     return this.worked >= this.work ? this.spent : this.ticks;
   }
@@ -59,10 +59,10 @@ export class Budget {
   }
 }
 
-/** A change with which the failure does not happen. */
+/** Lines or options whose removal prevents the failure. */
 export interface Cure {
   readonly without: readonly Suspect[];
-  /** Lines that fail after that change, such as a wait for the effect of a fault. They are left out as well. */
+  /** Lines that the removal makes fail, such as a wait for the removed fault's effect. They are skipped too. */
   readonly casualties: readonly Suspect[];
 }
 
@@ -75,7 +75,7 @@ export class Trials {
   private readonly test: TestCase;
   private readonly options: RunOptions;
   private readonly failure: Failure;
-  private readonly known = new Map<string, Cure | null>();
+  private readonly cache = new Map<string, Cure | null>();
 
   constructor(test: TestCase, options: RunOptions, failure: Failure, budget: Budget) {
     this.test = test;
@@ -87,10 +87,10 @@ export class Trials {
   }
 
   /** The result without some lines; null if the remaining options contradict each other, or the budget ends. */
-  *run(gone: readonly Suspect[], changes: RunOptions = {}): Work<TestResult | null> {
+  *run(removed: readonly Suspect[], changes: RunOptions = {}): Work<TestResult | null> {
     if (this.budget.isSpent) return null;
     const { cluster } = this.test;
-    const parts = gone.map(({ part }) => part);
+    const parts = removed.map(({ part }) => part);
     const options = cluster.options.filter((option) => !parts.includes(option));
     const seed = changes.seed === undefined ? this.test.seed : null;
     const test = { ...this.test, seed, cluster: { ...cluster, options } };
@@ -104,30 +104,36 @@ export class Trials {
     return result?.failure !== undefined && isSameFailure(this.failure, result.failure);
   }
 
-  /** Whether the failure goes away without some lines; null if not, or if the budget ends. */
+  /**
+   * Tests whether skipping these suspects prevents the failure. Null if not, or if the budget runs out.
+   * Cached.
+   */
   *cure(without: readonly Suspect[]): Work<Cure | null> {
     const key = without.map((suspect) => this.suspects.indexOf(suspect)).join();
-    if (!this.known.has(key)) this.known.set(key, yield* this.attempt(without));
-    return this.known.get(key) ?? null;
+    if (!this.cache.has(key)) this.cache.set(key, yield* this.attempt(without));
+    return this.cache.get(key) ?? null;
   }
 
   private *attempt(without: readonly Suspect[]): Work<Cure | null> {
-    const casualties: Suspect[] = [];
-    while (casualties.length <= CASUALTIES_MAX + without.length) {
-      const result = yield* this.run([...without, ...this.withChecks(casualties)]);
-      if (result?.verdict === 'passed') return { without, casualties };
+    const dependents: Suspect[] = [];
+    while (dependents.length <= CASUALTIES_MAX + without.length) {
+      const result = yield* this.run([...without, ...this.withChecks(dependents)]);
+      if (result?.verdict === 'passed') return { without, casualties: dependents };
       const failed = result?.verdict === 'failed' ? this.statementOf(result.failure) : undefined;
-      if (failed === undefined || failed === this.goal || casualties.includes(failed)) break;
-      casualties.push(failed);
+      if (failed === undefined || failed === this.goal || dependents.includes(failed)) break;
+      dependents.push(failed);
     }
     return null;
   }
 
-  /** Other checks change nothing about a run, so they all go as soon as it is clear that the whole test does not pass. */
-  private withChecks(casualties: readonly Suspect[]): readonly Suspect[] {
-    if (casualties.length === 0) return [];
+  /**
+   * Once one dependent line has failed, also skips all checks but the one that failed originally. Checks do
+   * not affect a run, and this saves a rerun for each that would fail.
+   */
+  private withChecks(dependents: readonly Suspect[]): readonly Suspect[] {
+    if (dependents.length === 0) return [];
     const checks = this.suspects.filter((each) => each.role === 'check' && each !== this.goal);
-    return [...casualties, ...checks];
+    return [...dependents, ...checks];
   }
 
   private statementOf(failure: Failure | undefined): Suspect | undefined {
@@ -135,14 +141,14 @@ export class Trials {
     const statements = this.suspects.filter(
       ({ file, part }) => file === failure.file && 'action' in part,
     );
-    // Golden lines are below their statement.
+    // A golden line that differs belongs to the nearest `show` above it.
     return failure.difference === undefined
       ? statements.find(({ line }) => line === failure.span.line)
       : statements.findLast(({ line, role }) => role === 'check' && line < failure.span.line);
   }
 }
 
-/** Whether the same rule broke, or the same line failed in the same way. Crashes differ by what they say. */
+/** Whether the same rule was violated, or the same line failed in the same way. Crashes must have equal facts. */
 export function isSameFailure(one: Failure, other: Failure): boolean {
   const keyOf = ({ property, finding, file, span, refusal, level }: Failure): string =>
     JSON.stringify(

@@ -1,9 +1,9 @@
-// The answers that clients get while a person watches.
+// Prints the responses that clients get, for the REPL.
 
 import { grouped, type World } from '../../sim/index.ts';
 import { endSentence } from '../conditions/client.ts';
 
-/** Of more answers during one statement, only the number is given. */
+/** The most responses that are printed for one statement. The rest are only counted. */
 const ANSWERS_MAX = 20;
 
 /** How many requests of each client have ended. */
@@ -13,7 +13,7 @@ export function answerCounts(world: World): AnswerCounts {
   return new Map([...world.clients].map(([number, { ended }]) => [number, ended.length]));
 }
 
-/** A line for each request that has ended since then, in the order of time. */
+/** A line for each request that has ended since `counts` was taken, oldest first. */
 export function answersSince(counts: AnswerCounts, world: World): readonly string[] {
   const ended = [...world.clients]
     .flatMap(([number, client]) => client.ended.slice(counts.get(number) ?? 0))

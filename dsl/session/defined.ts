@@ -1,16 +1,17 @@
-// The definitions above a piece. A piece is parsed with only those that it can reach, so its cost does not grow with them.
+// Indexes the `define` statements of a session. New input is parsed with only the definitions that it can
+// reach, so parsing does not slow down as they accumulate.
 
 import type { Statement } from '../syntax/ast.ts';
 import { reachable } from '../syntax/each-statement.ts';
 
-/** Sets that grew from each other share this, and each knows how much of it is its own. */
+/** An append-only list of definitions. Several sets share it, and each sees only its own prefix. */
 interface Log {
   readonly statements: Statement[];
-  /** Where the statements of each name are, in lower case. */
+  /** By lower-case name: the positions of its definitions in `statements`. */
   readonly places: Map<string, number[]>;
 }
 
-/** Some `define` statements. It never changes. */
+/** An immutable set of `define` statements: the first `count` entries of a shared list. */
 export class Defined {
   private readonly log: Log;
   private readonly count: number;
@@ -20,11 +21,11 @@ export class Defined {
     this.count = count;
   }
 
-  /** These and one more. */
+  /** Returns a new set that also has `statement`. */
   with(statement: Statement, name: string): Defined {
     const { log, count } = this;
     if (log.statements[count] === statement) return new Defined(log, count + 1);
-    // After an `undo` or a fork, the rest of the log belongs to another set.
+    // After an `undo` or a fork, the list's later entries belong to another set, so copy the prefix.
     const own = count > 0 && count === log.statements.length ? log : startOf(log, count);
     own.statements.push(statement);
     own.places.set(name, [...(own.places.get(name) ?? []), count]);

@@ -1,5 +1,5 @@
-// A text that grows piece by piece: each piece is parsed by itself, knowing only what it can refer to above it. So a
-// line costs the same, however many there are already.
+// Parses a session's input incrementally. Each new piece is parsed with only those earlier statements that it
+// can refer to, so the cost of a line does not grow with the session.
 
 import type { EditionName } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -15,23 +15,24 @@ import { calledBy, Defined } from './defined.ts';
 /** Some whole lines: a statement with its block and its golden lines, or lines without a statement. */
 export interface Chunk {
   readonly text: string;
-  /** How many `end`s are missing at its end. */
+  /** How many blocks in the chunk still lack their `end`. */
   readonly open: number;
 }
 
 /** Splits a text into chunks. Joined by line ends, they are the text again. Only the last may be open. */
 export function chunksOf(text: string): readonly Chunk[] {
-  const chunks: { lines: string[]; open: number; isSilent: boolean }[] = [];
+  const chunks: { lines: string[]; open: number; isBlankOrComment: boolean }[] = [];
   for (const line of text.split(/\r\n|\n|\r/)) {
     const word = /^\s*([a-z]+|>|#|\/\/|$)/i.exec(line)?.[1]?.toLowerCase();
-    const isSilent = word === '' || word === '#' || word === '//';
+    const isBlankOrComment = word === '' || word === '#' || word === '//';
     const last = chunks.at(-1);
     const belongs =
-      last !== undefined && (last.open > 0 || word === '>' || (isSilent && last.isSilent));
-    const chunk = belongs ? last : { lines: [], open: 0, isSilent };
+      last !== undefined &&
+      (last.open > 0 || word === '>' || (isBlankOrComment && last.isBlankOrComment));
+    const chunk = belongs ? last : { lines: [], open: 0, isBlankOrComment };
     if (!belongs) chunks.push(chunk);
     chunk.lines.push(line);
-    // `repeat 3 times: tick` is a whole block.
+    // A one-line block, such as `repeat 3 times: tick`, needs no `end`.
     if ((word === 'repeat' && !/^[^#/]*:\s*[a-z]/i.test(line)) || word === 'define')
       chunk.open += 1;
     else if (word === 'end') chunk.open = Math.max(0, chunk.open - 1);
@@ -39,7 +40,7 @@ export function chunksOf(text: string): readonly Chunk[] {
   return chunks.map(({ lines, open }) => ({ text: lines.join('\n'), open }));
 }
 
-/** The text above a piece. Its `define` statements are apart from the others. */
+/** What the parser needs from the input so far. Definitions are in `defined`, not in `statements`. */
 export interface Above extends TextAbove {
   readonly defined: Defined;
 }
@@ -47,16 +48,15 @@ export interface Above extends TextAbove {
 /** A chunk that was parsed. */
 export interface Piece {
   readonly text: string;
-  /** Its statements outside blocks, header lines included. */
+  /** The chunk's top-level statements, including header lines. */
   readonly statements: readonly Statement[];
-  /** The test it belongs to, as far as it is known at the end of the parsed text; null before the first. */
+  /** The test that the chunk belongs to, as parsed so far. Null before the first `cluster of`. */
   readonly test: TestCase | null;
-  /** How many tests its `cluster of` begins, one for each value of the `for` lines; 0 without one. */
+  /** How many tests begin here: for a `cluster of`, one for each value of its `for` lines, and otherwise 0. */
   readonly begins: number;
   readonly above: Above;
 }
 
-/** What pieces are parsed with. */
 export interface Reading {
   /** The path that errors and failures name. */
   readonly name: string;
@@ -67,7 +67,7 @@ export interface Reading {
 
 export const NOTHING_ABOVE: Above = { text: '', lines: 0, statements: [], defined: new Defined() };
 
-/** Parses a text below others. */
+/** Parses `text` as the continuation of the input so far. */
 export function readBelow(above: Above, text: string, reading: Reading): ParsedFile {
   const readWith = (names: readonly string[]): ParsedFile => {
     const statements = [...above.statements, ...above.defined.reachedBy(names)];
@@ -78,12 +78,12 @@ export function readBelow(above: Above, text: string, reading: Reading): ParsedF
     tokens.map(({ image }) => image.toLowerCase()),
   );
   const file = readWith([...words, ...calledBy(above.statements)]);
-  // Any name may be the one that was misspelt.
+  // After an unknown command, parse again with all definitions, so that the hint can suggest any of them.
   const isUnknown = file.diagnostics.some(({ code }) => code === 'unknown-command');
   return isUnknown ? readWith(above.defined.names) : file;
 }
 
-/** Header lines at the end of the text may wait for their `cluster of`. */
+/** Parses the text, and accepts header lines at its end whose `cluster of` has not been typed yet. */
 function readWithHeaders(above: TextAbove, text: string, reading: Reading): ParsedFile {
   const { name, files, limits, edition } = reading;
   const file = parseFile(name, text, files, limits, above, edition);
@@ -125,7 +125,7 @@ export function piecesOf(
   });
 }
 
-/** The text above the one that follows a piece. */
+/** The parser's context for the input that follows this piece. */
 export function below({ text, statements, above }: Omit<Piece, 'test' | 'begins'>): Above {
   return {
     text: `${above.text}${text}\n`,
@@ -141,7 +141,11 @@ export function below({ text, statements, above }: Omit<Piece, 'test' | 'begins'
   };
 }
 
-/** Of several statements in a row the last is kept: like the others, it says nothing about the lines below. Only `mark` and `let` do. */
+/**
+ * Adds a statement to the parser's context, and keeps that context small. Ordinary statements do not affect
+ * how later lines parse, so each replaces the one before. Headers stay, and so does the first `mark` or `let`
+ * of a name.
+ */
 function withStatement(
   statements: readonly Statement[],
   statement: Statement,
@@ -163,7 +167,7 @@ function withRequest(requests: readonly Statement[], statement: Statement): read
   return [...requests.filter((other) => clientOf(other) !== client), statement];
 }
 
-/** What a statement lets the lines below it name. */
+/** The name that a `let` or `mark` introduces for later lines. */
 function rememberedBy({ action }: Statement): string | undefined {
   if (action.kind === 'let') return `$${action.name.text}`;
   return action.kind === 'mark' ? 'marked' : undefined;
@@ -187,12 +191,12 @@ export function describesTest({ action }: Statement): boolean {
   return kinds.get(action.kind)?.describe !== undefined && action.kind !== 'define';
 }
 
-/** The same, or it defines something. */
+/** Whether a statement describes the test or is a `define`, so that there is nothing to execute. */
 export function isHeader(statement: Statement): boolean {
   return describesTest(statement) || statement.action.kind === 'define';
 }
 
-/** The same with so many nodes in the last cluster: nodes that joined later can be named as well. */
+/** Sets the size of the last `cluster of` to `nodes`, so that new input can name nodes that have joined since. */
 export function withNodes(above: Above, nodes: number): Above {
   const at = above.statements.findLastIndex(({ action }) => action.kind === 'cluster');
   const statements = above.statements.map((statement, offset) => {

@@ -1,5 +1,5 @@
-// A test that grows while it runs, for the prompt and for programs. Text is taken piece by piece and carried out by the
-// interpreter that runs files. What the session holds is always a scenario that comes to the same hash.
+// A test that grows while it runs, for the REPL and the API. Input arrives piece by piece, and goes to the
+// same interpreter that runs files.
 
 import type { Statement } from '../syntax/ast.ts';
 import type { Diagnostic } from '../syntax/diagnostics.ts';
@@ -46,18 +46,24 @@ export interface SessionSettings extends Pick<
   readonly name: string;
   readonly files?: FilePort;
   readonly limits?: Partial<Limits>;
-  /** A person types: show the answers to clients, and keep copies of the run, so that `undo` and `interrupt` are fast, but only the newest events. */
+  /**
+   * For the REPL: print client responses, keep checkpoints so that `undo` and `interrupt` are fast, and keep
+   * only the newest trace events.
+   */
   readonly isInteractive?: boolean;
 }
 
-/** What became of a text that was offered. */
+/** Whether `Session.offer` accepted a text. */
 export type Offer =
   | {
       readonly kind: 'taken';
       readonly statements: readonly Statement[];
       readonly warnings: readonly Diagnostic[];
     }
-  /** Nothing of it was taken. `linesAbove` counts the lines of the scenario before it, as the places do. */
+  /**
+   * The text has errors, and none of it runs. The diagnostics' line numbers include the `linesAbove` earlier
+   * lines.
+   */
   | {
       readonly kind: 'wrong';
       readonly diagnostics: readonly Diagnostic[];
@@ -73,8 +79,8 @@ export type SessionEvent =
   | { readonly kind: 'test'; readonly test: TestCase; readonly others: number }
   | { readonly kind: 'changed'; readonly change: WatchChange }
   /**
-   * A statement failed, or a property broke. `standsIn` is what the scenario has in its place, null when the test has
-   * ended. `left` counts the pieces after it, which were not carried out.
+   * A statement failed, or a property was violated. `standsIn` is the text that replaces the statement in the
+   * scenario, or null if the test has ended. `left` counts the later pieces, which did not run.
    */
   | {
       readonly kind: 'failed';
@@ -89,7 +95,7 @@ export interface SessionStatus {
   /** Null before the first `cluster of`. */
   readonly tick: number | null;
   readonly leader: number | null;
-  /** Whether a failure ended the test, so that only `undo` and a new cluster go on. */
+  /** Whether a failure has ended the test. Only `undo` or a new `cluster of` can then continue the session. */
   readonly hasEnded: boolean;
   readonly hash: string;
   readonly nodes: readonly number[];
@@ -97,22 +103,22 @@ export interface SessionStatus {
 
 /** A piece of the scenario that is or will be carried out. */
 interface Entry extends Piece {
-  /** What replaces it when it failed and the test went on. */
+  /** What replaces this entry in the scenario, if it failed and the test continued. */
   readonly standIn?: StandIn;
 }
 
-/** Where the run stood when an entry began. */
+/** The state of the run when an entry began to execute. */
 interface Begun {
   readonly tick: number;
   readonly hash: string;
   readonly hadEnded: boolean;
   /** How many `show`s had been carried out. */
   readonly shown: number;
-  /** Only if a person types. */
+  /** How many requests of each client had ended. Set only in the REPL. */
   readonly answers?: AnswerCounts | undefined;
 }
 
-/** A copy of the run after so many entries. */
+/** A copy of the run after the first `entries` entries, from which `undo` can resume. */
 interface Copy {
   readonly entries: number;
   readonly run: TestRun;
@@ -120,27 +126,36 @@ interface Copy {
 
 /** Events that an interactive session keeps at least, for `show trace` and `show request`. */
 const EVENTS_KEPT = 50_000;
-/** Copies that are kept. What is older is reached by running the test again. */
+/** The most checkpoints to keep. An `undo` beyond the oldest reruns the test from its start. */
 const COPIES_MAX = 64;
-/** A copy costs more the longer the test is, so the longer it is, the more must happen between two copies. */
+/**
+ * The ticks and entries between two checkpoints, for each entry so far. A longer test costs more to copy, so
+ * its checkpoints are further apart.
+ */
 const WORK_PER_ENTRY = 1 / 4;
 
-/** A growing scenario and its run. Call `offer`, then `advance` until it returns true, then `takeEvents`. */
+/**
+ * A growing scenario and its run. Call `offer`, then `advance` until it returns true, then `takeEvents`.
+ *
+ * Between inputs, replaying `entries` must give the hash of `run`, because `undo` and `scenario` rely on that.
+ * So a statement that fails is replaced by lines with the same effect: a `tick until … within 50` that times
+ * out becomes `tick 50`.
+ */
 export class Session {
   readonly settings: SessionSettings;
-  /** What was carried out. */
+  /** The input that has been executed. */
   private entries: Entry[] = [];
-  /** What comes next. */
-  private coming: Entry[] = [];
-  /** How many of those were carried out before, and report nothing this time. */
+  /** The input that is accepted, but has not finished executing. */
+  private queue: Entry[] = [];
+  /** How many queued entries are being replayed after an `undo`. They report no events. */
   private repeated = 0;
   /** The run of the last test; null before the first. */
   private run: TestRun | null = null;
-  /** Where the run stood when the first of the coming entries began; null when it has not begun. */
-  private begun: Begun | null = null;
-  private copies: Copy[] = [];
+  /** The state of the run when the first queued entry began. Null until it begins. */
+  private entryStart: Begun | null = null;
+  private checkpoints: Copy[] = [];
   /** Ticks and entries since the last copy. */
-  private workSinceCopy = 0;
+  private workSinceCheckpoint = 0;
   private events: SessionEvent[] = [];
   private readonly watches = new SessionWatches();
   private parsed: ParsedFile | null = null;
@@ -173,7 +188,7 @@ export class Session {
     };
   }
 
-  /** The run of the last test, to look at. Errors: throws before the first `cluster of`. */
+  /** The run of the last test, for inspection. Throws before the first `cluster of`. */
   get currentRun(): TestRun {
     if (this.run === null) throw new Error('there is no cluster yet');
     return this.run;
@@ -186,8 +201,8 @@ export class Session {
   }
 
   /**
-   * Takes a text, which `advance` then carries out, or says what is wrong with it. Not while something is carried out.
-   * `wanted` names the test to take where `for` lines make several; the first without it.
+   * Parses a text and queues it for `advance`, or returns its errors. Call it only when the queue is empty. If
+   * `for` lines make several tests, `wanted` names the one to run. The default is the first.
    */
   offer(text: string, wanted?: string): Offer {
     const { above } = this;
@@ -202,7 +217,7 @@ export class Session {
     if (repeated.length > 0) {
       return { kind: 'wrong', diagnostics: repeated, linesAbove: above.lines };
     }
-    this.coming = [...pieces];
+    this.queue = [...pieces];
     return {
       kind: 'taken',
       statements: pieces.flatMap(({ statements }) => statements),
@@ -213,8 +228,8 @@ export class Session {
   }
 
   /**
-   * Takes a file into an empty session, up to the end of one of its tests: `place` is its place among them, null the last.
-   * The tests before it are kept, but do not run.
+   * Loads a file into an empty session, up to the end of the test with index `place`, or of the last test if
+   * that is null. Earlier tests stay in the text, but do not run.
    */
   open(text: string, place: number | null): Offer {
     const whole = text.replace(/(\r\n|\n|\r)$/, '');
@@ -222,23 +237,23 @@ export class Session {
     const test = place === null ? tests.at(-1) : tests[place];
     const offer = this.offer(whole, test?.name);
     if (offer.kind !== 'taken' || test === undefined) return offer;
-    const begin = this.coming.findIndex(
+    const begin = this.queue.findIndex(
       (entry) => entry.begins > 0 && entry.test?.clusterSpan.line === test.clusterSpan.line,
     );
-    const next = this.coming.findIndex(({ begins }, at) => at > begin && begins > 0);
-    const end = this.coming.findLastIndex(
+    const next = this.queue.findIndex(({ begins }, at) => at > begin && begins > 0);
+    const end = this.queue.findLastIndex(
       (entry, at) => at < next && (entry.begins > 0 || acts(entry)),
     );
-    this.entries = this.coming.slice(0, begin);
-    this.coming = this.coming.slice(begin, next < 0 ? undefined : end + 1);
+    this.entries = this.queue.slice(0, begin);
+    this.queue = this.queue.slice(begin, next < 0 ? undefined : end + 1);
     return offer;
   }
 
-  /** Carries out what was taken, for about so many ticks. Returns whether all of it is done. */
+  /** Executes the queued input for about `ticks` ticks. Returns whether the queue is empty. */
   advance(ticks: number): boolean {
-    const [entry] = this.coming;
+    const [entry] = this.queue;
     if (entry === undefined) return true;
-    this.begun ??= this.begin(entry);
+    this.entryStart ??= this.begin(entry);
     const { run } = this;
     if (run !== null && !run.hasEnded) {
       const isOver = run.advance(this.watches.count === 0 ? ticks : 1);
@@ -246,15 +261,18 @@ export class Session {
       for (const change of this.watches.look(run.scope)) this.report({ kind: 'changed', change });
       if (!isOver) return false;
     }
-    this.finish(entry, this.begun);
-    return this.coming.length === 0;
+    this.finish(entry, this.entryStart);
+    return this.queue.length === 0;
   }
 
-  /** Stops what is being carried out, and puts the run back to where it stood before. Returns how many pieces were left. */
+  /**
+   * Cancels the queued input, and rolls back the piece that was running. Returns how many pieces were
+   * cancelled.
+   */
   interrupt(): number {
-    const { length } = this.coming;
-    this.coming = [];
-    if (this.begun === null) return length;
+    const { length } = this.queue;
+    this.queue = [];
+    if (this.entryStart === null) return length;
     this.goBackTo(this.entries.length);
     while (!this.advance(Infinity)) continue;
     if (this.run !== null) this.watches.mark(this.run.scope);
@@ -263,12 +281,12 @@ export class Session {
 
   /** Ends the `tick` that is being carried out, as if it had asked for the ticks that have passed. */
   cutShort(): void {
-    const [entry] = this.coming;
-    if (entry === undefined || this.begun === null || this.run === null) return;
-    const ticks = this.run.ticks - this.begun.tick;
+    const [entry] = this.queue;
+    if (entry === undefined || this.entryStart === null || this.run === null) return;
+    const ticks = this.run.ticks - this.entryStart.tick;
     this.run.reopen();
-    this.coming = [];
-    this.begun = null;
+    this.queue = [];
+    this.entryStart = null;
     if (ticks > 0) this.keep({ ...entry, ...this.parsedAs(`tick ${ticks}`) });
   }
 
@@ -280,8 +298,8 @@ export class Session {
   }
 
   /**
-   * Takes back the last `count` pieces; `advance` then brings the run to where it stood before them. Comments and `show`
-   * are not counted and go along. Returns what was taken back, in order; less when there is no more.
+   * Removes the last `count` pieces, and returns their texts in order. Comments and `show` lines among them
+   * are removed without being counted. Call `advance` afterwards, to bring the run to the earlier state.
    */
   undo(count: number): readonly string[] {
     let from: number | undefined;
@@ -323,7 +341,7 @@ export class Session {
     return copy;
   }
 
-  /** A separate session in the same state, which goes on the same way. Not while something is carried out. */
+  /** An independent session in the same state, with the same future. Call it only when the queue is empty. */
   fork(): Session {
     const fork = new Session(this.settings);
     fork.entries = [...this.entries];
@@ -331,7 +349,7 @@ export class Session {
     return fork;
   }
 
-  /** The scenario, whose last test comes to the present hash; null when there is no test. */
+  /** The session as a scenario file, whose last test replays with the current hash. Null if there is no test. */
   scenario(): string | null {
     const { entries } = this;
     if (!entries.some(({ begins }) => begins > 0)) return null;
@@ -341,7 +359,8 @@ export class Session {
     const lines = entries.flatMap((entry, at) => {
       // At the end of a file, header lines without a cluster are an error.
       if (at > last && entry.statements.some(isWaiting)) return [];
-      // A failure after which nothing was done is what someone wants to see again, unless a plan would pass over it.
+      // If the last action failed, keep its original text, so that the file reproduces the failure. That does
+      // not work if an earlier failure has added a `plan` line, which would skip it.
       const text =
         at === last && planned.indexOf(entry) < 1
           ? entry.text
@@ -397,7 +416,7 @@ export class Session {
       this.report({ kind: 'test', test, others: begins - 1 });
       this.watches.mark(this.run.scope);
     } else if (this.run !== null && test !== null && !hadEnded) {
-      if (acts(entry)) this.copyIfWorthIt(this.run);
+      if (acts(entry)) this.checkpointIfDue(this.run);
       // Lines such as `no convergence` change how the test ends.
       this.run.continueWith(
         test,
@@ -413,62 +432,67 @@ export class Session {
     return { tick: run.ticks, hash: run.hash, hadEnded, shown: run.shown.length, answers };
   }
 
-  private finish(entry: Entry, begun: Begun): void {
+  private finish(entry: Entry, entryStart: Begun): void {
     const { run } = this;
     const [statement] = entry.statements;
-    this.begun = null;
-    this.coming = this.coming.slice(1);
-    if (begun.hadEnded && run !== null && statement?.action.kind === 'show') {
-      // Nothing more happens in this test, but there is something to see.
+    this.entryStart = null;
+    this.queue = this.queue.slice(1);
+    if (entryStart.hadEnded && run !== null && statement?.action.kind === 'show') {
+      // The test has ended, but `show` can still print its final state.
       this.report({ kind: 'shown', lines: shownLines(statement.action.shown, run.scope) });
       return;
     }
-    const answers = run && begun.answers ? answersSince(begun.answers, run.scope.world) : [];
+    const answers =
+      run && entryStart.answers ? answersSince(entryStart.answers, run.scope.world) : [];
     if (answers.length > 0) this.report({ kind: 'shown', lines: answers });
-    for (const { text } of run?.shown.slice(begun.shown) ?? []) {
+    for (const { text } of run?.shown.slice(entryStart.shown) ?? []) {
       this.report({ kind: 'shown', lines: text });
     }
-    if (run?.hasFailed === true && !begun.hadEnded) this.fail(entry, begun, run);
+    if (run?.hasFailed === true && !entryStart.hadEnded) this.fail(entry, entryStart, run);
     else this.keep(entry);
-    this.workSinceCopy += 1 + (run?.ticks ?? 0) - begun.tick;
+    this.workSinceCheckpoint += 1 + (run?.ticks ?? 0) - entryStart.tick;
     this.repeated = Math.max(0, this.repeated - 1);
   }
 
-  /** Reports a failure. The test goes on if the statement alone failed, with something else in its place. */
-  private fail(entry: Entry, begun: Begun, run: TestRun): void {
+  /**
+   * Reports a failure. If only the statement failed, the test continues, and the scenario gets a replacement
+   * for it.
+   */
+  private fail(entry: Entry, entryStart: Begun, run: TestRun): void {
     const result = run.result();
     // Golden lines that differ do not even end the run.
     const isGolden = !run.hasEnded;
-    const standIn = isGolden ? undefined : this.standInFor(entry, begun, run, result);
-    const left = this.coming.length;
-    if (this.repeated === 0) this.coming = [];
+    const standIn = isGolden ? undefined : this.replacementFor(entry, entryStart, run, result);
+    const left = this.queue.length;
+    if (this.repeated === 0) this.queue = [];
     if (entry.test !== null) {
       const standsIn = isGolden ? entry.text : (standIn?.text ?? null);
       this.report({ kind: 'failed', test: entry.test, result, standsIn, left });
     }
     if (isGolden) run.forgive();
-    // The scenario is now a plan, which no refusal can stop in the middle of a block.
+    // The scenario now needs a `plan` line. On replay, a rejection will not interrupt a block, so it must not
+    // here.
     if (standIn?.needsPlan === true) run.finishesBlocks = true;
     this.keep(standIn === undefined ? entry : { ...entry, standIn });
   }
 
-  private standInFor(
+  private replacementFor(
     entry: Entry,
-    begun: Begun,
+    entryStart: Begun,
     run: TestRun,
     { verdict, failure }: TestResult,
   ): StandIn | undefined {
     const [statement] = entry.statements;
     if (verdict !== 'failed' || failure === undefined || statement === undefined) return undefined;
-    // Nothing can stand in for one of several statements that a line means.
+    // A line that expands to several statements cannot be replaced in part.
     if (entry.statements.length > 1) return undefined;
     const isItself =
       failure.file === this.settings.name && failure.span.line === statement.span.line;
-    // A refusal arrives during a later statement. Only a plan continues after it.
+    // A rejection can arrive during a later statement. Only a scenario with a `plan` line replays past it.
     const isRefusal = failure.refusal !== undefined && !run.isInBlock;
     if (!(isItself || isRefusal) || !run.reopen(statement)) return undefined;
-    const ticks = run.ticks - begun.tick;
-    const isUnchanged = ticks === 0 && run.hash === begun.hash;
+    const ticks = run.ticks - entryStart.tick;
+    const isUnchanged = ticks === 0 && run.hash === entryStart.hash;
     const text = textInPlaceOf(statement, entry.text, ticks, isUnchanged);
     if (text === null) return { ...entry, needsPlan: true };
     return { ...this.parsedAs(text), needsPlan: isRefusal && !isUnchanged };
@@ -483,31 +507,36 @@ export class Session {
   private keep(entry: Entry): void {
     const last = this.entries.at(-1);
     const ticks = ticksOf(entry) + (last === undefined ? Infinity : ticksOf(last));
-    // A program may let a million single ticks pass.
+    // Outside the REPL, merge consecutive `tick` lines, because a program may tick a million times.
     if (this.settings.isInteractive === true || !Number.isFinite(ticks)) this.entries.push(entry);
     else this.entries.splice(-1, 1, { ...entry, ...this.parsedAs(`tick ${ticks}`) });
   }
 
-  /** Puts the run back to where it stood after so many entries: `advance` carries out again what a copy does not cover. */
+  /**
+   * Rolls back to the first `length` entries: restores the nearest checkpoint, and queues the rest for replay.
+   */
   private goBackTo(length: number): void {
     const begin = this.entries.findLastIndex(({ begins }, at) => at < length && begins > 0);
-    this.copies = this.copies.filter(({ entries }) => entries <= length);
-    const copy = this.copies.findLast(({ entries }) => entries > begin);
+    this.checkpoints = this.checkpoints.filter(({ entries }) => entries <= length);
+    const copy = this.checkpoints.findLast(({ entries }) => entries > begin);
     const from = copy?.entries ?? Math.max(0, begin);
     this.run = copy?.run.copy() ?? null;
-    this.coming = this.entries.slice(from, length);
+    this.queue = this.entries.slice(from, length);
     this.entries = this.entries.slice(0, from);
-    this.repeated = this.coming.length;
-    this.begun = null;
-    this.workSinceCopy = 0;
+    this.repeated = this.queue.length;
+    this.entryStart = null;
+    this.workSinceCheckpoint = 0;
   }
 
-  private copyIfWorthIt(run: TestRun): void {
+  private checkpointIfDue(run: TestRun): void {
     const { length } = this.entries;
-    if (this.settings.isInteractive !== true || this.workSinceCopy < length * WORK_PER_ENTRY)
+    if (this.settings.isInteractive !== true || this.workSinceCheckpoint < length * WORK_PER_ENTRY)
       return;
-    this.copies = [...this.copies.slice(1 - COPIES_MAX), { entries: length, run: run.copy() }];
-    this.workSinceCopy = 0;
+    this.checkpoints = [
+      ...this.checkpoints.slice(1 - COPIES_MAX),
+      { entries: length, run: run.copy() },
+    ];
+    this.workSinceCheckpoint = 0;
   }
 
   private report(event: SessionEvent): void {
@@ -534,7 +563,7 @@ function repeatedIn({ statements, test, above }: Piece, file: string): readonly 
   });
 }
 
-/** Whether a piece does something in its test. */
+/** Whether a piece has a statement that is neither a header nor a `show`. */
 function acts({ statements }: Piece): boolean {
   return statements.some((statement) => !isHeader(statement) && statement.action.kind !== 'show');
 }

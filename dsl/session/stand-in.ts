@@ -1,4 +1,5 @@
-// What the scenario has in the place of a statement that failed, so that it goes on after it and comes to the same state.
+// Replaces a statement that failed in a session by lines with the same effect, so that the saved scenario
+// replays past the failure and reaches the same state.
 
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
@@ -7,13 +8,13 @@ import { printStatements } from '../syntax/printer.ts';
 export interface StandIn {
   readonly text: string;
   readonly statements: readonly Statement[];
-  /** Whether the statement itself stays, because it was carried out in part. Only a plan passes over the other part. */
+  /** Whether the scenario needs a `plan` line to replay past this statement, as when it was executed in part. */
   readonly needsPlan: boolean;
 }
 
 /**
- * Lines that do what a failed statement did in so many ticks; null when only the statement itself does that. `given` is
- * its text.
+ * Lines that have the effect of a statement which failed after `ticks` ticks, without failing. Null if there
+ * are none. `given` is the statement's source text.
  */
 export function textInPlaceOf(
   statement: Statement,

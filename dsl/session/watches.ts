@@ -20,7 +20,6 @@ interface Watching {
   holds: boolean;
 }
 
-/** Some watched conditions. */
 export class SessionWatches {
   private list: Watching[] = [];
 
@@ -57,7 +56,10 @@ export class SessionWatches {
     return texts;
   }
 
-  /** Starts again in another world or at another time: what is different there is not a change. */
+  /**
+   * Takes the current values as the baseline, without reporting changes. For a new cluster, or after an
+   * `undo`.
+   */
   mark(scope: Scope): void {
     for (const watching of this.list) {
       watching.marks = markEvents(watching.condition, scope.world);
@@ -65,7 +67,7 @@ export class SessionWatches {
     }
   }
 
-  /** What has changed since the last look. */
+  /** Evaluates the conditions, and returns those that have changed since the last call. */
   look(scope: Scope): readonly WatchChange[] {
     const changes: WatchChange[] = [];
     for (const watching of this.list) {

@@ -1,12 +1,11 @@
-// What nodes and clients do in a run. Unlike the hash of the world, it leaves out the faults themselves, so a fault that
-// touches nothing makes no difference.
+// Hashes what nodes and clients do in a run. Unlike the world's hash, this one leaves out the injection of
+// faults, so a run has the same digest with and without a fault that affects nothing.
 
 import { type Listener, RollingHash, type WorldView } from '../../sim/index.ts';
 
 /** Ticks between two checkpoints. */
 export const CHECKPOINT_TICKS = 32;
 
-/** A digest of one run. */
 export class Behaviour {
   /** The digest after every `CHECKPOINT_TICKS` ticks, so that a run that differs can be stopped early. */
   readonly checkpoints: string[] = [];

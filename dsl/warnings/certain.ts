@@ -1,5 +1,6 @@
-// Checks that no implementation could fail. That a condition held in every run is not enough, because that is true of every
-// good invariant. Its result must follow from its form, or from predicates that are out of the test's reach.
+// Finds checks that no implementation could fail. Passing in every run is not enough, because every good
+// invariant does. The result must follow from the condition's form, or from predicates that the test can never
+// change.
 
 import { predicatesOf } from '../conditions/condition.ts';
 import { isWithin } from '../conditions/count.ts';
@@ -25,7 +26,11 @@ const OPPOSITES: Partial<Record<Comparing['comparison'], Comparing['comparison']
   '<=': '>',
 };
 
-/** Why a condition always has the `wanted` value; undefined if it may have the other. `known` knows further constant predicates. */
+/**
+ * Explains why a condition always has the `wanted` value, or returns undefined if it can have the other. Tries
+ * every truth assignment of the predicates that are not constant. `known` can declare further predicates
+ * constant.
+ */
 export function whyCertain(
   condition: Condition,
   wanted: boolean,
@@ -69,7 +74,10 @@ export function keyOf(condition: Condition): string {
   return JSON.stringify(condition, (name, value: unknown) => (name === 'span' ? undefined : value));
 }
 
-/** Opposite predicates about one node share their key. About several nodes, both can be false. */
+/**
+ * Maps a predicate to a boolean variable of the truth table. `0.term < 2` and `0.term >= 2` share one, negated
+ * for the first. Opposite predicates about several nodes do not, because both can be false.
+ */
 function atomOf(predicate: Predicate, scope: Scope): { key: string; isDenied: boolean } {
   if (predicate.kind === 'has' && isOneNode(predicate, scope))
     return { key: keyOf({ ...predicate, not: null }), isDenied: predicate.not !== null };

@@ -25,7 +25,7 @@ type Step = readonly [rule: string, edition: Edition];
 
 const stepsByEdition = new Map<Edition, readonly Step[]>();
 
-/** An edition with one rule after another added to it. */
+/** Turns on the changes of edition 1.1 one by one, cumulatively, to find which of them alters a result. */
 function stepsFrom(edition: Edition): readonly Step[] {
   let steps = stepsByEdition.get(edition);
   if (steps === undefined) {
@@ -47,7 +47,10 @@ interface Evaluated {
   readonly value: boolean;
 }
 
-/** The notes of one run. Recorded runs and the suite get none, because their user has not written the lines. */
+/**
+ * Collects notes on lines that would behave differently in edition 1.1, at most one for each statement.
+ * Recorded runs and the suite get none, because the user did not write their lines.
+ */
 export class LaterMeanings {
   /** Whether the run can get such notes at all. */
   readonly isActive: boolean;
@@ -102,7 +105,7 @@ function otherResult(evaluated: Evaluated, { world, variables }: Scope): Remark 
   );
 }
 
-/** For a role that an action has just looked up. */
+/** Returns a remark if the selector `word` would match other nodes in edition 1.1. */
 function otherNodes(word: string, { world }: Scope): Remark | undefined {
   const [[rule, later]] = stepsFrom(world.edition);
   const idsIn = (edition: Edition): number[] =>

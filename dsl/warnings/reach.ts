@@ -1,4 +1,5 @@
-// What a test reaches in all of its reruns together. A predicate far outside of that cannot change its value.
+// Tracks the terms, indexes and roles that a test reaches in all its reruns. A check far outside that range,
+// such as `never 0.term > 1000`, cannot fail.
 
 import type { Listener, Server, World } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
@@ -9,7 +10,7 @@ import { type Constant, selectorText } from './certain.ts';
 
 /** A bound is out of reach if it is more than this many times the highest value of any node. */
 const MARGIN = 10;
-/** Properties that grow step by step. */
+/** Node properties that are a term or a log index. */
 const COUNTERS = ['term', 'commitIndex', 'lastApplied', 'lastIndex', 'firstIndex', 'snapshotIndex'];
 
 /** The states and values that any node had in some runs. */
@@ -42,7 +43,7 @@ export class Reach {
     world.listen(listener);
   }
 
-  /** The role that all of some predicates are about, if no node ever had it. */
+  /** Returns `leader` or `learners` if every predicate is about that role, and no node ever had it. */
   missingRole(predicates: readonly Predicate[], scope: Scope): string | undefined {
     return ['learners', 'leader'].find(
       (role) =>
@@ -61,8 +62,8 @@ export class Reach {
     if (name === 'state' && !this.hasStopped && textOf(right, scope).toLowerCase() === 'down') {
       return { value: comparison === 'is not', reason: 'nothing in this test stops a node' };
     }
-    const [what, highest] =
-      name === 'term' ? ['term', this.highestTerm] : ['index', this.highestIndex];
+    const what = name === 'term' ? 'term' : 'index';
+    const highest = name === 'term' ? this.highestTerm : this.highestIndex;
     const bound = numberOf(right, scope);
     if (!COUNTERS.includes(name) || bound <= MARGIN * highest) return undefined;
     const reason = `no node gets beyond ${what} ${highest}, even with a line left out`;

@@ -24,7 +24,9 @@ import {
 } from './warning.ts';
 import { Reach } from './reach.ts';
 
-/** Further seeds with which a line must have no effect either, because many lines only rule out bad luck. */
+/**
+ * How many other seeds to try before a line is reported as useless. Many lines matter only with unlucky seeds.
+ */
 const OTHER_SEEDS = 100;
 /** No further seed is tried for a line after this many ticks. */
 const TICKS_PER_LINE = 100_000;
@@ -33,8 +35,8 @@ const TICKS_PER_LINE = 100_000;
 type Work<Result> = Generator<undefined, Result>;
 
 /**
- * The result of a test under strict rules, given its ordinary one. Only a pass changes, and plans are exempt. `all` are the
- * tests of its file: a line may matter for other values of its `for` lines only.
+ * Turns a test's ordinary result into its strict one. Only a pass can change, and recorded runs never do.
+ * `all` are the tests of the file, because a line may matter only for other values of a `for` line.
  */
 export function* strictResult(
   test: TestCase,
@@ -45,7 +47,7 @@ export function* strictResult(
   if (result.verdict !== 'passed' || test.plan || options.plan === true) return result;
   const known = result.doubts ?? [];
   const siblings = all.filter((other) => other !== test && other.line === test.line);
-  // What a line does to a search would show only in another whole search.
+  // Do not rerun a test with `explore`: each removed line would cost a whole exploration.
   const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).warnings(known);
   const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityOf(one, test));
   const warnings = [...ambiguous, ...known, ...found].sort(
@@ -79,7 +81,7 @@ export function* strictResult(
   };
 }
 
-/** A test with a seed, and how it behaves with all its lines, once that is known. */
+/** A test and a seed to rerun. `whole` caches the digest of the run with no line removed. */
 interface Variant {
   readonly test: TestCase;
   readonly seed: string;
@@ -92,7 +94,10 @@ class Reruns {
   private readonly own: Variant;
   private readonly others: readonly Variant[];
   private readonly reach = new Reach();
-  /** The statements of the test itself, each with its first place and all values of its variables. */
+  /**
+   * The statements that the unchanged test executed, each with its first place and every binding of its
+   * variables.
+   */
   private readonly executed = new Map<Statement, { place: Place; scopes: Map<unknown, Scope> }>();
   private ticks = 0;
 
@@ -221,7 +226,10 @@ function dependsOnMoment(action: Action): boolean {
   return isCheck(action) && !('within' in action && action.within === null);
 }
 
-/** Checks need not change a run. Damage changes a disk, and that no node is disturbed by it may be the point of the test. */
+/**
+ * Whether to warn if the statement does not change the run. Checks are not meant to, and a test that damages a
+ * disk may want to show that the damage is harmless.
+ */
 function mayBeIdle(action: Action): boolean {
   // Like `within`, a client's timeout is a limit that need not be reached.
   if (action.kind === 'set') return pathText(action.target).toLowerCase() !== 'client.timeout';

@@ -1,4 +1,5 @@
-// What statements are meant to change. Comparing it before and after a statement shows whether that did anything.
+// The state that each kind of statement should change. If it is equal before and after, the statement had no
+// effect.
 
 import { faults, type Server, type World } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
@@ -6,7 +7,9 @@ import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
 import { isCompacted } from '../statements/compact.ts';
 import type { Action } from '../syntax/ast.ts';
 
-/** A part of the world as plain data, and why a statement would leave it unchanged. */
+/**
+ * A function that reads the affected state as plain data, and the warning's reason if that state is unchanged.
+ */
 type Target = readonly [read: (world: World) => unknown, reason: string];
 
 const network = (world: World): unknown => [world.network.settings, world.shuffle === null];
@@ -34,7 +37,7 @@ const NETWORK: Target = [network, 'the network already behaved this way'];
 const DISK: Target = [nodes, 'the disk already behaved this way'];
 const CLOCK: Target = [nodes, 'the clock already behaved this way'];
 
-/** Statements that are not listed fail if they can do nothing, or are found by a strict run. */
+/** A statement that is not listed either fails when it can do nothing, or is left to the reruns of `--strict`. */
 const TARGETS: Partial<Record<Action['kind'], Target>> = {
   partition: CUT,
   isolate: CUT,
@@ -83,7 +86,7 @@ export function targetOf(action: Action, scope: Scope): Target | undefined {
         ? [nothing, 'these entries were already dropped']
         : undefined;
     case 'set':
-      // The timer may have drawn the same value by chance.
+      // Do not warn: the election timer may have had this value only by chance.
       if (nodeProperty(action.target.names[0]?.text ?? '')?.name === 'leaderTimeout')
         return undefined;
       return [settings, 'it already had this value'];

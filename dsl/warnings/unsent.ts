@@ -1,4 +1,5 @@
-// Predicates about a command, key or value that no client of the test has sent. They have one value throughout the run.
+// Finds predicates about a command, key or value that no client has sent. Their result is constant, often due
+// to a typo.
 
 import { holds } from '../conditions/evaluate.ts';
 import { propertyText } from '../conditions/readings.ts';
@@ -8,7 +9,10 @@ import { resolved } from '../syntax/operands.ts';
 import { NOTHING, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
 import type { Constant } from './certain.ts';
 
-/** `sent` returns the requests of all clients, one on each line. */
+/**
+ * The constant result of a predicate about unsent data, or undefined. `sent` returns all requests, one on each
+ * line.
+ */
 export function byCommands(
   predicate: Predicate,
   scope: Scope,
@@ -21,7 +25,7 @@ export function byCommands(
   );
 }
 
-/** `0 has committed foo`, `quorum of voters has foo`, `2 nodes have applied foo`. */
+/** Handles predicates about an unsent command, such as `0 has committed foo` or `2 nodes have applied foo`. */
 function byCommand(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return undefined;
@@ -29,7 +33,8 @@ function byCommand(predicate: Predicate, scope: Scope, sent: () => string): Cons
   if (isOfFirstLogs(text) || hasWords(sent(), text)) return undefined;
   const reason = `no client sends \`${text}\``;
   if (!('which' in predicate)) return { value: asked.not !== null, reason };
-  // Otherwise it still counts the nodes that have the role.
+  // A negated count of a role, such as followers that lack the command, still varies with the number of
+  // followers.
   const isConstant = asked.not === null || /^nodes?$/i.test(predicate.role.text);
   return isConstant ? { value: holds(predicate, scope, 'always'), reason } : undefined;
 }
@@ -44,7 +49,7 @@ function byKey(predicate: Predicate, scope: Scope, sent: () => string): Constant
   return { value: holds(predicate, scope, 'always'), reason: `no client uses the key \`${key}\`` };
 }
 
-/** `0.stateMachine.x is foo`, `0.stateMachine.x in {foo bar}`, `client 1 got foo`. */
+/** Handles comparisons with an unsent value, such as `0.stateMachine.x is foo` or `client 1 got foo`. */
 function byValue(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
   const asked =
     scope.world.setup.machine === undefined ? valuesAskedFor(predicate, scope) : undefined;
@@ -80,7 +85,7 @@ function valuesAskedFor(
   return { values: [right], isDenied: comparison === 'is not' };
 }
 
-/** `with logs` makes these commands. */
+/** Whether a command is one of `e1`, `e2`, …, which `cluster of … with logs` creates without any client. */
 function isOfFirstLogs(text: string): boolean {
   return /^e\d+$/i.test(text);
 }
@@ -91,7 +96,7 @@ function hasWords(sent: string, text: string): boolean {
   return text.split(/\s+/).every((word) => words.has(word));
 }
 
-/** Appends put values together. */
+/** Whether a client has sent this value, or appends could have built it from parts. */
 function mayBeComposed(text: string, sent: string): boolean {
   if (hasWords(sent, text)) return true;
   return (

@@ -1,16 +1,17 @@
-// A line of a passing test that tested less than it appears to.
+// Warnings about lines that test less than they appear to, such as a fault with no effect or a check that
+// cannot fail.
 
 import type { Place } from '../run/frames.ts';
 import { type Diagnostic, type Span, textAt } from '../syntax/diagnostics.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
-/** A warning about a statement. */
+/** The content of a warning, without its location. */
 export interface Remark {
   readonly kind:
     'unknown-outcome' | 'no-effect' | 'already-true' | 'cannot-fail' | 'ambiguous' | 'substitute';
   /** The rest of a sentence that begins with the statement. */
   readonly message: string;
-  /** What to do about it. */
+  /** How the test's author can fix the line. */
   readonly hint: string;
 }
 
@@ -31,7 +32,7 @@ export function warningAt(
   return { ...remark, file, span, statement: textAt(test.sources.get(file) ?? '', span) };
 }
 
-/** The warning about a line with several meanings, for a strict run. No comment accepts it. */
+/** The strict run's warning about an ambiguous line. `# keep:` does not suppress it. */
 export function ambiguityOf(
   { file, span, message, hint = '' }: Diagnostic,
   test: TestCase,
@@ -63,7 +64,10 @@ export function noEffect(reason: string): Remark {
   };
 }
 
-/** The remark that a statement got another node or method than it names. `change` names the words that prevent that. */
+/**
+ * A warning that a statement got another node, method or value than it names. `change` says how to prevent
+ * that.
+ */
 export function substitute(message: string, change: string): Remark {
   return { kind: 'substitute', message, hint: `${change}, or add \`# keep: REASON\`` };
 }
@@ -73,7 +77,7 @@ export function cannotFail(reason: string, hint = 'correct or delete it'): Remar
   return { kind: 'cannot-fail', message: `cannot fail: ${reason}`, hint };
 }
 
-/** Whether the comment after a statement begins with `keep:`, by which its author accepts any warning about it. */
+/** Whether the line ends in a `# keep:` comment, which suppresses warnings about it. */
 export function isKept({ file, statement: { span } }: Place, test: TestCase): boolean {
   const rest = { ...span, line: span.endLine, column: span.endColumn, endColumn: Infinity };
   return /^\s*#\s*keep:/i.test(textAt(test.sources.get(file) ?? '', rest));

@@ -1,4 +1,5 @@
-// The warnings that a single run shows. A statement that runs several times gets a warning only if it was idle every time.
+// Collects the warnings that need no rerun. A statement that runs several times is reported as having no
+// effect only if that was so every time.
 
 import { askText, type Rule, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
@@ -20,42 +21,54 @@ import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { awaitsWrite, targetOf } from './targets.ts';
 import { byCommands } from './unsent.ts';
 
-/** One execution of a statement. `remark` is asked when warnings are listed, in the run that lists them. */
+/**
+ * One execution of a statement, in a linked list. `remark` is evaluated only when warnings are listed, because
+ * later events decide it. It takes the collector as a parameter, since copies of a run share the list.
+ */
 interface Execution {
   readonly place: Place;
   readonly remark: (warnings: Warnings) => Remark | undefined;
   readonly before: Execution | null;
 }
 
-/** Executions of one statement that are examined. A statement that runs more often gets no warning. */
+/** The most executions of one statement that are tracked. A statement that runs more often gets no warning. */
 const EXECUTIONS_MAX = 1_000;
 /** The most warnings that one run reports. */
 const WARNINGS_MAX = 100;
 
-/** Collects the warnings of one run. Plans and generated statements have none. */
+/**
+ * Collects the warnings of one run. Recorded runs and generated statements get none. Collecting must not
+ * change the run, so that its hash is the same when it is replayed from a recording.
+ */
 export class Warnings {
   standIns: StandInNotes;
   laterMeanings: LaterMeanings;
   private readonly state: RunState;
-  /** A chain, so that copies cost nothing. */
+  /** The newest execution, at the head of a linked list that copies of the run can share. */
   private last: Execution | null = null;
   /** How often statements in blocks and after colons have run. */
   private counts = new Map<Statement, number>();
   /** Warnings for which one execution is enough. */
   private certain = new Map<Statement, Noted>();
-  /** The rules that statements have added, by their filter, which copies of a rule share. */
+  /**
+   * The `drop` and `hold` rules that statements have added. The key is the filter, which survives copying a
+   * run.
+   */
   private rules = new Map<Rule['filter'], Rule>();
   private previous: Place | null = null;
   /** Whether there is a `whenever`, which `calm` may end. */
-  private hasRules = false;
-  /** The moment at which the statements ended; empty before. */
+  private hasWhenever = false;
+  /** `momentOf` the world when the last statement ended. Empty until then. */
   private endedAt = '';
   private sent: string | null = null;
-  /** The last wait for a new leader that an earlier change of leader has ended at once. */
+  /**
+   * A note on the last wait for a new leader that ended at once, because the leader had already changed
+   * earlier.
+   */
   private misread: Noted | null = null;
-  /** Null until the test has written a fault. */
+  /** Watches whether faults take effect. Null until the test injects one. */
   private faults: FaultWatch | null = null;
-  /** Null until a line could get another node or method than it names. */
+  /** Watches whether a line gets another node or method than it names. Null until that is possible. */
   private substitutes: FaultWatch | null = null;
 
   constructor(state: RunState) {
@@ -74,7 +87,7 @@ export class Warnings {
     copy.rules = new Map(this.rules);
     for (const rule of state.world.network.rules) copy.rules.set(rule.filter, rule);
     copy.previous = this.previous;
-    copy.hasRules = this.hasRules;
+    copy.hasWhenever = this.hasWhenever;
     copy.endedAt = this.endedAt;
     copy.misread = this.misread;
     copy.faults = this.faults?.copyFor(state.world) ?? null;
@@ -82,7 +95,7 @@ export class Warnings {
     return copy;
   }
 
-  /** Call it before a statement, and its result after the statement has been carried out. */
+  /** Call this before a statement. If the statement succeeds, call the returned function afterwards. */
   begin(place: Place, schedule: { readonly isEmpty: boolean }): (() => void) | undefined {
     const { isPlan, frames } = this.state;
     if (isPlan || place.isGenerated === true) return undefined;
@@ -92,7 +105,7 @@ export class Warnings {
     this.previous = place;
     this.faults?.begin(place);
     this.substitutes?.begin(place);
-    this.hasRules ||= action.kind === 'whenever';
+    this.hasWhenever ||= action.kind === 'whenever';
     if (frames.depth > 1 || place.isInside === true) {
       const count = (this.counts.get(statement) ?? 0) + 1;
       this.counts.set(statement, count);
@@ -121,7 +134,7 @@ export class Warnings {
     return () => (this.faults ??= new FaultWatch(world)).add(place, probes, ticks);
   }
 
-  /** Like `beginFault`, for the node and the method that a statement names. */
+  /** Like `beginFault`, but watches whether the statement gets the node and the method that it names. */
   beginSubstitutes(
     kind: StatementKind<unknown> | undefined,
     action: Action,
@@ -173,11 +186,8 @@ export class Warnings {
    * but some may explain why a later line has failed.
    */
   listNotes(verdict: Verdict, listed: readonly Warning[]): readonly Warning[] {
-    const {
-      misread,
-      faults,
-      state: { test },
-    } = this;
+    const { misread, faults } = this;
+    const { test } = this.state;
     const notes = misread !== null && verdict === 'failed' ? [misread] : [];
     if (faults !== null && verdict !== 'skipped')
       notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
@@ -216,12 +226,12 @@ export class Warnings {
     return this.warningsOf([...found.values(), ...(isStrict ? this.substituted() : [])]);
   }
 
-  /** One execution with a substitute is enough. */
+  /** The lines that got another node or method than they name, in at least one execution. */
   private substituted(): readonly Noted[] {
     return this.substitutes?.caveats().filter(({ place }) => !isKept(place, this.state.test)) ?? [];
   }
 
-  /** In the order of their lines, and without those that the test accepts. */
+  /** Converts remarks to warnings, sorted by line, without those that `# keep:` suppresses. */
   private warningsOf(noted: readonly Noted[]): readonly Warning[] {
     const { test } = this.state;
     return noted
@@ -229,14 +239,17 @@ export class Warnings {
       .slice(0, WARNINGS_MAX)
       .flatMap(({ place, remark }) => {
         const warning = warningAt(place, remark, test);
-        // One of the values of a `for` line is often the neutral one.
+        // A `for` line often includes a value that is meant to have no effect, such as a loss of 0%.
         const isVaried = test.variables.size > 0 && warning.statement.includes('$');
         const isCertain = remark.kind === 'substitute' || this.certain.has(place.statement);
         return isKept(place, test) || (isVaried && !isCertain) ? [] : warning;
       });
   }
 
-  /** After a random run, another seed may need the repair or the wait that this one does not. */
+  /**
+   * Whether a `run random` without a fixed seed has begun. A repair or wait may then be needed with other
+   * seeds.
+   */
   private get dependsOnSeed(): boolean {
     return this.state.randomRuns > 0 && this.state.test.seed === null;
   }
@@ -249,25 +262,25 @@ export class Warnings {
     const { world } = this.state;
     const [read, reason = ''] =
       targetOf(place.statement.action, { world, variables: place.variables }) ?? [];
-    // A statement that changes nothing now can still make a timed fault last, or end one that is to come.
+    // A statement that changes nothing now can still make a timed fault permanent, or cancel a scheduled one.
     const mayActLater =
-      !schedule.isEmpty || (this.hasRules && place.statement.action.kind === 'calm');
+      !schedule.isEmpty || (this.hasWhenever && place.statement.action.kind === 'calm');
     const isCompared = read !== undefined && !mayActLater && !this.dependsOnSeed;
     const before = isCompared ? JSON.stringify(read(world)) : '';
     const { length } = world.network.rules;
-    const armed = world.nodes.filter(awaitsWrite);
+    const alreadyArmed = world.nodes.filter(awaitsWrite);
     return () => {
       if (isCompared && JSON.stringify(read(world)) === before)
         return this.add(place, () => noEffect(reason));
       if (['drop', 'hold'].includes(place.statement.action.kind))
         this.addRule(place, world.network.rules[length]);
       if (!['crash', 'diskFails'].includes(place.statement.action.kind)) return;
-      const lives = world.nodes
-        .filter((server) => awaitsWrite(server) && !armed.includes(server))
+      const armedNodes = world.nodes
+        .filter((server) => awaitsWrite(server) && !alreadyArmed.includes(server))
         .map(({ id, incarnation }) => ({ id, incarnation }));
-      if (lives.length === 0) return;
+      if (armedNodes.length === 0) return;
       this.add(place, ({ state }) => {
-        const hasSurvived = lives.every(({ id, incarnation }) => {
+        const hasSurvived = armedNodes.every(({ id, incarnation }) => {
           const server = state.world.node(id);
           return server.core !== null && server.incarnation === incarnation;
         });
@@ -294,12 +307,10 @@ export class Warnings {
       return ({ counts }) =>
         counts.has(action.statement) ? undefined : noEffect('its condition never became true');
     }
-    const remark =
-      action.kind === 'check'
-        ? repetition(place, condition, previous)
-        : 'within' in action && action.kind !== 'aim' && !isInstant(action.within)
-          ? this.alreadyTrue(place, condition)
-          : undefined;
+    let remark: Remark | undefined;
+    if (action.kind === 'check') remark = repetition(place, condition, previous);
+    else if ('within' in action && action.kind !== 'aim' && !isInstant(action.within))
+      remark = this.alreadyTrue(place, condition);
     const since =
       action.kind === 'always' || action.kind === 'never' ? momentOf(this.state.world) : null;
     return (warnings) => {
@@ -369,7 +380,7 @@ function repetition(
     : undefined;
 }
 
-/** Differs after any event or tick. */
+/** A key for the present moment of the run, which changes with every event and tick. */
 function momentOf(world: World): string {
   return `${world.now} ${world.hash.toString()}`;
 }

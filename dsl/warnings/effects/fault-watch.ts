@@ -1,4 +1,4 @@
-// Passes the events of a run to the probes that watch for faults or for substitutes. It listens
+// Passes a run's events to the probes that check whether each statement had its intended effect. It listens
 // only while a probe is open, so other runs pay nothing.
 
 import type { Listener, World } from '../../../sim/index.ts';
@@ -17,9 +17,9 @@ export interface Noted {
   readonly remark: Remark;
 }
 
-/** Faults beyond so many open probes get no note. */
+/** The most probes that are open at once. Further faults are assumed to take effect. */
 const OPEN_MAX = 300;
-/** Listening to these turns the fast path off. */
+/** Listening to these events turns off the simulator's fast path. */
 const COSTLY = ['sent', 'delivered', 'advanced'] as const;
 
 export class FaultWatch {
@@ -29,7 +29,10 @@ export class FaultWatch {
   private effective = new Set<Statement>();
   private missed = new Map<Statement, Noted>();
   private remarks = new Map<Statement, Noted>();
-  /** Until this tick, a timed fault may hide another, which then comes back. */
+  /**
+   * When the last timed fault ends. Until then, a fault that looks ended may only be overridden, and come
+   * back.
+   */
   private timedUntil = -1;
   private listening: { readonly listener: Listener; readonly isCostly: boolean } | null = null;
 
@@ -48,7 +51,7 @@ export class FaultWatch {
     return copy;
   }
 
-  /** Call it after a fault, with the ticks of its `for`. */
+  /** Opens the probes of a statement that has just run. `ticks` is the duration of its `for`, or 0. */
   add(place: Place, probes: readonly Probe[], ticks: number): void {
     const { statement } = place;
     if (ticks > 0) this.timedUntil = Math.max(this.timedUntil, this.world.now + ticks);
@@ -57,14 +60,14 @@ export class FaultWatch {
     );
     if (this.open.length >= OPEN_MAX) this.effective.add(statement);
     else this.open = [...this.open, ...needed.map((probe) => ({ place, probe }))];
-    this.review();
+    this.closeEndedProbes();
   }
 
   /** Call it before every written statement. */
   begin(place: Place): void {
     if (this.listening === null) return;
-    this.review();
-    this.show('statement', place);
+    this.closeEndedProbes();
+    this.dispatch('statement', place);
     if (place.statement.action.kind !== 'explore') return;
     // The faults take effect in the copies that `explore` searches, so they all count as effective.
     for (const watch of this.open) this.effective.add(watch.place.statement);
@@ -73,7 +76,7 @@ export class FaultWatch {
 
   /** The faults that have not taken effect so far. */
   idle(): readonly Noted[] {
-    this.show('state', null);
+    this.dispatch('state', null);
     const all = new Map(this.missed);
     for (const watch of this.open) this.noteMiss(watch, all);
     return [...all.values()].filter(({ place }) => !this.effective.has(place.statement));
@@ -81,7 +84,7 @@ export class FaultWatch {
 
   /** The statements that did something else than they appear to. */
   caveats(): readonly Noted[] {
-    this.show('state', null);
+    this.dispatch('state', null);
     return [...this.remarks.values()];
   }
 
@@ -89,7 +92,7 @@ export class FaultWatch {
     if (probe.otherwise) into.set(place.statement, { place, remark: probe.otherwise(this.world) });
   }
 
-  private show<K extends keyof Signs>(kind: K, sign: Signs[K]): void {
+  private dispatch<K extends keyof Signs>(kind: K, sign: Signs[K]): void {
     for (const watch of this.open) {
       const { place, probe } = watch;
       const answer = probe.on[kind]?.(this.world, sign) ?? false;
@@ -109,8 +112,8 @@ export class FaultWatch {
   }
 
   /** Closes the probes of faults that have ended, so that a later fault does not count for them. */
-  private review(): void {
-    this.show('state', null);
+  private closeEndedProbes(): void {
+    this.dispatch('state', null);
     for (const watch of this.world.now > this.timedUntil ? this.open : []) {
       if (watch.probe.lasts?.(this.world) !== false) continue;
       this.close(watch);
@@ -132,26 +135,26 @@ export class FaultWatch {
 
   private listener(isCostly: boolean): Listener {
     return {
-      diverted: (packet, how) => this.show('diverted', { packet, how }),
+      diverted: (packet, how) => this.dispatch('diverted', { packet, how }),
       lost: (packet, how) => {
-        if (how === 'cut') this.show('diverted', { packet, how });
+        if (how === 'cut') this.dispatch('diverted', { packet, how });
       },
       held: (packet, how) => {
-        if (how !== 'rule') this.show('diverted', { packet, how });
+        if (how !== 'rule') this.dispatch('diverted', { packet, how });
       },
-      writing: (server) => this.show('writing', server),
-      crashing: (server) => this.show('crashing', server),
-      started: (server) => this.show('started', server),
-      readAllowed: (server, read) => this.show('readAllowed', { server, read }),
-      requestEnded: (ended) => this.show('ended', ended),
+      writing: (server) => this.dispatch('writing', server),
+      crashing: (server) => this.dispatch('crashing', server),
+      started: (server) => this.dispatch('started', server),
+      readAllowed: (server, read) => this.dispatch('readAllowed', { server, read }),
+      requestEnded: (ended) => this.dispatch('ended', ended),
       tickEnded: () => {
-        this.show('tick', null);
-        this.review();
+        this.dispatch('tick', null);
+        this.closeEndedProbes();
       },
       ...(isCostly && {
-        sent: (packet) => this.show('sent', packet),
-        delivered: (packet) => this.show('delivered', packet),
-        advanced: (server) => this.show('advanced', server),
+        sent: (packet) => this.dispatch('sent', packet),
+        delivered: (packet) => this.dispatch('delivered', packet),
+        advanced: (server) => this.dispatch('advanced', server),
       }),
       copy: () => null,
     };

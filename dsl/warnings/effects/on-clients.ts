@@ -1,4 +1,4 @@
-// The effect of a steady load.
+// Probes that warn if a steady client load never runs, or overwrites a key that the test uses.
 
 import { LOAD_KEY, type World } from '../../../sim/index.ts';
 import type { Place } from '../../run/frames.ts';

@@ -1,4 +1,4 @@
-// The effects of faults of the network.
+// Probes that check whether a network fault affected any message.
 
 import {
   type Chance,
@@ -30,7 +30,10 @@ import {
   type Probe,
 } from './probe.ts';
 
-/** One end of some links: the endpoints that it names now, and those that edition 0.9 adds when they join. */
+/**
+ * One side of a set of links. `ids` are the endpoints that it matches now, and `adds` says whether it would
+ * also cover a node that joins later, as it does since edition 0.9.
+ */
 interface End {
   readonly ids: readonly Endpoint[];
   readonly adds: (id: Endpoint) => boolean;
@@ -48,7 +51,7 @@ type Holds = (network: Network, link: Direction) => boolean;
 const ANY_END: End = { ids: [LATER], adds: () => true };
 const EVERY_LINK: Links = [[ANY_END, ANY_END]];
 
-/** The links of `cut 0 -> 1` or `on 0 -> 1`; without that, all. */
+/** The links that `cut 0 -> 1` or `on 0 -> 1` names. Null means all links. */
 export function linksNamed(link: Link | null, scope: Scope): Links {
   if (link === null) return EVERY_LINK;
   const selectors = [link.from, link.to];
@@ -182,7 +185,7 @@ function covers(links: Links, { from, to }: Direction): boolean {
   return links.some(([one, other]) => has(one, from) && has(other, to));
 }
 
-/** Whether a statement would end the cuts of a joiner in any edition. */
+/** Whether a `heal` or `partition` would, in any edition, end the cuts around a node that joined later. */
 function endsCuts(
   world: World,
   { statement: { action }, variables }: Place,
@@ -204,7 +207,10 @@ export function slowKindEffect(filter: MessageFilter, scope: Scope): readonly Pr
   return detourEffect(filter, scope, 'it delayed no message');
 }
 
-/** A fault of the messages that are sent and match a filter. */
+/**
+ * Probes for a fault that takes effect as soon as a matching message is sent. `reason` is the warning if none
+ * is.
+ */
 export function detourEffect(
   filter: MessageFilter,
   scope: Scope,

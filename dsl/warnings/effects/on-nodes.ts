@@ -1,4 +1,4 @@
-// The effects of faults of nodes, and of those that only need time.
+// Probes that check whether a fault on a node had any effect.
 
 import { LATER, type Server, type World } from '../../../sim/index.ts';
 import { coveredByEach, namesAll, type Scope } from '../../run/scope.ts';
@@ -10,15 +10,18 @@ type Test = (server: Server, world: World) => boolean;
 
 /** A fault that lasts on a node. */
 interface NodeFault {
-  /** Whether it is in effect. */
+  /** Whether the fault is active on a node. */
   readonly holds: Test;
-  /** What shows its effect on a node where it holds. `held`: a message waits for the node. */
+  /**
+   * By kind of event: whether it shows that the active fault had an effect. `held`: a message waits for the
+   * paused node.
+   */
   readonly shownBy: Partial<
     Record<'state' | 'tick' | 'writing' | 'advanced' | 'crashing' | 'held', Test>
   >;
-  /** Why it has had none. */
+  /** The explanation for the warning, if the fault has no effect. */
   readonly reason: string;
-  /** Whether it is only for the nodes that run now, even with `all`. */
+  /** Whether the fault applies only to nodes that run now, so that `all` does not cover future nodes. */
   readonly needsRunning?: boolean;
 }
 
@@ -61,7 +64,10 @@ export function nodeEffect(
   return needsRunning ? [effect] : [effect, ...missedJoiners(selectors, scope, holds)];
 }
 
-/** In an older edition, a node joins without a fault on `all` that the others still have. */
+/**
+ * Before edition 0.9, a fault on `all` misses nodes that join later. Returns a probe that warns when this
+ * happens.
+ */
 export function missedJoiners(
   selectors: readonly Operand[],
   scope: Scope,
@@ -84,7 +90,10 @@ export function missedJoiners(
   return [{ on: { tick }, lasts }];
 }
 
-/** A fault that takes effect when a number grows on one of its nodes. */
+/**
+ * A probe that succeeds when `count` increases on a selected node, and gives the warning `otherwise` if it
+ * never does.
+ */
 export function growth(
   selectors: readonly Operand[],
   scope: Scope,
@@ -102,13 +111,13 @@ export function growth(
   };
 }
 
-/** A fault that a node meets only as it starts. */
+/** Probes for a fault that takes effect only when a node next starts. */
 export function startEffect(selectors: readonly Operand[], scope: Scope): readonly Probe[] {
   const remark = neverTookEffect('a node reads this only as it starts, and no start followed');
   return [growth(selectors, scope, ({ incarnation }) => incarnation, remark)];
 }
 
-/** A fault that takes effect in every tick while it lasts. */
+/** A probe that succeeds if at least one tick passes while the fault lasts. */
 export function tickEffect(lasts: (world: World) => boolean): Probe {
   return {
     on: { tick: lasts },

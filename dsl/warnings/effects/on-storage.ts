@@ -1,4 +1,5 @@
-// The effects of storage errors and of compactions.
+// Probes that check whether an injected storage error was raised, and whether a snapshot or compaction
+// happened.
 
 import type { NodeId } from '../../../core/index.ts';
 import { faults, type Server, type StorageAccess, type World } from '../../../sim/index.ts';
@@ -22,13 +23,12 @@ const UNREPORTED: Remark = {
   hint: 'let the adapter offer `start-errors` and report `raised`, or add `# keep: REASON`',
 };
 
-/** An error that the host gets, and never a library. */
+/** Probes for a failing fsync. The host gets this error, so the adapter need not report it. */
 export function syncErrorEffect(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failsNextSync;
   return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
 }
 
-/** A disk that fails all writes. */
 export function failingDiskEffect(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failingSince >= 0;
   return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
@@ -92,7 +92,10 @@ function raising(
   };
 }
 
-/** A snapshot that meets an injected error has done what the test wanted. */
+/**
+ * Counts injected save and write errors. A snapshot that hits one gets no warning, because the test asked for
+ * it.
+ */
 const failures = ({ disk: { errors } }: Server): number => errors.raised.save + errors.raised.write;
 const baseOf = ({ core, disk }: Server): number => core?.log.baseIndex ?? disk.base.index;
 
@@ -106,7 +109,10 @@ function notObeyed(instead: string): Remark {
   };
 }
 
-/** A node is told to take a snapshot. A library may decline, or wait for further entries. */
+/**
+ * Checks that a node takes the snapshot that it was told to. A library may decline, or wait for further
+ * entries.
+ */
 export function snapshotEffect(id: NodeId, { world }: Scope): Probe {
   const server = world.node(id);
   const { name } = server;
@@ -123,7 +129,7 @@ export function snapshotEffect(id: NodeId, { world }: Scope): Probe {
   };
 }
 
-/** A node is told to drop its log up to an entry. A library may drop less or more. */
+/** Checks that a node compacts its log exactly up to entry `upTo`. A library may drop fewer or more entries. */
 export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Probe {
   const server = world.node(id);
   const { name } = server;
@@ -151,7 +157,7 @@ export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Pr
   return { on: { state }, otherwise };
 }
 
-/** In an older edition, `compact` also drops the entries that `snapshot.keep` asks to keep. */
+/** Warns in older editions, where `compact` also drops the entries that `snapshot.keep` asks to keep. */
 export function ignoredKeep({ world }: Scope): readonly Probe[] {
   const { snapshotKeep } = world.settings;
   if (snapshotKeep === 0 || world.edition.compactKeepsEntries === true) return [];

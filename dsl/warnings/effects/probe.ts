@@ -7,19 +7,23 @@ import type { Scope } from '../../run/scope.ts';
 import { noEffect, type Remark } from '../warning.ts';
 
 /**
- * `at-once`: the statement has its effect before it ends, or it fails. `no-fault`: it repairs or steers. A function is
- * called just before the statement, and may return no probes for a value that ends a fault, such as `lose 0%`.
+ * How to tell whether a statement took effect.
+ *
+ * - `at-once`: the statement either takes effect immediately or fails.
+ * - `no-fault`: the statement repairs a fault or steers the run.
+ * - A function returns probes, and is called just before the statement. It may return none for a value that
+ *   ends a fault, such as `lose 0%`.
  */
 export type Effect<T> = 'at-once' | 'no-fault' | Probing<T>['probes'];
 
-/** A method, so that the kinds of all statements fit into one map. */
+/** Declared as a method, whose parameters are bivariant, so that statements of all types fit into one map. */
 interface Probing<T> {
   probes(fields: T, scope: Scope): readonly Probe[];
 }
 
-/** What a probe can see. */
+/** The events that a probe can handle, each with its payload. */
 export interface Signs {
-  /** After each statement and each tick. */
+  /** Raised after each statement and each tick, so that a probe can inspect the world. */
   readonly state: null;
   readonly tick: null;
   /** A later statement is about to run. */
@@ -38,15 +42,22 @@ export interface Signs {
 
 export type Diversion = Sending | 'clogged' | 'paused';
 
-/** It keeps no state and no world, because copies of a run share it. */
+/**
+ * Watches a run for the effect of one statement. For example, the probe of `cut 0 -> 1` succeeds when the cut
+ * stops a message, and warns if the link heals first. A probe must keep neither mutable state nor a world,
+ * because copies of a run share it.
+ */
 export interface Probe {
-  /** True ends the probe. So does a remark, which says how the statement did something else than it appears to. */
+  /**
+   * Event handlers. False keeps the probe open, true closes it as a success, and a remark closes it with a
+   * warning.
+   */
   readonly on: { readonly [K in keyof Signs]?: (world: World, sign: Signs[K]) => boolean | Remark };
-  /** Whether the fault is in effect. By default, it is to the end. */
+  /** Whether the fault is still active. Default: until the end of the test. */
   readonly lasts?: (world: World) => boolean;
-  /** Whether it needs no messages yet, which saves time. */
+  /** Whether the probe can do without message events for now, which keeps the simulator on its fast path. */
   readonly sleeps?: (world: World) => boolean;
-  /** The remark if no sign has ended it. A statement needs such a probe to succeed in only one of its executions. */
+  /** The warning if no handler closes the probe. It is dropped if any execution of the statement took effect. */
   readonly otherwise?: (world: World) => Remark;
 }
 

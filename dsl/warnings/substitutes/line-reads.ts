@@ -1,4 +1,4 @@
-// Which values of which nodes a line reads, as far as the host or the mirror can supply them.
+// Finds the node values that a line reads and that Whitewater may have supplied in place of the library.
 
 import { nodeProperty } from '../../conditions/properties.ts';
 import { isMarked, isOfCluster } from '../../conditions/readings.ts';
@@ -39,7 +39,7 @@ export function readsOf(action: Action, test: TestCase): readonly LineRead[] {
   }
 }
 
-/** `wanted`: the value that the line asks for. */
+/** The reads of a condition. `wanted` is the truth value with which the line passes. */
 function ofCondition(condition: Condition, wanted: boolean): readonly LineRead[] {
   if ('terms' in condition) return condition.terms.flatMap((term) => ofCondition(term, wanted));
   if (condition.kind === 'not') return ofCondition(condition.term, !wanted);
@@ -66,7 +66,10 @@ function named(name: string, nodes: Operand | null): readonly LineRead[] {
   return (VALUE_STAND_INS[name] ?? []).map((standIn) => ({ nodes, standIn }));
 }
 
-/** A value that is stored or printed has no verdict to compare, so any correction counts. */
+/**
+ * The reads of a value that is stored or printed. There is no verdict to compare, so any correction of the
+ * commit index gets a note.
+ */
 function copied(name: string, nodes: Operand | null): readonly LineRead[] {
   return name === 'commitIndex' ? [{ nodes, standIn: correctedCommit }] : named(name, nodes);
 }

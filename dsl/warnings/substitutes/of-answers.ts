@@ -1,4 +1,4 @@
-// Requests and orders whose outcome comes from the host, and not from the library under test.
+// Notes on requests and operations whose outcome comes from the host, and not from the library under test.
 
 import type { Refusal } from '../../../core/client/index.ts';
 import { NOBODY } from '../../../core/index.ts';
@@ -9,10 +9,13 @@ import type { Scope } from '../../run/scope.ts';
 import type { Action } from '../../syntax/ast.ts';
 import { type Remark, substitute } from '../warning.ts';
 
-/** These errors repeat the library's status or its words. */
+/** Errors that only pass on the library's status or its own rejection, and so need no note. */
 const OF_LIBRARY: readonly string[] = ['not-leader', 'refused'];
 
-/** A request has ended with `error`, and `refusal` is the last that it got. */
+/**
+ * A note if the host produced or inferred the `error` that a request ended with. `refusal` is its last
+ * rejection.
+ */
 export function ofRefusal(
   { statement, allowed = [] }: Place,
   error: string,
@@ -24,7 +27,7 @@ export function ofRefusal(
   if (origin === undefined || (reason !== error && reason !== 'refused')) return undefined;
   if ('because' in origin) return rejectedByHost(reason, origin.because);
   if (OF_LIBRARY.includes(reason) || origin.words === reason) return undefined;
-  // Such a line takes the rejection under either name.
+  // A line that allows both the inferred error and the generic `refused` does not depend on the inference.
   const takesBoth = allowed.includes(reason) && allowed.includes('refused');
   if (statement.action.kind === 'allowError' && takesBoth) return undefined;
   return substitute(
@@ -33,7 +36,7 @@ export function ofRefusal(
   );
 }
 
-/** By statement: the error with which the host rejects an order that it does not pass on, and why. */
+/** By statement: the error that the host returns when it does not call the library, and the explanation. */
 const NOT_PASSED_ON: Partial<Record<Action['kind'], readonly [error: string, because: string]>> = {
   campaign: ['leads-already', 'the host tells no leader to campaign'],
   stepDown: ['not-leader', 'the host tells only a leader to step down'],
@@ -47,7 +50,10 @@ export function ofRejectedOrder({ kind }: Action, error: string): Remark | undef
   return rejection?.[0] === error ? rejectedByHost(...rejection) : undefined;
 }
 
-/** An order has just counted as carried out. */
+/**
+ * A note if a node was told to step down or forget its leader, and the line passed although the library did
+ * not.
+ */
 export function ofAcceptedOrder(action: Action, scope: Scope): Remark | undefined {
   if (action.kind !== 'stepDown' && action.kind !== 'forgetLeader') return undefined;
   const { world } = scope;

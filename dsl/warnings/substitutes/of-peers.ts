@@ -1,4 +1,4 @@
-// Nodes that end up with other peers than their line names.
+// Probes that warn if a node ends up with another source or partition group than its line names.
 
 import { endpointName, type World } from '../../../sim/index.ts';
 import { namedNodes } from '../../run/actions/members.ts';
@@ -8,7 +8,7 @@ import { operandText } from '../../syntax/operands.ts';
 import type { Probe } from '../effects/probe.ts';
 import { type Remark, substitute } from '../warning.ts';
 
-/** A read-only peer turns to another source before the named one has answered. */
+/** Warns if a read-only peer switches to another source before the named one has responded. */
 export function otherSource(node: Operand, to: Operand, scope: Scope): readonly Probe[] {
   const [peer] = namedNodes(node, scope);
   const [source] = namedNodes(to, scope);
@@ -29,8 +29,9 @@ export function otherSource(node: Operand, to: Operand, scope: Scope): readonly 
 }
 
 /**
- * Of two groups of a partition that match a node, the later one counts. That is the point of
- * `partition all | 0`, but takes n2 from its own group in `partition 2 | followers`.
+ * Warns if a node is named alone in one group of a partition, but a later group also matches it, and wins.
+ * That rule is intended in `partition all | 0`, but takes n2 out of its own group in
+ * `partition 2 | followers`.
  */
 export function otherGroup(
   groups: readonly (readonly Operand[])[],

@@ -1,4 +1,4 @@
-// Requests that another node answers, and reads that take another method, than their line names.
+// Probes that warn if a request is served by another node, or a read by another method, than its line names.
 
 import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
 import { endpointName, isSameRequest, type Server, type World } from '../../../sim/index.ts';
@@ -7,18 +7,18 @@ import { nodesOf, numberOf, type Scope } from '../../run/scope.ts';
 import type { Probe, Signs } from '../effects/probe.ts';
 import { type Remark, substitute } from '../warning.ts';
 
-/** A client follows a redirect, or asks the next node when the named one is silent. */
-export function otherNode(said: Request, scope: Scope, isStale = false): readonly Probe[] {
-  if (said.to === null || !said.redirects) return [];
-  const [named] = nodesOf(said.to, scope);
-  const own = nextRequest(said, scope);
+/** Warns if another node than the named one responds, after a redirect or a retry. */
+export function otherNode(fields: Request, scope: Scope, isStale = false): readonly Probe[] {
+  if (fields.to === null || !fields.redirects) return [];
+  const [named] = nodesOf(fields.to, scope);
+  const own = nextRequest(fields, scope);
   const ended = (_: World, { request, answeredBy }: Signs['ended']): boolean | Remark => {
     if (!isSameRequest(request, own)) return false;
     return (
       answeredBy === named || answeredBy === NOBODY || answeredInstead(answeredBy, named, isStale)
     );
   };
-  // A write that the named node has accepted has got that node, even if the next leader completes it.
+  // A write that the named node accepted needs no warning, even if the next leader completes it.
   const isAccepted = (world: World): boolean => {
     const { proposals, unplaced } = world.node(named);
     return [proposals, unplaced].some((waiting) =>
@@ -41,9 +41,9 @@ function answeredInstead(by: NodeId, named: NodeId, isStale: boolean): Remark {
   );
 }
 
-/** A lease read falls back to ReadIndex, or a library with leases uses them for every read. */
-export function otherMethod(said: Request, named: 'index' | 'lease', scope: Scope): Probe {
-  const own = nextRequest(said, scope);
+/** Warns if a lease read falls back to ReadIndex, or if a ReadIndex read is served under a lease. */
+export function otherMethod(fields: Request, named: 'index' | 'lease', scope: Scope): Probe {
+  const own = nextRequest(fields, scope);
   return {
     on: {
       readAllowed: (world, { server, read }) => {
@@ -68,7 +68,8 @@ function unusedLease({ checks }: World, server: Server, request: RequestId): Rem
       `used no lease, because \`leaseReads\` is off on ${name}`,
       'start the cluster `with leaseReads on`',
     );
-  // A library does not report its lease. A delay alone may be due to its disk.
+  // Libraries do not report their leases, and a slow disk can also delay a read. So warn only if the read was
+  // delayed and a quorum has confirmed the leader since.
   if (core?.role.kind !== 'leader' || checks.staleReads.isAtOnce(server)) return false;
   const start = checks.reads.startOf(request);
   if (start === undefined || !checks.reads.isConfirmed(core, start)) return false;
@@ -79,7 +80,7 @@ function unusedLease({ checks }: World, server: Server, request: RequestId): Rem
 }
 
 /** The id of the request that a statement is about to make. */
-function nextRequest(said: Request, scope: Scope): RequestId {
-  const client = numberOf(said.client, scope);
+function nextRequest(fields: Request, scope: Scope): RequestId {
+  const client = numberOf(fields.client, scope);
   return { client, sequence: (scope.world.clients.get(client)?.newestSequence ?? 0) + 1 };
 }

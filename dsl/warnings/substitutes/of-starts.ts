@@ -1,4 +1,5 @@
-// Starts that the simulated host prevents, so that the Raft under test never sees the node's disk.
+// Probes that warn if the host blocks a restart, as for a wiped or corrupt disk, which the library then never
+// sees.
 
 import type { NodeId } from '../../../core/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
@@ -11,7 +12,7 @@ import type { TestCase } from '../../syntax/test-case.ts';
 import type { Probe } from '../effects/probe.ts';
 import { type Remark, substitute } from '../warning.ts';
 
-/** Nodes are to start now, or after a delay. */
+/** Warns if the host blocks the start of a selected node, which is due now or after `delay`. */
 export function keptOut(
   selectors: readonly Operand[],
   delay: Operand | null,
@@ -21,7 +22,7 @@ export function keptOut(
   return selectors.flatMap((one) => nodesOf(one, run)).map((id) => nextStart(id, ticks, run));
 }
 
-/** Nodes stop, and with a `for` are to start again. */
+/** Warns if the host blocks the restart at the end of a crash or shutdown with `for N`. */
 export function keptOutAfterStop(
   { nodes, duration }: { readonly nodes: readonly Operand[]; readonly duration: Operand | null },
   run: Run,
@@ -29,20 +30,21 @@ export function keptOutAfterStop(
   return duration === null ? [] : keptOut(nodes, duration, run);
 }
 
-/** All stopped nodes are to start. After a random run, the test cannot know which have lost data. */
+/**
+ * Warns if the host blocks the start of any stopped node. Not after a random run, which may have damaged any
+ * disk.
+ */
 export function anyKeptOut(run: Run): readonly Probe[] {
   if (run.state.randomRuns > 0) return [];
   return run.world.nodes.filter(({ core }) => core === null).map(({ id }) => nextStart(id, 0, run));
 }
 
-/** Watches the start of a node within so many ticks, from now or from when it stops. */
+/** Watches the node's next start, which is due within `ticks` ticks from now or from when the node stops. */
 function nextStart(id: NodeId, ticks: number, run: Run): Probe {
   const { incarnation } = run.world.node(id);
-  const {
-    variables,
-    world: { now },
-    state: { test },
-  } = run;
+  const { variables } = run;
+  const { now } = run.world;
+  const { test } = run.state;
   const state = (world: World): boolean | Remark => {
     const server = world.node(id);
     if (server.incarnation === incarnation) return false;
@@ -61,7 +63,7 @@ function nextStart(id: NodeId, ticks: number, run: Run): Probe {
   return { on: { state }, lasts };
 }
 
-/** Undefined if the host does not keep the node out. */
+/** A hint for a node that the host refuses to start. Undefined for any other node. */
 function hintFor({ id, condition, disk }: Server): string | undefined {
   if (condition === 'wiped')
     return 'start the cluster `with unsafe rejoin` to run the node on its empty disk';
@@ -72,14 +74,17 @@ function hintFor({ id, condition, disk }: Server): string | undefined {
     : `no Raft gets a record with a wrong checksum, so expect that with \`check ${id}.state is corrupt\``;
 }
 
-/** A test with `check 1.state is wiped` says itself that the node stays out. */
+/**
+ * The states that the test's checks expect of the node. With `check 1.state is wiped`, a blocked start is
+ * intended.
+ */
 function expectedStates(id: NodeId, test: TestCase, scope: Scope): readonly string[] {
   return requiredPredicates(test).flatMap((predicate) => {
     if (predicate.kind !== 'compare') return [];
     const { selector, names, comparison, right } = predicate;
     if (names[0]?.text.toLowerCase() !== 'state' || comparison !== 'is' || right.kind !== 'word')
       return [];
-    // A node that is out has no role to name it by.
+    // A node that did not start has no role, so a check on a role cannot be about it.
     const isRole = selector.kind === 'word' && !/^(?:n\d+|all)$/i.test(selector.text);
     return !isRole && namedNodes(selector, scope).includes(id) ? right.text.toLowerCase() : [];
   });

@@ -1,12 +1,12 @@
-// Properties and events that the host or the mirror supplies, where the library under test has reported
-// something else or nothing.
+// Notes on properties and events whose value Whitewater supplies, because the library under test reports
+// another value or none.
 
 import type { Options } from '../../../core/index.ts';
 import { designOf, type Server, type StandIns, type World } from '../../../sim/index.ts';
 import { OPTION_NAMES } from '../../conditions/properties.ts';
 import { type Remark, substitute } from '../warning.ts';
 
-/** Says how a node's value is not the library's own. Undefined if it is. */
+/** Returns a note if Whitewater has supplied a node's value, and undefined if the value is the library's own. */
 export type ValueStandIn = (server: Server, world: World) => Remark | undefined;
 
 const OWN_VALUE = 'let the adapter report the library’s value in `own`';
@@ -19,19 +19,20 @@ export const correctedCommit: ValueStandIn = (server, world) => {
   const own = standInsAt(server, world)?.commitIndex;
   const { core, name } = server;
   if (own === undefined || core === null) return undefined;
-  const because =
-    own < core.commitIndex
-      ? 'its snapshot or its applied entries reach that far'
-      : own > core.log.lastIndex
-        ? 'its log ends there'
-        : 'the report takes effect only with a later call';
+  let because = 'the report takes effect only with a later call';
+  if (own < core.commitIndex) because = 'its snapshot or its applied entries reach that far';
+  else if (own > core.log.lastIndex) because = 'its log ends there';
   return substitute(
     `depends on a corrected commit index: in tick ${world.now}, the library reports ${own} on ${name}, and Whitewater counts ${core.commitIndex}, because ${because}`,
     OWN_VALUE,
   );
 };
 
-/** The remark about the first node whose own commit index, with those before it, gives `ask` another answer. */
+/**
+ * Returns a note if the result of `ask` depends on a commit index that Whitewater has corrected. To find out,
+ * it temporarily puts back the library's own indexes, node by node, and names the node at which the result
+ * flips.
+ */
 export function decisiveCommit(world: World, ask: () => boolean): Remark | undefined {
   const corrected = world.nodes.flatMap((server) => {
     const own = standInsAt(server, world)?.commitIndex;
@@ -154,7 +155,7 @@ const guessedRejection: ValueStandIn = (server, world) => {
   );
 };
 
-/** By the name of a property or an event. `decisiveCommit` covers all that follows from the commit index. */
+/** The substitutions that can affect each property or event. `decisiveCommit` handles the commit index. */
 export const VALUE_STAND_INS: Readonly<Partial<Record<string, readonly ValueStandIn[]>>> = {
   state: [stoppedByHost, heldBack],
   term: [lastReportedTerm, heldBack],
@@ -176,7 +177,7 @@ export const VALUE_STAND_INS: Readonly<Partial<Record<string, readonly ValueStan
   'transfer-started': [assumedTransfer],
 };
 
-/** Without a log, "has not committed" only says "has not applied". */
+/** If the adapter does not report its log, `has not committed` can only check that a command is not applied. */
 export const unseenCommit: ValueStandIn = ({ hasOpaqueDisk }) => {
   if (!hasOpaqueDisk) return undefined;
   return substitute(

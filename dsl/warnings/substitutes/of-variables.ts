@@ -1,4 +1,5 @@
-// A variable with several nodes where a statement takes one. Only the run knows how many `let` has stored.
+// Warns if a statement takes one node, but gets a variable with several. Only the run knows what `let` has
+// stored.
 
 import { endpointNames } from '../../../sim/index.ts';
 import { namedNodes } from '../../run/actions/members.ts';

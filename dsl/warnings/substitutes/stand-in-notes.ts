@@ -1,5 +1,5 @@
-// The lines of a run that depend on an answer which Whitewater gave in the place of a library. Their notes
-// fail no strict run, because the same line may test what it says on the next library.
+// Notes the lines that depend on a value or response which Whitewater supplied in place of the library. These
+// notes never fail a strict run, because the same line may be a sound test of another library.
 
 import type { Ended } from '../../../core/client/index.ts';
 import { holds } from '../../conditions/evaluate.ts';
@@ -38,18 +38,18 @@ export class StandInNotes {
     return [...this.noted.values()].filter(({ place }) => !isKept(place, this.state.test));
   }
 
-  /** Call it after a statement. `action` may be the one after the colon of the statement at `place`. */
+  /** Call after each statement. `action` may be nested in the statement at `place`, as after `expect error`. */
   acted(place: Place, action: Action, problem: Problem | undefined): void {
     if (!this.isOpen(place) || ('isForCore' in action && action.isForCore === true)) return;
     if (problem !== undefined) {
-      // Otherwise the line fails, and says what it needs.
+      // Note a rejection only on a line that allows errors. Any other line fails with its own explanation.
       if (place.allowed !== undefined)
         this.add(place, ofRejectedOrder(action, problem.refusal ?? ''));
     } else if (action.kind === 'check' || !('condition' in action))
       this.add(place, ofAcceptedOrder(action, this.scopeOf(place)) ?? this.ofValues(place, action));
   }
 
-  /** Call it whenever a wait has looked at the cluster. */
+  /** Call each time that a wait has evaluated its condition. */
   waited(place: Place, answer: 'waiting' | 'over' | Problem): void {
     const { action } = place.statement;
     if (!('condition' in action) || !this.isOpen(place)) return;
@@ -107,7 +107,7 @@ export class StandInNotes {
     const { kind, condition } = action;
     const scope = this.scopeOf(place);
     const asker = kind === 'check' || kind === 'always' || kind === 'never' ? kind : 'eventually';
-    // To read a node that has yet to join makes room for it, and a note must not change the run.
+    // Evaluating a node that has not joined yet would create it, and a note must not change the run.
     const exists = (nodes: Operand): boolean =>
       namedNodes(nodes, scope).every((id) => id < scope.world.nodes.length);
     return decisiveCommit(
