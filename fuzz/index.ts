@@ -1,7 +1,9 @@
-// Random runs. A seed determines the profile of a run, and with it a stream of statements.
-// `RandomRun` is one run, `createRandomPort` generates for `run random`, `Hunt` looks for planted
-// bugs, and `Shrinker` makes what fails small. `SurveyRun` finds the moments of a written test, and
-// `Variants` repeats it with one more fault at each. `editedScenarios` and `relatedRuns` go further from it.
+// The fuzzer. A seed determines a run's profile, and with it a stream of statements.
+//
+// - `RandomRun` is one such run, and `createRandomPort` generates the statements of `run random`.
+// - `Hunt` searches for a planted bug, and `Shrinker` minimizes a failing test.
+// - `SurveyRun` finds the moments at which a fault can hit a written test, and `Variants` adds one at each.
+// - `editedScenarios` and `relatedRuns` derive similar tests from a scenario.
 
 export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';
 export { type Dice, streamsOf } from './generate/dice.ts';

@@ -1,5 +1,6 @@
-// Faults at the steps of Raft: of a vote, log repair, a membership change, a snapshot, a transfer, a read or a start. A run
-// watches for these events during all of its other faults. Any fault can follow any event, on its node or on a peer.
+// Faults that are aimed at a protocol event: a step of a vote, log repair, membership change, snapshot,
+// transfer, read or start. The run watches for these events during all its other faults. Any fault can follow
+// any event, on the event's node or on a peer.
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { type NodeEvent, type NodeEventKind, presumedLeader } from '../../sim/index.ts';
@@ -26,7 +27,10 @@ import { partialWritesOf } from './host-faults.ts';
 import { outsidersOf, reconfigurations } from './operations.ts';
 import { callAt } from './own-operations.ts';
 
-/** How often an event gets a fault, in percent. The rarer an event is, the higher that is, so that all get a similar share. */
+/**
+ * The chance that an event triggers a fault, in percent. Rare events have a higher one, to get a similar
+ * share.
+ */
 const PERCENTS: Partial<Record<NodeEventKind, number>> = {
   'campaign-started': 1,
   'term-raised': 1,
@@ -53,7 +57,7 @@ const PERCENTS: Partial<Record<NodeEventKind, number>> = {
   'node-started': 6,
 };
 
-/** The message that is on its way after an event. */
+/** The kind of message that is in flight right after each event. */
 const MESSAGES: Partial<Record<NodeEventKind, string>> = {
   'vote-requested': 'vote-request',
   'vote-granted': 'vote-response',
@@ -61,19 +65,19 @@ const MESSAGES: Partial<Record<NodeEventKind, string>> = {
   'timeout-now-sent': 'timeout-now',
 };
 
-/** The factor for a node that is in the middle of a write, since that is over so soon. */
+/** Multiplies the chance of a fault while the node has a disk write pending, because that window is short. */
 const WRITING_FACTOR = 2;
 
-/** What is done at an event, and what follows so that the harm shows. */
+/** The reaction to an event: `lines` run at once, and later steps try to expose any damage. */
 export interface Strike {
   readonly lines: readonly string[];
-  /** Follows the statement that is running. */
+  /** Runs right after the current statement. */
   readonly next?: Step;
-  /** Follows the fault or sequence that is running. */
+  /** Runs after the current fault sequence. */
   readonly sequel: Step;
 }
 
-/** Null for most events. */
+/** Draws a fault or request to inject at this event. Returns null for most events. */
 export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   const { dice, world } = context;
   const { kind, node } = event;
@@ -82,10 +86,10 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   const call = kind === 'node-crashed' ? null : callAt(context, node, factor * percent);
   if (call !== null) return { lines: [call], sequel: null };
   if (!dice.chance(factor * percent)) {
-    // A read disturbs nothing, so it can meet far more steps than a fault.
-    const isRead = kind !== 'read-requested' && kind !== 'node-crashed';
+    // No fault this time, but perhaps a read. Reads do not disturb the run, so they can be far more frequent.
+    const mayRead = kind !== 'read-requested' && kind !== 'node-crashed';
     const isLeader = world.node(node).state === 'leader';
-    return isRead && dice.chance(isLeader ? 4 * percent : percent)
+    return mayRead && dice.chance(isLeader ? 4 * percent : percent)
       ? { lines: [readFrom(context, node)], sequel: null }
       : null;
   }
@@ -94,20 +98,20 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
     return { lines, sequel: null };
   }
   const peer = peerOf(context, event);
-  // The receiver of a message has yet to act on it, so its first write can fail.
+  // If the event sent a message, prefer the receiver, whose first write for that message can still fail.
   const isOnPeer = dice.chance(event.peer === NOBODY ? 25 : 55);
   const [id, other] = isOnPeer ? [peer, node] : [node, peer];
   const request = dice.chance(35) ? [operation(context, node, peer)] : [];
   const fault = request.length > 0 && dice.chance(40) ? [] : faultOn(context, event, id, other);
   return {
     lines: [...request, ...fault],
-    // This check runs on a copy, so it can see the fault at work without ending it.
+    // The recovery check runs on a copy of the cluster, so the fault stays active in the real run.
     next: dice.chance(12) && [burst(1), 'tick 4', recoveryAround(id)],
     sequel: dice.chance(40) && exposure(dice.pick([id, node])),
   };
 }
 
-/** The other party of a step: the receiver of its message, or the leader, or else any node. */
+/** The other node that an event involves: the receiver of its message, the leader, or else any node. */
 function peerOf(context: Context, { node, peer }: NodeEvent): NodeId {
   const { dice, world } = context;
   const leader = presumedLeader(world)?.id ?? node;
@@ -117,14 +121,17 @@ function peerOf(context: Context, { node, peer }: NodeEvent): NodeId {
   return leader !== node || others.length === 0 ? leader : dice.pick(others);
 }
 
-/** Each fault ends by itself, so that the interrupted sequence can go on. */
+/**
+ * Draws the lines of a fault on node `id`. Each fault ends by itself, so the interrupted sequence can
+ * continue.
+ */
 function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId): readonly string[] {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const timeout = timeoutOf(context);
-  const lasting = `for ${dice.pick([2, timeout, 2 * timeout, 4 * timeout])}`;
+  const duration = `for ${dice.pick([2, timeout, 2 * timeout, 4 * timeout])}`;
   const isWriting = world.node(id).disk.pending.length > 0;
-  // One request may take several writes. So many of them succeed before the fault.
+  // One request may take several disk writes. Let up to two of them complete before the fault.
   const writes = Array<string>(isWriting ? dice.pick([0, 0, 1, 1, 2]) : 0).fill(
     `disk ${id} completes 1 write`,
   );
@@ -134,9 +141,12 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
   const link = dice.pick([`from ${id} to ${other}`, `from ${other} to ${id}`]);
   const parts = partialWritesOf(context, world.node(id));
   const message = MESSAGES[event.kind] ?? '';
-  // What a step is about fails more often than the rest of the storage.
+  // Favour storage errors that fit the event: of snapshots during a snapshot, and of the log during log
+  // repair.
   const isOfSnapshot = event.kind.startsWith('snapshot');
   const isOfRepair = ['append-refused', 'log-truncated', 'snapshot-sent'].includes(event.kind);
+  const writeErrorWeight = isOfRepair ? 16 : 6;
+  const readErrorWeight = isOfRepair ? 8 : 2;
   return dice.weighted<readonly string[]>([
     [
       [
@@ -155,26 +165,26 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
     [[`crash ${id} before next sync for ${dice.pick([1, 3, timeout])}`], 1],
     [
       [...writes.slice(1), `disk ${id} fails next write${stored}`],
-      can.has('write-errors') ? (isOfRepair ? 16 : 6) : 0,
+      can.has('write-errors') ? writeErrorWeight : 0,
     ],
-    [[`disk ${id} fails next read`], can.has('read-errors') ? (isOfRepair ? 8 : 2) : 0],
+    [[`disk ${id} fails next read`], can.has('read-errors') ? readErrorWeight : 0],
     [
       [`disk ${id} fails next snapshot ${dice.pick(['save', 'load', 'load'])}`],
       can.has('snapshot-errors') && isOfSnapshot ? 8 : 0,
     ],
     // On a slow disk, each of the following writes becomes a separate step that a fault can hit.
     [[`disk ${id} slow ${dice.pick([1, 2, 4, timeout])} for ${2 * timeout}`], 2],
-    [[`disk ${id} full ${lasting}`], 2],
-    [[`pause apply on ${id} ${lasting}`], 1],
-    [[`pause ${id} ${lasting}`], 3],
-    [[`isolate ${id} ${lasting}`], 5 * links],
-    [[`cut ${id} ${dice.pick(['->', '<->'])} ${group(dice.some(rest))} ${lasting}`], 2 * links],
+    [[`disk ${id} full ${duration}`], 2],
+    [[`pause apply on ${id} ${duration}`], 1],
+    [[`pause ${id} ${duration}`], 3],
+    [[`isolate ${id} ${duration}`], 5 * links],
+    [[`cut ${id} ${dice.pick(['->', '<->'])} ${group(dice.some(rest))} ${duration}`], 2 * links],
     [[`drop next ${link}`], 2 * links],
     [[`delay next ${link} by ${dice.between(timeout, 5 * timeout)}`], 2 * links],
   ]);
 }
 
-/** An error at a node's next access of any kind that can fail. */
+/** Makes the node's next read, write or snapshot load fail, among those that the adapter supports. */
 function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
   const { can } = world.raft.about;
   const own = world.node(id).disk;
@@ -191,7 +201,10 @@ function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
   return accesses.length > 0 ? [`disk ${id} fails next ${dice.pick(accesses)}`] : [];
 }
 
-/** Brings about the rare steps in the plainest way, so that a run has them whatever other kinds it has drawn. */
+/**
+ * Provokes a log repair, a snapshot installation or a failed write, so that aimed faults have these rare
+ * events to hit.
+ */
 export function rareSteps(context: Context): Step {
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
@@ -230,11 +243,11 @@ function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Ste
     'settle',
     election(others, 85),
     dice.chance(75) ? progress : outrun(id),
-    // A further leader knows nothing yet about the log of the isolated node.
+    // Sometimes elect yet another leader, which knows nothing about the isolated node's log.
     dice.chance(20) && election(others, 85),
     dice.weighted<Step>([
       [[slowDisk(context, id), heal], 2],
-      // The node first reads its storage before any event, so the error is injected in advance.
+      // The node reads its storage before it raises any event to aim at, so inject the error in advance.
       [[`disk ${id} fails next read`, heal], can.has('read-errors') ? 8 : 0],
       [afterTruncation, 3],
       [betweenWrites(id, heal), 1],
@@ -246,7 +259,7 @@ function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Ste
 
 function snapshotInstallation(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
   const { dice } = context;
-  // A learner can show fewer kinds of damage, because it neither votes nor leads.
+  // Prefer a voter. A learner neither votes nor leads, so less of its damage would show.
   const id = dice.pick((dice.chance(80) && leaderAndVoters(context)?.voters) || others);
   const timeout = timeoutOf(context);
   const heal = `heal ${id}`;
@@ -271,7 +284,7 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
     outrun(id),
     burst(1),
     arrival,
-    // The leader may give up on that request, and send it again.
+    // Often wait long enough for the leader to time out and resend the snapshot.
     wait(context, [0, timeout, timeout, 2 * timeout]),
     dice.weighted<Step>([
       [`snapshot ${id}`, 5],
@@ -291,7 +304,7 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
   ];
 }
 
-/** Waits for a node's next event of a kind while there is a leader, but at most so many ticks. */
+/** Waits for the node's next event of this kind, for at most `ticks` ticks. Stops early if there is no leader. */
 function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
   const count = ({ world }: Context): number => {
     const counts: ReadonlyMap<NodeEventKind, number> = world.node(id).eventCounts;
@@ -303,7 +316,7 @@ function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
   };
 }
 
-/** A leader cannot store what it was asked for, and may still have it in memory when it leads again. */
+/** Fails the leader's write of a request. The node may still have the entry in memory when it leads again. */
 function failedOperation(context: Context, id: NodeId, others: readonly NodeId[]): Step {
   const { dice, world } = context;
   const isChange = world.raft.about.can.has('changes') && dice.chance(65);
@@ -319,7 +332,10 @@ function slowDisk(context: Context, id: NodeId): Step {
   return context.dice.chance(70) && `disk ${id} slow 1 for ${3 * timeoutOf(context)}`;
 }
 
-/** A node has the time to catch up, until a leader's back-off is over. If it does not, a majority has to recover with it. */
+/**
+ * Gives a node time to catch up, allowing for the leader's back-off. If the node is still behind, checks that
+ * a majority which includes it can recover.
+ */
 function catchUp(context: Context, id: NodeId): Step {
   const hasCaughtUp = ({ world }: Context): boolean =>
     world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
@@ -334,7 +350,7 @@ function catchUp(context: Context, id: NodeId): Step {
   ];
 }
 
-/** A node leads, and has to hand all that it has stored to a new member. */
+/** Elects node `id` and adds a new member, so that the node must replicate everything that it has stored. */
 function newcomerOf(id: NodeId): Step {
   return (context) => {
     const newcomer = outsidersOf(context).at(0);

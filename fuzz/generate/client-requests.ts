@@ -1,4 +1,4 @@
-// What clients request in a random run, and what servers repeat for them.
+// Generates the client requests of a random run, and their retries.
 
 import { quoted } from '../../dsl/index.ts';
 import { type Context, ids, present, type Step } from './context.ts';
@@ -23,10 +23,10 @@ export function key({ dice, profile }: Context): string {
   return ['x', 'y', 'z'][dice.between(0, profile.keys - 1)] ?? 'x';
 }
 
-/** A command that only the log keeps. */
+/** A client sends an opaque command, which writes no key. */
 export function commands(context: Context): string {
   const { dice, newValue } = context;
-  // Commands of different sizes do not fit into one batch.
+  // Some commands are longer, so that batches reach their size limit.
   const size = dice.chance(15) ? `-${'long'.repeat(dice.between(1, 4))}` : '';
   return request(context, `sends ${newValue()}${size}`);
 }
@@ -35,7 +35,7 @@ export function writes(context: Context): string {
   return request(context, `writes ${key(context)} = ${context.newValue()}`);
 }
 
-/** A read. Lease and stale reads name a node, because others would refuse or redirect them. */
+/** A read. Lease and stale reads name a node, because others would reject or redirect them. */
 export function reads(by: 'index' | 'lease' | 'stale'): (context: Context) => string {
   const manner = { index: '', lease: ' by lease', stale: ' stale' }[by];
   return (context) => {
@@ -51,7 +51,7 @@ export function reads(by: 'index' | 'lease' | 'stale'): (context: Context) => st
   };
 }
 
-/** Compare and set, mostly from the value that the key has. A server has none, so it gets a delete or a put instead. */
+/** A compare-and-set that mostly expects the key's current value. Whole servers get a delete or put instead. */
 export function cas(context: Context): string {
   const { dice, world, newValue } = context;
   const { server } = world.raft.about;
@@ -61,7 +61,7 @@ export function cas(context: Context): string {
       : writes(context);
   const name = key(context);
   const value = presumedLeader(world)?.machine.valueOf(name) ?? '';
-  // The scenario may have written any text before the random run.
+  // Quote a value that the generator did not write: the scenario may have stored any text before `run random`.
   const current = /^v[\w-]+$/.test(value) ? value : quoted(value);
   const expected = value === '' || dice.chance(20) ? 'v0' : current;
   return request(context, `cas ${name} from ${expected} to ${newValue()}`);
@@ -77,7 +77,7 @@ export function retries({ dice, world, profile }: Context): Step {
   return able.length > 0 && `client ${dice.pick(able)} retries`;
 }
 
-/** It ends by itself, because each request costs as much as several idle ticks. */
+/** Keeps clients busy for a limited time, because each request costs as much CPU as several idle ticks. */
 export function steadyLoad({ dice }: Context): string {
   return `keep ${dice.between(2, 4)} clients busy for ${dice.pick([20, 40, 80, 150])}`;
 }

@@ -1,5 +1,5 @@
-// Some runs end with a restart of all nodes from their snapshots. Then no node can make up for what another has failed to
-// restore, and no log entry can make up for a snapshot.
+// Some runs end by compacting and restarting all nodes at once. If a snapshot fails to restore some state,
+// neither another node nor the log can then hide that.
 
 import { type Context, group, ids, isOn, running, type Step } from './context.ts';
 import { timeoutOf } from './fault-sequences/parts.ts';

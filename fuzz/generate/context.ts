@@ -1,4 +1,4 @@
-// What a fault looks at when it chooses its steps, and which nodes it may affect.
+// The inputs and outputs of fault generators, and helpers that choose nodes for them.
 
 import { membersOf, type NodeId } from '../../core/index.ts';
 import type { RandomFault } from '../../dsl/index.ts';
@@ -7,7 +7,10 @@ import type { Dice } from './dice.ts';
 import type { Profile } from './profile.ts';
 import { tuningOf } from './tuning.ts';
 
-/** Everything a fault may look at. Faults change nothing themselves: they answer with steps. */
+/**
+ * The inputs of a fault generator. A generator must only read `world`, and take all randomness from `dice`. It
+ * acts by returning scenario lines, so that the recorded lines alone reproduce the run.
+ */
 export interface Context {
   readonly world: World;
   readonly dice: Dice;
@@ -17,12 +20,17 @@ export interface Context {
 }
 
 /**
- * What happens next: a line of the language, or several steps in a row. A function chooses its
- * steps when all earlier ones have been carried out. Null and false do nothing.
+ * What a fault generator returns: a scenario line, or a list of steps to run in order. Null and false do
+ * nothing.
+ *
+ * A function is called only once all earlier steps have run, with a new context (often named `later`). In
+ * `['crash 0', 'tick 30', (later) => …]`, it sees the cluster after those 30 ticks. All other steps draw while
+ * the list is built, even alternatives that are not chosen. So reordering expressions, or making one lazy,
+ * changes the runs of existing seeds.
  */
 export type Step = string | null | false | readonly Step[] | ((context: Context) => Step);
 
-/** A fault or an operation. The result is null if the fault is not possible now. */
+/** Generates the steps of one fault or operation. Returns null or false if that is not possible now. */
 export type Fault = (context: Context) => Step;
 
 /** Nodes that were started at some time, in whatever condition they are. */
@@ -40,30 +48,29 @@ export function isOn({ profile }: Pick<Context, 'profile'>, fault: RandomFault):
   return profile.faults.some(([{ name }]) => name === fault);
 }
 
-/** Ids of nodes. */
 export function ids(servers: readonly Server[]): NodeId[] {
   return servers.map(({ id }) => id);
 }
 
-/** The leader, if it runs, and the other running nodes; null unless there are some of both. */
+/** The running leader, and the ids of the other running nodes. Null if either is missing. */
 export function leaderAndOthers(context: Context) {
   const leader = presumedLeader(context.world);
   if (leader?.isLive !== true) return null;
   const others = ids(running(context)).filter((id) => id !== leader.id);
   if (others.length === 0) return null;
-  // Removed nodes keep running, and a fault of theirs changes little.
+  // Prefer members. Removed nodes keep running, but a fault on one of them tests little.
   const members = membersOf(leader.core.configuration);
   const inside = others.filter((id) => members.includes(id));
   const prefersMembers = tuningOf(context.world).prefersMembers && inside.length > 0;
   return { leader, others: prefersMembers ? inside : others };
 }
 
-/** Several nodes where the language expects one value: `{0 1}`, or `0` for one alone. */
+/** Prints nodes as one operand of a statement: `{0 1}`, or `0` for a single node. */
 export function group(nodes: readonly NodeId[]): string {
   return nodes.length === 1 ? nodes.join() : `{${nodes.join(' ')}}`;
 }
 
-/** One of the running nodes, more often the leader; null when none runs. */
+/** Draws a running node to inject a fault on, with a bias towards the leader. Null if none runs. */
 export function victim(context: Context): NodeId | null {
   const leader = presumedLeader(context.world);
   if (leader?.isLive === true && context.dice.chance(35)) return leader.id;
@@ -71,7 +78,7 @@ export function victim(context: Context): NodeId | null {
   return alive.length === 0 ? null : context.dice.pick(alive).id;
 }
 
-/** Two different nodes; null when there are fewer. */
+/** Draws two different nodes, often including the leader. Null if there are fewer than two. */
 export function pair(context: Context): readonly [NodeId, NodeId] | null {
   const { dice, world } = context;
   const all = ids(present(context));

@@ -1,5 +1,6 @@
-// While a deposed leader still acts as one, a client writes to its successor, and another one turns to the old leader. That time
-// is short, and any fault can lead to it, so a run looks for it between all of its statements.
+// Provokes stale reads: while a deposed leader still acts as leader, one client writes to its successor and
+// another reads from the old leader. Any fault can open this short window, so the generator checks before
+// every statement.
 
 import { hasMajority, type Server, type World } from '../../sim/index.ts';
 import { key } from './client-requests.ts';
@@ -13,7 +14,10 @@ export function deposedLeader(world: World): Server | undefined {
   return world.nodes.find((server) => server !== leader && server.core?.role.kind === 'leader');
 }
 
-/** Whether the leader may be replaced before it notices that it has lost its quorum. Time then passes in short steps. */
+/**
+ * Whether a leader with check-quorum has lost its majority, and has not stepped down yet. The generator then
+ * waits in short steps, so as not to miss the time with two leaders.
+ */
 export function isLeaderCutOff(world: World): boolean {
   const leader = world.network.hasCuts ? world.leader() : undefined;
   if (leader?.isLive !== true || !leader.options.checkQuorum) return false;
@@ -54,7 +58,7 @@ export function requestsToBothLeaders(context: Context): Step {
       request(`reads ${name} stale from ${old.id}`),
     dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
     dice.chance(70) && 'settle',
-    // It learns of its successor from a heartbeat, and gets the next request before any entry.
+    // The old leader learns of its successor from a heartbeat, and gets a write before any new entry arrives.
     dice.chance(isStopped ? 70 : 25) && [
       `drop all append-request to ${old.id} with entries for ${timeout}`,
       `heal ${old.id}`,

@@ -1,9 +1,9 @@
-// Draws of the generator, derived from a stream, a decision and an ordinal. How much one decision
-// draws does not change what the next one draws.
+// The generator's random numbers. Each is a hash of the stream's salt, the decision's number and the draw's
+// position in that decision. So an extra draw in one decision does not shift the draws of the next.
 
 import { drawBetween, foldText, type Salt, saltOf } from '../../sim/index.ts';
 
-/** Dice by the name of their stream. Each stream is independent of the others. */
+/** Returns the random stream with a given name. Streams are independent of each other. */
 export type Streams = (name: string) => Dice;
 
 /**
@@ -15,7 +15,10 @@ export function streamsOf(seed: string, purpose: string): Streams {
   return (name) => new Dice(foldText(salt, name));
 }
 
-/** The dice of one stream. */
+/**
+ * A deterministic stream of random draws. Within a decision, the order of the calls determines their values,
+ * so that order must not change for a released edition.
+ */
 export class Dice {
   private readonly salt: Salt;
   private decision = 0;
@@ -25,7 +28,7 @@ export class Dice {
     this.salt = salt;
   }
 
-  /** Begins another decision. */
+  /** Moves to the first draw of the decision with this number. */
   at(decision: number): this {
     this.decision = decision;
     this.ordinal = 0;
@@ -60,12 +63,12 @@ export class Dice {
     throw new Error('a weighted draw needs a positive weight');
   }
 
-  /** At least one item, in the order of the list. */
+  /** A random subset with at least one item, in the order of the list. */
   some<T>(items: readonly T[]): T[] {
     return this.take(items, this.between(1, Math.max(1, items.length)));
   }
 
-  /** `count` items, in the order of the list. */
+  /** A random subset of `count` items, in the order of the list. */
   take<T>(items: readonly T[], count: number): T[] {
     const left = items.map((_, place) => place);
     for (let taken = 0; taken < count && left.length > 0; taken++) {

@@ -44,7 +44,7 @@ export interface FaultKind {
   readonly family: FaultFamily;
   /** How many runs use this kind, in percent. */
   readonly likelihood: number;
-  /** How often this kind occurs in these runs, compared with other kinds. */
+  /** How often this kind is drawn in a run that uses it, relative to the other kinds. */
   readonly weight: number;
   readonly choose: Fault;
   /** Whether this kind is several faults in a row. */
@@ -152,7 +152,10 @@ export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolea
   return since === undefined || !isNewer(since, edition.name);
 }
 
-/** Whether a kind is drawn for an implementation, or for an unknown one. */
+/**
+ * Whether runs of this edition draw the fault for an implementation. `about` is undefined if that is not
+ * known.
+ */
 export function isDrawnFor(
   about: Implementation | undefined,
   fault: RandomFault,
@@ -174,13 +177,13 @@ export function canDoFault(
   return typeof needs === 'function' ? needs(known, edition) : lackOf(needs, known) === undefined;
 }
 
-/** Whether the model and the stage of an implementation have room for a kind of fault. */
+/** Whether the implementation's fault model and stage allow this kind of fault. */
 export function isInModel(about: Implementation, fault: RandomFault): boolean {
   const { family, causes = CAUSED_BY_FAMILY[family] ?? [], needs = [] } = FAULT_RECORDS[fault];
   const isLater = (need: string): boolean =>
     stageLack(about, topicOfCapability(need)) !== undefined;
   if (about.stage !== undefined && typeof needs !== 'function' && needs.some(isLater)) return false;
-  // Options change while a node is down.
+  // This fault changes options across a restart, so the stage must include restarts.
   if (fault === 'other-options' && isBeyond(about, 'restarts')) return false;
   return !causes.some((caused) => leavesOut(about, caused));
 }
@@ -191,7 +194,6 @@ const CAUSED_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>>
   clients: ['clients'],
 };
 
-/** All kinds. */
 export const FAULT_KINDS: readonly FaultKind[] = RANDOM_FAULTS.map((name) => {
   const { family, likelihood, weight, isSequence = false } = FAULT_RECORDS[name];
   return { name, family, likelihood, weight, choose: CHOOSERS[name], isSequence };

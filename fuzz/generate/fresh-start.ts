@@ -6,7 +6,7 @@ import type { Context, Fault, Step } from './context.ts';
 import { recoveryWithoutLeader, withLeader } from './fault-sequences/parts.ts';
 import { outsidersOf } from './operations.ts';
 
-/** A sequence, after what it takes to give it a working leader. */
+/** Runs a fault sequence, often after repairing the cluster and electing a leader. */
 export function afterFreshStart(context: Context, sequence: Fault): Step {
   const { dice, profile, world } = context;
   const isRepaired = world.lastFaultAt > 0 && dice.chance(profile.freshStartPercent ?? 0);
@@ -14,12 +14,15 @@ export function afterFreshStart(context: Context, sequence: Fault): Step {
     const growth = isRepaired && regrowth(context);
     return growth ? [growth, sequence] : sequence(context);
   }
-  // A deadlock among a majority would go unnoticed once all nodes are back.
+  // Sometimes check a bare majority first, because its deadlock would go unnoticed once all nodes are back.
   const repair = [dice.chance(15) && recoveryWithoutLeader, 'calm', 'settle'];
   return [isRepaired && repair, withLeader(sequence)];
 }
 
-/** Removals are easier than additions, so long runs would end with one voter. */
+/**
+ * Grows the cluster back to three voters. Removals succeed more often than additions, so long runs would end
+ * with one.
+ */
 function regrowth(context: Context): Step {
   const { dice, world } = context;
   const { voters, learners } = newestConfiguration(world);

@@ -46,13 +46,13 @@ import { unlikeNodes } from './unlike-nodes.ts';
 const TRIES = 4;
 /** `run random until covered` ends after this many ticks in any case. */
 const COVERED_TICKS_MAX = 20_000;
-/** Such a run also ends after this many ticks without a new situation, because more will hardly follow. */
+/** `run random until covered` also ends after this many ticks without a new coverage point. */
 const NOTHING_NEW_TICKS = 2_000;
 
 /** The waits in which another fault may begin. `tick 1` is left out: it polls a condition. */
 const WAIT = /^(settle|tick (?!1$)\d+)$/;
 
-/** Ticks between two looks for the successor of a leader that is cut off. */
+/** While the leader is cut off, waits are split into steps of this many ticks, to notice a successor in time. */
 const SHORT_WAIT = 2;
 
 /** Called with the kind of every fault and operation that a random run carries out. */
@@ -85,7 +85,13 @@ export function createRandomPort(
   };
 }
 
-/** One random run. */
+/**
+ * Generates the statements of one random run. Whenever `queue` is empty, it makes a decision: it queues one
+ * fault or sequence, and a wait.
+ *
+ * Each stream of dice is positioned by a counter, such as `decisions`, before it draws. So the dice carry no
+ * state from one decision to the next, and `copy` needs only the queue, the counters and the flags.
+ */
 export class Generator implements RandomStream {
   private readonly order: RandomOrder;
   private readonly seed: string;
@@ -101,18 +107,18 @@ export class Generator implements RandomStream {
   private readonly aims: boolean;
   /** Events passed to `aimAt` so far. */
   private events = 0;
-  /** Decisions so far. */
+  /** How many times the generator has chosen a fault. Selects the draws for the current choice. */
   private decisions = 0;
-  /** Decisions so far that a step had put off. */
+  /** How many deferred steps (functions) have been called. Selects their draws. */
   private laterDecisions = 0;
-  /** Statements so far. */
+  /** How many lines and waits have been taken from the queue. */
   private statements = 0;
-  /** Values that clients were given to write so far. */
+  /** How many unique values have been generated for client writes. */
   private values = 0;
   /** The steps to come. A number is a tick to wait for. */
   private queue: (Step | number)[] = [];
   private hasEnded = false;
-  /** The last term whose leader has met a deposed one. */
+  /** The last term in which requests were queued for both the leader and a deposed leader. */
   private successorTerm = 0;
   /** The last term whose leader was cut off. */
   private cutOffTerm = 0;
@@ -122,7 +128,7 @@ export class Generator implements RandomStream {
    * aimed fault may do so, or added steps could lead to further ones for ever.
    */
   private hasSequel = false;
-  /** Situations covered so far, and the time of the last new one. */
+  /** How many coverage points the run has reached. `coveredAt` is the tick of the last new one. */
   private covered = 0;
   private coveredAt: number;
 
@@ -157,30 +163,30 @@ export class Generator implements RandomStream {
 
   aimAt(event: NodeEvent, world: World): readonly Statement[] {
     this.events += 1;
-    const strike = strikeAt(this.context(world, this.aim.at(this.events)), event);
-    if (strike === null) return [];
+    const aimedFault = strikeAt(this.context(world, this.aim.at(this.events)), event);
+    if (aimedFault === null) return [];
     const { about } = world.raft;
     const { action: when, span } = statementOf(`when event ${event.kind} on ${event.node}: calm`);
     if (when.kind !== 'when' || about.unreported.has(event.kind)) return [];
-    const answers = strike.lines
+    const reactions = aimedFault.lines
       .flatMap((line) => this.allowed(line, world) ?? [])
       .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined)
       .map((statement) => ({ action: { ...when, statement }, span }))
       .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined);
-    if (answers.length === 0) return [];
+    if (reactions.length === 0) return [];
     this.onFault('aimed-faults');
-    const { next = null, sequel } = strike;
+    const { next = null, sequel } = aimedFault;
     if (!this.hasSequel && (next || sequel)) {
       this.queue = [next, ...this.queue, sequel];
       this.hasSequel = true;
     }
-    return answers;
+    return reactions;
   }
 
   next(world: World): Statement | null {
     const watchesLeaders =
       world.edition.aimsFaults === true && !this.hasEnded && isReported(world.raft.about, 'status');
-    if (watchesLeaders) this.meetDeposedLeader(world);
+    if (watchesLeaders) this.reactToStaleLeader(world);
     for (;;) {
       const step = this.queue.shift();
       if (step === undefined) {
@@ -213,7 +219,7 @@ export class Generator implements RandomStream {
    * Reacts to a leader that is cut off, and to a deposed leader that still acts as one. Each
    * reaction happens at most once in a term.
    */
-  private meetDeposedLeader(world: World): void {
+  private reactToStaleLeader(world: World): void {
     const term = world.leader()?.core.currentTerm ?? 0;
     if (this.aims && term > this.cutOffTerm && isLeaderCutOff(world)) {
       this.cutOffTerm = term;
@@ -225,7 +231,10 @@ export class Generator implements RandomStream {
     }
   }
 
-  /** As much of a line as this run may carry out. Null if that is nothing. */
+  /**
+   * Parses a generated line, and removes what this run's profile, stage or fault model forbids. Null if
+   * nothing is left.
+   */
   private allowed(line: string, world: World): Statement | null {
     const drawn = statementOf(aimed(line, world));
     const statement =
@@ -254,14 +263,14 @@ export class Generator implements RandomStream {
     return copy;
   }
 
-  /** Adds a fault and a wait to the queue, or the last steps. */
+  /** Queues the next fault and a wait or, at the end of the run, the closing checks. */
   private decide(world: World): void {
     this.decisions += 1;
     this.hasOverlapped = false;
     this.hasSequel = false;
     const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
-      if (this.decisions === 1) this.queue.push(this.firstDifferences(world));
+      if (this.decisions === 1) this.queue.push(this.initialVariation(world));
       if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
       // A steady load begins at once, so that it meets the first faults.
       if (this.decisions === 1 && isOn({ profile: this.profile }, 'steady-load'))
@@ -282,8 +291,11 @@ export class Generator implements RandomStream {
     }
   }
 
-  /** Only a new cluster with every kind of fault gets unlike nodes, or an early peer. */
-  private firstDifferences(world: World): Step {
+  /**
+   * Optional first steps: different settings for each node, and a read-only peer. Only at tick 0 of an
+   * `everything` run.
+   */
+  private initialVariation(world: World): Step {
     const { words, from } = this.order;
     const hasEverything = words.length === 0 || words.includes('everything');
     if (from > 0 || !hasEverything || this.isBusyPhase) return null;
@@ -293,10 +305,13 @@ export class Generator implements RandomStream {
     return peer === null ? unlike : [unlike, peer];
   }
 
-  /** Whether another fault begins before this step. That happens once in a sequence at most, where it waits. */
+  /**
+   * Draws whether to start a second fault before this step. That happens only at a wait, and once in a
+   * sequence.
+   */
   private overlaps(step: string): boolean {
     const { overlapPercent = 0 } = this.profile;
-    // The last step in the queue is the wait between two faults.
+    // Require two queued steps, because the last one is the wait after the sequence, and no part of it.
     if (overlapPercent === 0 || this.hasOverlapped || this.queue.length < 2) return false;
     if (!WAIT.test(step) || !this.overlap.at(this.statements).chance(overlapPercent)) return false;
     this.hasOverlapped = true;
@@ -304,7 +319,10 @@ export class Generator implements RandomStream {
     return true;
   }
 
-  /** Whether every situation occurred, or no new one for a long time, so that the run may end. */
+  /**
+   * Whether `run random until covered` can end: it has reached every coverage point, or no new one for a long
+   * time.
+   */
   private isCovered(world: World): boolean {
     if (this.order.until !== null || world.coverage === null) return false;
     const covered = SITUATIONS.length - world.coverage.coverage.missing().length;
@@ -315,7 +333,7 @@ export class Generator implements RandomStream {
     return covered === SITUATIONS.length || world.now - this.coveredAt >= NOTHING_NEW_TICKS;
   }
 
-  /** A stepwise run may take no time, so the limit for ticks is one for statements, too. */
+  /** A stepwise run need not let time pass, so its limit on ticks also limits its statements. */
   private hasEnoughStatements(until: number): boolean {
     return (
       this.profile.pace === 'stepwise' && this.statements >= Math.max(4, until - this.order.from)
@@ -327,7 +345,7 @@ export class Generator implements RandomStream {
     return { world, dice, profile: this.profile, newValue };
   }
 
-  /** A fault that is no sequence, and takes no time of the run. */
+  /** Sometimes draws an additional single fault, with no wait after it. */
   private extraFault(world: World): Step {
     const { extraFaultPercent = 0, faults } = this.profile;
     if (this.isBusyPhase || !this.extra.at(this.decisions).chance(extraFaultPercent)) return null;
@@ -350,7 +368,7 @@ export class Generator implements RandomStream {
     const { profile, choice } = this;
     const context = this.context(world, this.steps.at(this.decisions));
     if (world.nodes.every(({ condition }) => condition === 'absent')) return null;
-    // Some faults leave traces for good, so only the start of a run is certain to be healthy.
+    // The busy phase comes first: it needs a healthy cluster, and some faults leave permanent damage.
     if (this.isBusyPhase) {
       this.onFault('busy-phases');
       this.hasOverlapped = true;
@@ -373,7 +391,7 @@ export class Generator implements RandomStream {
       const steps = isFresh ? afterFreshStart(context, choose) : choose(context);
       if (steps === null || steps === false) continue;
       if (isCarriedOut(world, name, steps)) this.onFault(name);
-      // The last try stays, so that the report says what was skipped.
+      // Redraw an unsupported fault, but keep the last try, so that the report lists it as skipped.
       else if (tuningOf(world).redrawsImpossibleFaults && tries < TRIES - 1) continue;
       return steps;
     }
@@ -408,7 +426,10 @@ function endOfWait(step: string | number, { now }: World): number {
 
 const CAPABILITY_COUNT = Object.keys(CAPABILITIES).length;
 
-/** What an implementation cannot do is drawn all the same, so that the other draws stay as they are. */
+/**
+ * Whether the implementation supports a drawn fault. Unsupported ones are drawn too, so other draws do not
+ * shift.
+ */
 function isCarriedOut(
   { raft: { about }, edition }: World,
   fault: RandomFault,
@@ -422,7 +443,7 @@ function isCarriedOut(
   );
 }
 
-/** Adds to the report how many situations `run random until covered` has covered. */
+/** Notes in the report how many coverage points `run random until covered` has reached. */
 function noteCoverage(world: World): void {
   if (world.coverage === null) return;
   const { length } = world.coverage.coverage.missing();

@@ -1,19 +1,19 @@
-// Pauses of goroutines between the other faults of a random run. They have streams of their own, so the runs of an
-// implementation without places are as if this did not exist.
+// Adds goroutine pauses between the other faults of a random run. They draw from their own stream, so they do
+// not affect the runs of an implementation that declares no pause points (`places`).
 
 import { quoted } from '../../dsl/index.ts';
 import type { World } from '../../sim/index.ts';
 import { group, ids, type Step } from './context.ts';
 import { streamsOf } from './dice.ts';
 
-/** In the other runs, nothing keeps the timing rules from applying. */
+/** The share of runs with pauses. The rest have none, so that the timing rules apply without an exemption. */
 const RUNS_PERCENT = 50;
 const DECISIONS_PERCENT = 40;
 
-/** From less than a heartbeat interval to two elections. */
+/** The lengths of a pause, from about a heartbeat interval to two elections. */
 export const PAUSE_TICKS = [2, 4, 8, 15, 30, 60];
 
-/** What comes before the fault of a decision. `words` are the faults that the test has asked for. */
+/** Sometimes draws a goroutine pause to precede a decision's fault. `words` are the arguments of `run random`. */
 export function goroutinePause(
   { edition, raft, nodes }: World,
   seed: string,

@@ -1,4 +1,5 @@
-// What harsh hosts do in a random run. Only editions that vary their hosts draw these.
+// Generates faults of the host: late applies, storage errors, shutdowns and changed options. Drawn since
+// edition 0.6.
 
 import type { NodeId } from '../../core/index.ts';
 import { VARIED_OPTIONS } from '../../dsl/index.ts';
@@ -50,7 +51,7 @@ export function laggingApply(context: Context): Step {
   return [pause, dice.chance(40) && writeThenRead(context, id)];
 }
 
-/** A node crashes during a write: one that is under way, or one that is brought about. */
+/** Crashes a node so that only part of a write survives. Provokes a write first if none is pending. */
 export function partialWrites(context: Context): Step {
   const { dice } = context;
   const writing = running(context).filter(({ disk }) => partsOf(disk) !== undefined);
@@ -79,7 +80,7 @@ function crashKeeping(context: Context, server: Server): Step {
   ];
 }
 
-/** What a crash can leave of a node's oldest write, in the words of `crash … keeping`. */
+/** The parts of a node's oldest pending write that can survive a crash, as arguments for `crash … keeping`. */
 export function partialWritesOf({ dice, world }: Context, { disk }: Server): readonly string[] {
   const all = partsOf(disk);
   if (all === undefined) return [];
@@ -132,7 +133,10 @@ function diskError(
   ];
 }
 
-/** Pipelines and queues are full when a write fails. Mostly on a follower, because a leader's state goes with it. */
+/**
+ * Fails a write while pipelines and queues are full. Mostly on a follower, since a failed leader discards that
+ * state.
+ */
 export function errorsUnderLoad(context: Context): Step {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
@@ -146,7 +150,7 @@ export function errorsUnderLoad(context: Context): Step {
   ];
 }
 
-/** Mostly, a snapshot is then brought about. */
+/** Makes the next snapshot save or load fail, and mostly provokes such a snapshot. */
 export function snapshotErrors(context: Context): Step {
   const { dice, world } = context;
   const id = victim(context);
@@ -171,7 +175,8 @@ export function shutdowns(context: Context): Step {
   return [
     dice.chance(30) && `disk ${id} slow ${dice.between(2, 12)} for 30`,
     dice.chance(60) && [requestsToLeader(context), wait(context, [1, 2, 3])],
-    // A shutdown would only wait for such a disk, until its host gives up.
+    // First unblock the disk and the state machine, or the shutdown would just wait until the host kills the
+    // node.
     ({ world: later }) => later.node(id).disk.fullSince >= 0 && `disk ${id} works`,
     ({ world: later }) => later.node(id).applier.isSlow && `resume apply on ${id}`,
     `shut down ${id} cleanly`,
@@ -179,7 +184,7 @@ export function shutdowns(context: Context): Step {
   ];
 }
 
-/** Mostly to the leader, and often while it has entries in flight. */
+/** Reports a peer as unreachable, mostly to the leader, and often while entries are in flight. */
 export function unreachablePeers(context: Context): Step {
   const { dice, world } = context;
   const two = pair(context);
@@ -212,8 +217,10 @@ export function optionChanges(context: Context, id: NodeId): ((node: NodeId) => 
   const now = world.node(id).options;
   // Leases rely on the check-quorum of all nodes.
   const hasLeases = present(context).some((server) => server.options.leaseReads);
-  const other = (value: boolean | number): string | number =>
-    typeof value === 'number' ? dice.pick([1, 2, 5, 64]) : value ? 'off' : 'on';
+  const other = (value: boolean | number): string | number => {
+    if (typeof value === 'number') return dice.pick([1, 2, 5, 64]);
+    return value ? 'off' : 'on';
+  };
   const values = VARIED_OPTIONS.filter((name) => options?.has(name) ?? true)
     .filter((name) => name !== 'checkQuorum' || !hasLeases)
     .map((name) => [name, other(now[name])] as const);

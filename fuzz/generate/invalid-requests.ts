@@ -42,7 +42,10 @@ export function validPartOf(statement: Statement, world: World): Statement | nul
   }
 }
 
-/** A node goes by its own configuration, and may have to finish its own removal (thesis 4.2.2). */
+/**
+ * Whether a campaign is valid: the node votes in its own configuration, or its removal is uncommitted (thesis
+ * 4.2.2).
+ */
 function mayCampaign(world: World, id: NodeId): boolean {
   const { about } = world.raft;
   const { core, configurations = [] } = world.nodes.at(id) ?? {};
@@ -56,7 +59,10 @@ function mayCampaign(world: World, id: NodeId): boolean {
   );
 }
 
-/** Operators repeat their requests until they succeed, so the changes that are under way count as done. */
+/**
+ * Whether no voter but `id` would be left. Pending changes count as done, because operators retry until they
+ * succeed.
+ */
 function isLastVoter(world: World, id: NodeId): boolean {
   const configuration = world.leader()?.core?.configuration ?? newestConfiguration(world);
   let { voters } = configuration;
@@ -66,7 +72,7 @@ function isLastVoter(world: World, id: NodeId): boolean {
     if (ask?.kind !== 'change' || (ask.change.kind === 'set' && ask.change.joint === 'leave'))
       continue;
     const after = membersAfter({ ...configuration, voters }, ask.change).voters;
-    // A change that only adds voters may fail, or come last.
+    // Ignore a pending change that only adds voters: it may fail, or take effect after the removal.
     if (voters.some((voter) => !after.includes(voter))) voters = after;
   }
   return voters.every((voter) => voter === id);

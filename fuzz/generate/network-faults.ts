@@ -15,7 +15,7 @@ import {
 import { isReported } from '../../sim/index.ts';
 import { tuningOf } from './tuning.ts';
 
-/** Shares of the messages, in percent; small ones are more common. */
+/** The rates to draw from for message loss, duplication and so on, in percent. Repeated values are likelier. */
 const PERCENTS = [1, 1, 1, 5, 5, 5, 5, 10, 10, 10, 10, 25, 25, 25, 50, 50, 100];
 
 /** How often a fault concerns a kind of message, compared with the others. */
@@ -38,7 +38,7 @@ export const MESSAGE_WEIGHTS = {
 };
 const WEIGHTED_MESSAGES = Object.entries(MESSAGE_WEIGHTS);
 
-/** Since edition 0.9, without the kinds of messages that this cluster cannot send. */
+/** Filters out the kinds of messages that this cluster never sends. Editions before 0.9 keep all kinds. */
 export function inUse(
   { world }: Context,
   kinds: readonly (readonly [string, number])[],
@@ -89,7 +89,7 @@ export function clogs(context: Context): Step {
   return link !== null && `clog ${link} for ${context.dice.pick([3, 8, 15, 30, 60])}`;
 }
 
-/** Source: FoundationDB's swizzle-clogging. */
+/** Clogs the links of several nodes, each for a different time. Source: FoundationDB's swizzle-clogging. */
 export function staggeredClogs(context: Context): Step {
   const all = ids(present(context));
   if (all.length < 2) return null;
@@ -177,7 +177,7 @@ export function holds(context: Context): Step {
 
 export function deliveries(context: Context): Step {
   const { world } = context;
-  // A run with fresh starts repairs its cluster so often that messages are seldom held.
+  // Hold some messages first if there are none. Frequent repairs would otherwise leave nothing to deliver.
   const needsHold = tuningOf(world).holdsBeforeDelivery && world.network.held.length === 0;
   return needsHold ? [holds(context), 'tick 3', delivery] : delivery(context);
 }

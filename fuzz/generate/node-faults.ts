@@ -12,7 +12,7 @@ import {
   victim,
 } from './context.ts';
 
-/** Prefers a node with a write in progress, because a crash can do the most harm there. */
+/** Crashes one or two nodes. Prefers a node with a pending write, where a crash can do the most damage. */
 export function crashes(context: Context): Step {
   const { dice, world } = context;
   const writing = world.nodes.filter(({ isLive, disk }) => isLive && disk.pending.length > 0);

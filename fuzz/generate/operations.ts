@@ -13,8 +13,7 @@ export function reconfigurations(context: Context): Step {
   const { dice, profile, world } = context;
   const members = membersOf(newestConfiguration(world));
   const outsiders = outsidersOf(context);
-  // A leader that was replaced without noticing accepts a change that is requested from it
-  // directly.
+  // Sometimes ask a specific node, so that the change can reach a deposed leader.
   const through = dice.chance(20) ? ` through ${dice.pick(ids(present(context)))}` : '';
   const wiped = ids(world.nodes.filter(({ condition }) => condition === 'wiped'));
   const returns = wiped.length > 0 && dice.chance(40);
@@ -93,7 +92,10 @@ export function readOnlyPeers(context: Context): Step {
     : attach;
 }
 
-/** Some runs begin with a peer's snapshot, because under faults two sources seldom have the same state. */
+/**
+ * Some runs begin with a read-only peer that fetches a snapshot. Later, under faults, two sources would seldom
+ * have the same state.
+ */
 export function earlyPeer(context: Context): Step {
   const { dice, world } = context;
   if (!world.raft.about.can.has('core') || !dice.chance(tuningOf(world).earlyPeerPercent))
@@ -104,7 +106,10 @@ export function earlyPeer(context: Context): Step {
   return ['set snapshot.padding to 1', 'tick 40', fetchedSnapshot(context, peer, sources)];
 }
 
-/** A peer needs a snapshot. Meanwhile, its source takes newer ones, or it gets another source. */
+/**
+ * Attaches a read-only peer that needs a snapshot. During the transfer, its source compacts again, or is
+ * replaced.
+ */
 function fetchedSnapshot(
   { dice, newValue }: Context,
   peer: NodeId,

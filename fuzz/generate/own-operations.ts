@@ -1,4 +1,5 @@
-// Calls of the operations that an adapter declares: beside requests, and during writes, shutdowns, faults and each other.
+// Calls the custom operations that an adapter declares, alone or during requests, writes, shutdowns and
+// faults.
 
 import type { NodeId } from '../../core/index.ts';
 import type { OwnOperation } from '../../sim/index.ts';
@@ -24,12 +25,12 @@ export function ownOperations(context: Context): Step {
   ]);
   const lasting = `for ${dice.pick([2, timeoutOf(context), 4 * timeoutOf(context)])}`;
   const fault = dice.pick([`isolate ${id} ${lasting}`, `crash ${id} ${lasting}`]);
-  // A shutdown lets time pass until it has ended, so a call during it is scheduled before.
+  // `shut down` blocks until the node has stopped, so a call during the shutdown must be scheduled beforehand.
   const shutdown = [
     dice.chance(50) ? call() : `after 1 ticks: ${call()}`,
     `shut down ${id} cleanly`,
     `restart ${id}`,
-    // A shutdown that ends at once leaves that call for the next tick.
+    // If the shutdown took no time, the scheduled call still needs this tick.
     'tick 1',
   ];
   return dice.weighted<Step>([
@@ -42,13 +43,16 @@ export function ownOperations(context: Context): Step {
   ]);
 }
 
-/** A call at an event of a node, with this chance. It draws nothing unless the run makes calls. */
+/**
+ * With a chance of `percent`, a call of a custom operation on the node. Makes no draw if the run has no such
+ * calls.
+ */
 export function callAt(context: Context, id: NodeId, percent: number): string | null {
   if (operationsOf(context).length === 0 || !isOn(context, 'own-operations')) return null;
   return context.dice.chance(percent) ? callOn(context, id) : null;
 }
 
-/** Any operation that random runs may call. There must be one. */
+/** Draws a call of a custom operation on node `id`. The adapter must have one that random runs may call. */
 function callOn(context: Context, id: NodeId): string {
   const { dice } = context;
   const { name, min = 0, max } = dice.pick(operationsOf(context));

@@ -5,7 +5,10 @@ import type { Dice } from './dice.ts';
 
 type OwnSetting = NonNullable<Implementation['settings']>[number];
 
-/** Mostly an end of the range or a value near its start, since a run is short and its logs are small. */
+/**
+ * Draws a value for a library's setting. Favours the ends of its range, and low values, which a short run can
+ * reach.
+ */
 export function drawSettingValue(dice: Dice, setting: OwnSetting): number {
   const { min, max, usual, scripted } = setting;
   if (scripted === true) return usual;

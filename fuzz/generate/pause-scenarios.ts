@@ -6,12 +6,14 @@ import { type Implementation, isOutside, NEWEST_EDITION } from '../../sim/index.
 import { type Dice, streamsOf } from './dice.ts';
 import { PAUSE_TICKS } from './goroutine-pauses.ts';
 
-/** After so many scenarios, each place has had a turn. */
+/** The pause points are spread over this many scenarios, or more if there are too many of them. */
 const ROUND = 4;
-/** More pauses than this keep each other from being reached. */
+/** The most pause points in one scenario. With more, one pause keeps goroutines from reaching the next. */
 const PLACES_MAX = 12;
 
-/** The scenario with an index in the series of a seed. `about` must have places. */
+/**
+ * Generates scenario number `index` for a seed. The implementation must declare pause points (`about.places`).
+ */
 export function pauseScenario(seed: string, index: number, about: Implementation): string {
   const own = `${seed}.${index}`;
   const dice = streamsOf(own, 'pause scenario');
@@ -31,7 +33,7 @@ export function pauseScenario(seed: string, index: number, about: Implementation
   return [...header, `cluster of ${plot.size}`, ...lines, ...plot.ending(), ''].join('\n');
 }
 
-/** The places take turns, each round in another order. */
+/** The pause points of scenario `index`. Each round of scenarios covers all points, in a new random order. */
 function placesOf(seed: string, index: number, { places = [] }: Implementation): string[] {
   const count = Math.min(Math.ceil(places.length / ROUND), PLACES_MAX);
   const perRound = Math.ceil(places.length / count);
@@ -44,14 +46,20 @@ function placesOf(seed: string, index: number, { places = [] }: Implementation):
     .map(({ name }) => name);
 }
 
-/** Pausing all goroutines at a place often keeps the node from changing. Without `for`, a pause lasts to the end. */
+/**
+ * Draws a pause line. It mostly pauses one goroutine, because pausing all often freezes the node's state.
+ * Without `for`, the pause lasts to the end.
+ */
 function pauseOf(place: string, node: number, dice: Dice): string {
   const which = dice.chance(75) ? 'next goroutine' : 'goroutines';
   const duration = dice.chance(60) ? '' : ` for ${dice.pick(PAUSE_TICKS)}`;
   return `pause ${which} at ${quoted(place)} on ${node}${duration}`;
 }
 
-/** The offset of the line before which a pause begins. Mostly that is the first of an episode, which makes work. */
+/**
+ * The position at which to insert a pause. Mostly the start of an episode, whose activity then runs into the
+ * pause.
+ */
 function startOf(episodes: readonly Episode[], dice: Dice): number {
   if (dice.chance(25)) return dice.between(0, episodes.flat().length - 1);
   return episodes.slice(0, dice.between(0, episodes.length - 1)).flat().length;
@@ -59,7 +67,10 @@ function startOf(episodes: readonly Episode[], dice: Dice): number {
 
 type Episode = readonly string[];
 
-/** What happens to the cluster. It assumes that each election ends as planned; a line that does not fit is skipped. */
+/**
+ * Writes a scenario's elections, writes and faults without running them. It assumes that each election ends as
+ * planned. If one does not, the run skips the lines that no longer apply.
+ */
 class Plot {
   readonly size: number;
   /** The node whose goroutines are paused. */
@@ -94,13 +105,19 @@ class Plot {
     return [first, ...Array.from({ length: dice.between(2, 3) }, () => dice.weighted(kinds)())];
   }
 
-  /** What a late goroutine has saved shows only after a restart. */
+  /**
+   * Sometimes ends with a crash, because stale state that a resumed goroutine has persisted shows only after a
+   * restart.
+   */
   ending(): string[] {
     if (!this.hasCrashes || this.dice.chance(60)) return [];
     return ['calm', ...this.shortWait(), `crash ${this.victim}`];
   }
 
-  /** Entries get anywhere between the leader's log and everyone's snapshot. */
+  /**
+   * Sends commands, and stops at a random phase: while they replicate, after they commit, or after a
+   * compaction.
+   */
   private replication(): Episode {
     const commands = this.commands();
     if (this.dice.chance(35)) return [...commands, ...this.shortWait()];
@@ -131,7 +148,7 @@ class Plot {
     ];
   }
 
-  /** Nodes that do not hear each other ask the same voter. */
+  /** Cuts links so that candidates who cannot reach each other compete for the same voter. */
   private rivalCandidates(): Episode {
     const { dice, victim } = this;
     const voter = dice.chance(70) ? victim : this.otherThan(victim);
@@ -145,13 +162,13 @@ class Plot {
     return [`crash ${victim}`, `restart ${victim}`, this.elect(leader), ...this.replication()];
   }
 
-  /** A pause can keep the node from winning. */
+  /** Elects a node. The wait is bounded, because a paused goroutine can keep the node from winning. */
   private elect(id: number): string {
     this.leader = id;
     return `elect ${id} within 40`;
   }
 
-  /** Each has its own client, which waits for no earlier answer. */
+  /** Sends one or two commands, each from a new client, so that none queues behind an earlier request. */
   private commands(): string[] {
     if (!this.hasClients) return [];
     return Array.from({ length: this.dice.between(1, 2) }, () => {
@@ -160,7 +177,7 @@ class Plot {
     });
   }
 
-  /** Less than the time in which a follower learns of a commit. */
+  /** A wait that is too short for a follower to learn of a commit. */
   private shortWait(): string[] {
     const ticks = this.dice.between(0, 4);
     return ticks === 0 ? [] : [`tick ${ticks}`];

@@ -21,30 +21,28 @@ export interface Profile {
   readonly pace: Pace;
   /** At a steady pace: mean ticks between two faults. */
   readonly gap: number;
-  /**
-   * At a steady pace: how many ticks pass without a fault, and how many lie between two such times.
-   */
+  /** At a steady pace: the length of a period without faults, in ticks. One follows every `quietEvery` ticks. */
   readonly quiet: number;
   readonly quietEvery: number;
-  /** At a stepwise pace: no time passes after a step. */
+  /** At a stepwise pace: the chance that no time passes after a fault. */
   readonly noWaitPercent: number;
-  /** At a stepwise pace: time passes until the cluster settles, instead of some ticks. */
+  /** At a stepwise pace: the chance that a wait is `settle` instead of some ticks. */
   readonly settlePercent: number;
-  /** An earlier fault is repaired, instead of a new one injected. */
+  /** The chance of repairing an earlier fault instead of injecting a new one. */
   readonly repairPercent: number;
-  /** Another fault begins where a sequence of faults waits. */
+  /** The chance that another fault begins at a wait inside a fault sequence. */
   readonly overlapPercent?: number;
-  /** A cluster that does not work is repaired before a sequence of faults. */
+  /** The chance that a cluster which cannot commit is repaired before a fault sequence. */
   readonly freshStartPercent?: number;
   /**
-   * An extra single fault comes before the generator's next choice. Sequences take so long that
-   * single faults would be rare otherwise.
+   * The chance of an extra single fault before each choice. Sequences take so long that single faults would be
+   * rare.
    */
   readonly extraFaultPercent?: number;
   readonly clients: number;
   /** How many keys the clients use: 1 to 3. */
   readonly keys: number;
-  /** A request that is sent to a certain node follows no redirect. */
+  /** The chance that a request to a specific node does not follow redirects. */
   readonly noRedirectPercent: number;
   /** Statements name only nodes with lower ids than this. */
   readonly nodesMax: number;
@@ -117,7 +115,10 @@ export function drawProfile(
   };
 }
 
-/** A kind that is named always occurs. Of the other kinds in a profile, the seed selects some. */
+/**
+ * Draws the run's kinds of faults and their weights: all that `words` name, and a random subset of its
+ * profiles.
+ */
 function drawFaults(
   dice: Streams,
   words: readonly string[],
@@ -128,11 +129,11 @@ function drawFaults(
   if (words.length === 0) profiles.push('everything');
   if (profiles.length === 0) profiles.push('clients');
   const families = new Set(profiles.flatMap((profile) => PROFILES[profile]));
-  // Some runs have almost every kind, others almost none.
+  // Scales the likelihood of all kinds, so that some runs have almost every kind, and others almost none.
   const width = dice('width').pick([30, 60, 100, 100, 160]);
   const kinds = dice('faults');
   const { sequenceFactors, likelihoodFactors } = TUNINGS[edition.name];
-  // The hardest bugs need a sequence of faults, and single faults mostly disturb a sequence.
+  // Boosts the weight of sequences. The hardest bugs need one, and single faults mostly just disrupt it.
   const emphasis = dice('emphasis').pick(sequenceFactors);
   return FAULT_KINDS.flatMap((kind, place) => {
     const scale = width * (likelihoodFactors[kind.name] ?? 1);

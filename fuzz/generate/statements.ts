@@ -1,5 +1,5 @@
-// The statements for the lines that the generator writes. Parsing a line costs as much as a few
-// ticks, so lines that differ only in their numbers or values are parsed once. The statements' spans mean nothing.
+// Parses the generator's lines, with a cache. Parsing a line costs as much as a few ticks, so lines that
+// differ only in numbers or values are parsed once. The resulting statements have no meaningful spans.
 
 import { NOWHERE, parseStatement, type Statement } from '../../dsl/index.ts';
 
@@ -9,19 +9,25 @@ const REMEMBERED_MAX = 4_000;
 
 const remembered = new Map<string, Statement>();
 
-/** The statement in a line. Errors: the line is not a statement. */
+/** Parses a generated line, or takes it from the cache. Throws if the line is not a statement. */
 export function statementOf(line: string): Statement {
   return remembered.get(line) ?? writeOf(line) ?? remember(line);
 }
 
-/** `tick to TIME` is a third of all statements, and rarely the same twice in a long run. */
+/**
+ * Builds `tick to TIME` without parsing. It makes up a third of all statements, and would rarely hit the
+ * cache.
+ */
 export function tickTo(value: number): Statement {
   const span = NOWHERE;
   const time = { kind: 'number', value, text: `${value}`, span } as const;
   return { action: { time, kind: 'tickTo' }, span };
 }
 
-/** Each write has a new value, so a write is remembered without its value. */
+/**
+ * Parses a write by way of a cached line with a placeholder, since every value is new. Undefined for other
+ * lines.
+ */
 function writeOf(line: string): Statement | undefined {
   const write = WRITE.exec(line);
   if (write === null) return undefined;
@@ -35,7 +41,7 @@ function writeOf(line: string): Statement | undefined {
 
 function remember(line: string): Statement {
   const statement = line.includes('"') ? parseStatement(line) : fromPattern(line);
-  // The common lines are soon back.
+  // Clearing the whole cache is good enough, because the common lines soon return.
   if (remembered.size >= REMEMBERED_MAX) remembered.clear();
   remembered.set(line, statement);
   return statement;

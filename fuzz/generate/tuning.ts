@@ -1,5 +1,5 @@
-// The numbers and switches in which the generators of the editions differ. A released edition's
-// row is frozen. A percentage of null makes no draw at all, so that later draws do not move.
+// The generator's parameters for each edition. Those of a released edition must not change. A percentage of
+// null, unlike 0, makes no draw at all, so a new option does not shift the draws of older editions.
 
 import type { RandomFault } from '../../dsl/index.ts';
 import type { EditionName, World } from '../../sim/index.ts';
@@ -23,15 +23,15 @@ const TUNING_0_5 = {
   smallBatchesPercent: 25,
   smallBatchSizes: [1, 2, 3],
   durablePercent: 0,
-  /** How often each of a library's own settings is drawn. */
+  /** The chance that each of a library's own settings gets a random value. */
   ownSettingPercent: 0,
-  /** The runs that make requests which a library must reject, such as removing the last voter. */
+  /** The share of runs with requests that a library must reject, such as removing the last voter. */
   invalidRequestsPercent: 100,
-  /** The runs in which each node begins with its own timeout, settings and term. */
+  /** The share of runs in which the nodes begin with different timeouts, settings and terms. */
   unlikeNodesPercent: NEVER,
-  /** The runs of the built-in Raft whose snapshots are larger, and differ from node to node. */
+  /** The share of the built-in Raft's runs whose snapshots are padded, and differ from node to node. */
   paddedSnapshotsPercent: NEVER,
-  /** The runs of the built-in Raft that begin with a read-only peer which needs a snapshot. */
+  /** The share of the built-in Raft's runs that begin with a read-only peer which needs a snapshot. */
   earlyPeerPercent: NEVER,
   /** A run multiplies the weights of all sequences of faults by one of these factors. */
   sequenceFactors: [1],
@@ -39,7 +39,7 @@ const TUNING_0_5 = {
   overlapPercents: [0],
   extraFaultPercents: [0],
   freshStartPercents: null as readonly number[] | null,
-  /** The kinds of faults that are in so many times more runs than their records say. */
+  /** By kind of fault: a multiplier for the share of runs that use it. */
   likelihoodFactors: {} as Partial<Record<RandomFault, number>>,
 
   // How often a fault takes one of its optional steps. The fault's function explains the step.
@@ -61,7 +61,7 @@ const TUNING_0_5 = {
   damagesMissedEntries: false,
   /** A follower can compact before its acknowledgements are lost, and not only afterwards. */
   variesCompactionOrder: false,
-  /** A fault for a follower avoids removed nodes. */
+  /** Whether a fault that is meant for a follower avoids removed nodes. */
   prefersMembers: false,
   /** A membership change adds no removed node, unless the library allows that. */
   avoidsRemovedIds: false,
@@ -71,15 +71,15 @@ const TUNING_0_5 = {
   redrawsImpossibleFaults: false,
   /** If no message is held, a `hold` comes before a `deliver`. */
   holdsBeforeDelivery: false,
-  /** An election that cannot be forced gets the old leader out of the way. */
+  /** Whether an election that cannot be forced first silences the old leader, or uses a leadership transfer. */
   steersElections: false,
-  /** A node that is to need a snapshot misses more entries than a library keeps. */
+  /** Whether a node that should need a snapshot misses more entries than the library keeps after compacting. */
   outrunsKeptEntries: false,
-  /** A long absence takes only the voters that a change of leaders can spare. */
+  /** Whether `long-absences` takes away only as many voters as still let the rest replace their leader. */
   countsSpareVoters: false,
   /** After an absence from an idle cluster, a majority with the absent node must recover. */
   checksIdleRecovery: false,
-  /** A sequence checks a majority's recovery only while a copy of the cluster is cheap. */
+  /** Whether recovery checks in mid-run get rarer as the cluster becomes more expensive to copy. */
   limitsCopies: false,
   /** Right after its restart, a sole voter must answer a read of its last write. */
   readsFromSoleVoters: false,
@@ -109,7 +109,8 @@ const TUNING_0_8: Tuning = {
 const TUNING_0_9: Tuning = {
   ...TUNING_0_8,
   voters: { values: [3, 5, 4, 2, 1, 7, 6], weights: [46, 20, 11, 13, 4, 3, 3] },
-  // Fresh starts keep a cluster working, which makes its ticks cost more. So fewer runs are long.
+  // Fewer runs are long, because repairs now keep the cluster working, and a working cluster's ticks cost
+  // more.
   ticks: {
     stepwise: { values: [15, 40, 70], weights: [4, 6, 5] },
     steady: { values: [150, 400, 1000, 2000], weights: [21, 1, 6, 2] },
@@ -120,7 +121,7 @@ const TUNING_0_9: Tuning = {
   invalidRequestsPercent: 20,
   extraFaultPercents: [0, 0, 20, 50, 100],
   freshStartPercents: [0, 40, 80, 80, 100],
-  // No newer kind does the work of these kinds.
+  // Boost the older kinds whose cases no newer kind covers.
   likelihoodFactors: {
     'sole-voters': 2,
     'snapshot-errors': 2,
@@ -140,7 +141,7 @@ const TUNING_0_9: Tuning = {
   // Logs can diverge only if there is a spare voter, so smaller clusters mostly stay idle.
   idleAbsencePercents: { withSpareVoter: 10, without: 75 },
   missedLeadersMin: 2,
-  // Each leader has to vote for the next leader, so only the last can be ahead of the others.
+  // Without a spare voter, each leader must vote for its successor, so only the last can have extra entries.
   noSpareVoter: { cutsOldLeader: false, firstAheadPercent: 0, laterAheadPercent: 0 },
   prefersMembers: true,
   avoidsRemovedIds: true,

@@ -7,7 +7,10 @@ import { type Context, ids, running, type Step } from './context.ts';
 import { optionChanges } from './host-faults.ts';
 import { tuningOf } from './tuning.ts';
 
-/** A library may derive its heartbeat from its timeout, so the slowest leader must still satisfy the fastest follower. */
+/**
+ * A node's election timeout, as a percentage of the usual one. At most 200: a library may derive its heartbeat
+ * interval from it, and the slowest leader must still keep the fastest follower from campaigning.
+ */
 const TIMEOUT_PERCENTS = [100, 130, 160, 200];
 
 export function unlikeNodes(context: Context): Step {
@@ -20,7 +23,10 @@ export function unlikeNodes(context: Context): Step {
   ];
 }
 
-/** Most libraries take options only at a start. A slower clock stands in for a timeout that cannot be chosen. */
+/**
+ * Restarts a node with different options, since most libraries read them only at a start. If the election
+ * timeout cannot be set, slows down the node's clock instead.
+ */
 function ownOptions(context: Context, id: NodeId): Step {
   const { dice, world } = context;
   const { about } = world.raft;
@@ -40,7 +46,10 @@ function ownOptions(context: Context, id: NodeId): Step {
   ];
 }
 
-/** The node campaigns unnoticed, and stays away while the others elect a leader in a lower term. */
+/**
+ * Raises a node's term by campaigns that nobody hears, and isolates it while the others elect a leader in a
+ * lower term.
+ */
 function higherTerm({ dice, world }: Context, id: NodeId): Step {
   const timeout = world.node(id).options.electionTimeoutTicksMax;
   const campaign = world.raft.about.can.has('campaign')

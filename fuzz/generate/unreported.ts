@@ -1,5 +1,6 @@
-// Random runs on an adapter that does not report everything. They draw only what can be carried out, and keep
-// clients busy: commands are all that shows a bug, finds the leader, and makes a library take snapshots.
+// Adapts random runs to an adapter that does not report its status, messages or writes. Such runs draw only
+// supported faults, and send more commands, which are then the only way to reveal a bug, find the leader or
+// cause a snapshot.
 
 import { lackForStatement, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
 import { isReported, presumedLeader, REPORTS, reportsLess, type World } from '../../sim/index.ts';
@@ -27,7 +28,7 @@ export function withinReports(
   return { ...profile, faults: [...faults, ...writes.map((kind) => [kind, kind.weight] as const)] };
 }
 
-/** The first steps of a run. Most let a black box elect a leader, and show by a command which node that is. */
+/** The first steps on a black box: mostly waits for an election, and sends a write that reveals the leader. */
 export function opening({ world, dice }: Context): Step {
   if (isReported(world.raft.about, 'status') || dice.chance(15)) return null;
   const { electionTimeoutTicksMax: timeout } = world.nodes[0].options;
@@ -36,7 +37,7 @@ export function opening({ world, dice }: Context): Step {
   return [`tick ${timeout}`, burst(1), waitUntil(hasApplied, 3 * timeout)];
 }
 
-/** The commands that follow a fault, where no log shows what the fault has done. */
+/** Sometimes adds writes between faults, if the adapter reports no log in which their damage would show. */
 export function load({ world, dice }: Context): Step {
   return (
     !isReported(world.raft.about, 'writes') &&
@@ -45,14 +46,17 @@ export function load({ world, dice }: Context): Step {
   );
 }
 
-/** A request `to leader` goes to the node that seems to lead a black box, or else where its client likes. */
+/** For a black box, rewrites `to leader` to the presumed leader's id, or drops it if there is none. */
 export function aimed(line: string, world: World): string {
   if (isReported(world.raft.about, 'status')) return line;
   const id = presumedLeader(world)?.id;
   return line.replace(/ to leader\b( without redirects)?/, id === undefined ? '' : ` to ${id}$1`);
 }
 
-/** Whether a step of a fault sequence is left out, because it needs another report. Of a named fault, it counts as skipped. */
+/**
+ * Whether to drop a generated statement silently, because it needs a report that the adapter lacks. If `words`
+ * name specific faults, the statement stays, so that it is reported as skipped.
+ */
 export function isUnreported(
   { action }: Statement,
   { raft: { about }, edition }: World,

@@ -1,4 +1,4 @@
-// Keeps a random run within the faults that a library is made to bear, and within its stage.
+// Keeps a random run within the library's fault model and stage.
 
 import {
   causes,
@@ -42,7 +42,10 @@ export function isLeftOut({ action }: Statement, world: World, words: readonly s
   return words.every((word) => RANDOM_PROFILES.some((profile) => profile === word));
 }
 
-/** Crashes count too, because the nodes would stay down. */
+/**
+ * Whether a statement needs a later stage. That includes crashes if the stage has no restarts, as nodes would
+ * stay down.
+ */
 function isBeyondStage(action: Statement['action'], { raft: { about }, edition }: World): boolean {
   if (about.stage === undefined) return false;
   if (causes(action, 'crashes') && isBeyond(about, 'restarts')) return true;
@@ -50,13 +53,13 @@ function isBeyondStage(action: Statement['action'], { raft: { about }, edition }
   return isStageLack(lackForStatement(action, about, edition));
 }
 
-/** A link that keeps its order holds and delivers its messages whatever their kind is. */
+/** Removes the message kind from a `hold` or `deliver`, because picking one kind would reorder a FIFO link. */
 export function keepingOrder(statement: Statement): Statement {
   const { action, span } = statement;
   if (action.kind !== 'hold' && action.kind !== 'deliver') return statement;
   const { message } = action.filter;
   if (message === null || message.text.startsWith('client')) return statement;
-  // Without its kind, this would also deliver the answers to what it delivers, and so on.
+  // Use `release`: without a kind, `deliver all` would also deliver the responses, and theirs, and so on.
   if (action.kind === 'deliver' && action.amount?.kind === 'all') return statementOf('release');
   return { action: { ...action, filter: { ...action.filter, message: null } }, span };
 }

@@ -1,5 +1,5 @@
-// The hunt for a planted bug: random runs, one after another, until one fails or throws with
-// the bug but not without it. Neither the hunt nor the generator knows which bug is planted.
+// Searches for a planted bug: makes random runs until one fails with the bug and passes without it. Neither
+// the search nor the generator knows which bug is planted.
 
 import type { TestResult } from '../../dsl/index.ts';
 import {
@@ -12,23 +12,23 @@ import {
 import type { RandomRun } from './random-run.ts';
 import type { RunSpec } from './spec.ts';
 
-/** The part of `fuzz/index.ts`, or of an engine built like it, that a hunt uses. */
+/** The exports of `fuzz/index.ts` that the search uses. They may come from a build with a planted bug. */
 export interface HuntEngine {
   readonly RandomRun: typeof RandomRun;
 }
 
 export interface HuntOptions extends Strictness {
-  /** Letters, digits, `.`, `_` and `-`. The runs have the seeds `<seed>.0`, `<seed>.1`, …. */
+  /** The prefix of the runs' seeds, `<seed>.0`, `<seed>.1`, …. It may have letters, digits, `.`, `_` and `-`. */
   readonly seed: string;
   /**
-   * The engine without the bug. With it, violated assertions of the core do not end a run, so that
-   * the run can go on to violate the property itself. Without it, every run that does not pass is a
-   * find.
+   * The engine without the bug, on which a failed run must pass. If it is given, the built-in Raft's
+   * assertions do not end a run, so the run can go on to violate a property. Otherwise, every failed run
+   * counts.
    */
   readonly clean?: HuntEngine;
   /** @deprecated Use `clean`. */
   readonly twin?: HuntEngine;
-  /** Whether violated assertions end a run even so. */
+  /** Whether a failed assertion of the built-in Raft ends a run even if `clean` is given. */
   readonly assertions?: boolean;
   /** The number of the first run. Default 0. */
   readonly first?: number;
@@ -50,7 +50,7 @@ export interface Find extends RunFailure {
   readonly plan: string;
 }
 
-/** The same run on the clean engine. */
+/** A failed run, repeated on the engine without the planted bug. */
 interface CleanRun {
   readonly run: RandomRun;
   readonly isLenient: boolean;
@@ -109,7 +109,8 @@ export class Hunt {
     this.cleanRun = null;
     const isTwin = isLenient || this.options.assertions === true;
     if (isTwin && result.verdict === 'passed') this.take();
-    // Without its assertions, the clean engine may fail as well, so it gets a second run with them.
+    // The run also fails without the bug. Repeat it with assertions on, and count a false alarm only if that
+    // fails too.
     else if (isLenient) this.cleanRun = this.startClean(false);
     else {
       if (hasFailed(result)) this.falseAlarms.push(failureOf(run.spec, result));

@@ -23,7 +23,7 @@ import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
 import { withinReports } from '../generate/unreported.ts';
 
 export class RandomRun {
-  /** With the `failOn`, `waive` and `stage` that are in effect, so that its replay id has them. */
+  /** The run's definition, including the `failOn`, `waive` and `stage` in effect, which its replay id needs. */
   readonly spec: RunSpec;
   readonly test: TestCase;
   /** The kinds of faults and operations so far. */

@@ -23,14 +23,14 @@ import {
   type RunSpec,
 } from './spec.ts';
 
-/** The run that a replay id names, or why the replay id is refused, with a hint. */
+/** The run that a replay id names, or why the replay id is rejected, with a hint. */
 export type ReadTicket =
   | {
       readonly ok: true;
       readonly version: string;
       /** Name and version of the implementation that ran, if it was not the built-in Raft. */
       readonly implementation?: string;
-      /** The name of the bug that was planted. Replay ids before 0.6.0 do not say. */
+      /** The name of the planted bug. Absent if there was none, and in replay ids before 0.6.0. */
       readonly bug?: string;
       readonly spec: RunSpec;
     }
@@ -38,7 +38,7 @@ export type ReadTicket =
       readonly ok: false;
       readonly problem: string;
       readonly hint: string;
-      /** The version that made it, if its checksum is right. */
+      /** The Whitewater version that made the replay id. Present only if its checksum is right. */
       readonly version?: string;
     };
 
@@ -49,7 +49,7 @@ export function isTicketSeed(seed: string): boolean {
   return SEED.test(seed);
 }
 
-/** The replay id of a run by this version, maybe of another implementation, or with a planted bug. */
+/** Builds a run's replay id. `implementation` names the library, and `bug` the planted bug, if there is one. */
 export function ticketOf(
   version: string,
   spec: GivenSpec,
@@ -68,10 +68,12 @@ export function ticketOf(
   return `${parts.join(':')}:${checksumOf(parts.join(':'))}`;
 }
 
-/** What stands for the profile in the name of a run that repeats a test with one more fault. */
+/** Takes the profile's position in the id of a variant, which is a written test with one added fault. */
 const OF_TESTS = 'tests';
 
-/** Names such a run in reports. It cannot be replayed, because only its saved scenario has the test. */
+/**
+ * The id of a variant in reports. It does not contain the test, so only the saved scenario can replay the run.
+ */
 export function variantIdOf(version: string, seed: string, tests: string): string {
   const text = [version, OF_TESTS, seed, tests].join(':');
   return `${text}:${checksumOf(text)}`;
@@ -197,7 +199,7 @@ function takeOverride(part: string, overrides: MutableOverrides, branches: Branc
 /** Overrides that are numbers. */
 export type NumberOverride = 'nodes' | 'learners' | 'ticks' | 'gap' | 'clients' | 'keys';
 
-/** The values that each of them may have, including both ends. */
+/** The inclusive range of each numeric override. */
 export const NUMBER_OVERRIDES: ReadonlyMap<
   NumberOverride,
   { readonly min: number; readonly max: number }

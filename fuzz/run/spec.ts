@@ -29,7 +29,7 @@ import { drawSettingValue } from '../generate/own-settings.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
 import { type Distribution, type Tuning, TUNINGS } from '../generate/tuning.ts';
 
-/** What options may decide instead of the seed. Each of them changes no other draw. */
+/** Settings that the user fixes instead of drawing them from the seed. An override changes no other draw. */
 export interface Overrides extends ProfileOverrides {
   /** Voters at the start: 1 to 9. */
   readonly nodes?: number | undefined;
@@ -47,16 +47,16 @@ export interface Branch {
   readonly seed: string;
 }
 
-/** One random run. */
+/** Everything that determines a random run on a given implementation. A replay id encodes it. */
 export interface RunSpec extends Strictness {
   readonly seed: string;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
-  /** Default '0.5'. */
+  /** The edition of the generator and the language. Default '0.5'. */
   readonly edition?: EditionName | undefined;
 }
 
-/** A run that may have the names of 0.1.0. */
+/** A `RunSpec` that may still use the names of profiles and paces from release 0.1.0. */
 export interface GivenSpec extends Omit<RunSpec, 'profile' | 'overrides'> {
   readonly profile: RandomProfile | 'calm';
   readonly overrides: Omit<Overrides, 'pace'> & {
@@ -124,7 +124,10 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** A size that only the library's model lists is as rare as the rarest of ours. */
+/**
+ * The cluster sizes that the library's model allows, with their weights. A size with no weight of its own is
+ * rare.
+ */
 function sizesFor(about: Implementation | undefined, sizes: Distribution): Distribution {
   const values = about?.model?.clusterSizes ?? sizes.values;
   return { values, weights: values.map((size) => sizes.weights[sizes.values.indexOf(size)] ?? 3) };
@@ -152,7 +155,10 @@ function learnersOption(dice: Streams, given: number | undefined, percent: numbe
   return learners > 0 ? [learners === 1 ? '1 learner' : `${learners} learners`] : [];
 }
 
-/** Extensions of the basic protocol are sometimes off. Some clusters have hardly any. */
+/**
+ * Draws which of pre-vote, check-quorum, no-ops, joint consensus and leases are on. Some clusters have hardly
+ * any.
+ */
 function paperOptions(dice: Streams): string[] {
   const isBasic = isBasicRaft(dice);
   const chances = {
@@ -173,7 +179,10 @@ function isBasicRaft(dice: Streams): boolean {
   return dice('basic').chance(15);
 }
 
-/** Small batches and windows make states in between last longer; short terms end leaders early. */
+/**
+ * Draws small limits. Small batches and windows prolong intermediate states, and `maxLeaderTicks` forces
+ * elections.
+ */
 function sizeOptions(dice: Streams, tuning: Tuning): string[] {
   const hasSmallBatches = dice('batch').chance(tuning.smallBatchesPercent);
   return [
@@ -218,9 +227,9 @@ const USUAL_TIMING = { options: [], lines: [], heartbeat: 2 };
 const USUAL_TIMEOUT = 10;
 
 /**
- * Latencies and timeouts that still let elections succeed: a round trip and its disk writes fit
- * well into the shortest election timeout (5.6). With `doubles`, the longest is twice as long.
- * The library's model can ask for a timeout of at least so many latencies.
+ * Draws latencies and timeouts that still let elections succeed: a round trip and its disk writes fit into the
+ * minimum election timeout (paper 5.6). With `doubles`, the maximum timeout is twice the minimum. The
+ * library's model can require a timeout of a certain multiple of the latency.
  */
 function drawTiming(
   dice: Streams,
@@ -229,7 +238,7 @@ function drawTiming(
   about: Implementation | undefined,
 ): Timing {
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
-  // A faster network is faster only in the last tick of a message's way.
+  // With several network steps per tick, only a message's last tick is sped up, so draw no extra latency.
   const isFaster = about?.stepsPerTick !== undefined;
   const latency = drawLatency(dice, 'latency', isFaster ? 0 : 20, [0, 1, 2, 4]);
   const diskLatency = drawLatency(dice, 'disk', hasInstantDisks ? 0 : 30, [0, 1, 3, 6]);
@@ -243,7 +252,7 @@ function drawTiming(
   if (roundTrip <= 8 && shortest <= USUAL_TIMEOUT && !isAlike && !dice('timing').chance(25))
     return { ...USUAL_TIMING, lines, shortest };
   const least = Math.max(shortest, roundTrip + dice('shortest timeout').pick([2, 4, 8, 15, 30]));
-  // Candidates with almost equal timeouts tie again and again, unless logs or leaders decide.
+  // Some runs have almost equal timeouts, which cause repeated split votes.
   const spread = isAlike
     ? dice('timeout difference').pick([0, 0, 1])
     : roundTrip + dice('timeout spread').pick([3, 6, 10, 20]);

@@ -1,6 +1,6 @@
-// Nothing fails, but links have unequal latencies and clients never pause, so some node is always
-// behind. Meanwhile operators transfer leadership and promote learners. Faults would hide the bugs
-// that show here, because they excuse an operation that does not succeed.
+// A phase of load without faults. Links have unequal latencies and clients never pause, so some node is always
+// behind, while operators transfer leadership and promote learners. Faults would hide the bugs that show here,
+// because an operation under faults is exempt from having to succeed.
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
@@ -29,7 +29,7 @@ export function busyPhases(context: Context): Step {
   ];
 }
 
-/** Some nodes are far away, or latencies vary. Either way, they stay well below the timeout (5.6). */
+/** Slows down the links of some nodes, or varies all latencies, well below the election timeout (paper 5.6). */
 function unequalLatencies(context: Context, timeout: number): Step {
   const { dice } = context;
   const all = ids(present(context));
@@ -49,7 +49,7 @@ function distance(context: Context, far: NodeId, most: number): Step {
   );
 }
 
-/** Most idle clients send their next request. Some wait, so that they do not fall into step. */
+/** Most idle clients send their next request. Some skip a tick, so that the clients do not run in lockstep. */
 function requests(readPercent: number): Step {
   return (context) => {
     const { dice, world, profile, newValue } = context;

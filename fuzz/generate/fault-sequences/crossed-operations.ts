@@ -26,7 +26,7 @@ export function crossedOperations(context: Context): Step {
   const timeout = timeoutOf(context);
   const first = operation(context, leader, other);
   const steps: Step[] = [first];
-  // An operator who sees no result asks again.
+  // Sometimes repeat a transfer, as an operator would who sees no result.
   const isRepeated = first.startsWith('transfer') && dice.chance(40);
   if (isRepeated) steps.push([wait(context, [2, timeout + 3, timeout + 3]), first]);
   for (let count = dice.pick([0, 1, 1, 1, 2, 2, 3]) - Number(isRepeated); count > 0; count--) {
@@ -54,7 +54,10 @@ export function crossedOperations(context: Context): Step {
   ];
 }
 
-/** One request to a node, or about it or another one, that the implementation can take. */
+/**
+ * Draws one supported operation that involves `id` or `other`: a read, write, membership change, transfer,
+ * compaction or campaign.
+ */
 export function operation(context: Context, id: NodeId, other: NodeId): string {
   const { dice, world, newValue } = context;
   const { can } = world.raft.about;
@@ -74,7 +77,7 @@ export function operation(context: Context, id: NodeId, other: NodeId): string {
   ]);
 }
 
-/** A membership change that concerns one of two nodes, or a new one. */
+/** Draws a membership change that concerns `id`, `other` or a new node. */
 export function change(context: Context, id: NodeId, other: NodeId): string {
   const { dice, world } = context;
   const { can } = world.raft.about;
@@ -98,7 +101,7 @@ export function change(context: Context, id: NodeId, other: NodeId): string {
   return world.node(id).state === 'leader' && dice.chance(70) ? `${line} through ${id}` : line;
 }
 
-/** A fault of one of the two nodes, and its end. */
+/** Draws a fault on the leader or on `other`. Returns the step that injects it and the step that ends it. */
 function obstacle(context: Context, leader: NodeId, other: NodeId): readonly [Step, Step] {
   const { dice, world } = context;
   const { can } = world.raft.about;

@@ -26,9 +26,9 @@ export function damagedRecords(context: Context): Step {
     return canLoseDisk(later, id) && `corrupt ${id} ${what}${how}`;
   };
   return [
-    // Only a record that has replaced another one can be stale.
+    // Overwrite the record first, because stale data needs an older version to fall back to.
     (how === ' with stale data' || dice.chance(50)) && overwriting(context, id, record),
-    // A running node may write the record again before it has to read it.
+    // Mostly crash before the damage, because a running node may overwrite the record before it reads it.
     dice.chance(25) ? [damage, requestsToLeader, wait(context), crash] : [crash, damage],
     `restart ${id}`,
     wait(context),
@@ -36,7 +36,10 @@ export function damagedRecords(context: Context): Step {
   ];
 }
 
-/** The first entry, the last one, or any. The ends of a log have only one neighbour to be checked by. */
+/**
+ * Draws the entry to corrupt. Favours the ends of the log, which have only one neighbour to be checked
+ * against.
+ */
 function drawIndex({ dice, world }: Context, id: NodeId): number {
   const { base, lastIndex } = world.node(id).disk;
   const first = base.index + 1;

@@ -42,7 +42,7 @@ export function disturbedTransfers(context: Context): Step {
     [`isolate ${target}`, 1],
     [`pause ${target}`, 1],
   ]);
-  // Messages that are delivered by hand ignore cuts, as if they had been on their way before.
+  // `deliver` ignores cuts, so the held messages arrive even if the old leader is isolated by then.
   const delivery = dice.chance(30) ? 'release' : `deliver all ${message}`;
   return [
     obstacle,
@@ -59,7 +59,9 @@ export function disturbedTransfers(context: Context): Step {
   ];
 }
 
-/** The leadership moves away and back so fast that requests of the first term have not timed out when they arrive. */
+/**
+ * Transfers leadership away and back so fast that held messages of the first term arrive before they time out.
+ */
 function roundTrip(context: Context, leader: NodeId, target: NodeId): Step {
   const { dice, world } = context;
   const term = world.node(leader).core?.currentTerm ?? 0;

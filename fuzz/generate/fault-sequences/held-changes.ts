@@ -1,5 +1,4 @@
-// Changes of the members that are kept from taking their course: they are committed and not applied,
-// stay joint, or should never have been asked for.
+// Unusual membership changes: those that are committed but not applied, stay joint, or are invalid.
 
 import { isJoint, membersOf, type NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
@@ -9,14 +8,17 @@ import { aftermath, compaction, election, LONG_WAITS, requests, wait, waitUntil 
 
 const NODES_MAX = 7;
 
-/** Where members count once they are applied, a node that lags must not go by the old ones for long. */
+/**
+ * Changes the membership while some nodes cannot apply entries, and then lets those campaign. This targets
+ * libraries in which a configuration takes effect only when it is applied.
+ */
 export function unappliedChanges(context: Context): Step {
   const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const slow = dice.chance(30) ? [leader.id] : dice.some(others);
-  // Only after two changes of voters in the same direction may old and new quorums miss each other.
+  // The change may run twice: old and new quorums can be disjoint only after two additions or two removals.
   const change = [dice.pick([reconfigurations, anotherVoter]), 'settle'];
   return [
     `pause apply on ${slow.join(' ')}`,
@@ -79,7 +81,7 @@ function newcomersOf(context: Context): readonly NodeId[] {
   return outsidersOf(context).filter((id) => raft.about.can.has('reused-ids') || isNew(id));
 }
 
-/** Each is asked of one node only, which must refuse it or do no harm with it. */
+/** Sends an invalid or conflicting request to one node, which must reject it or handle it safely. */
 export function badRequests(context: Context): Step {
   const { dice, world, newValue } = context;
   const cluster = leaderAndOthers(context);

@@ -45,7 +45,8 @@ export function interruptedChanges(context: Context): Step {
       [(later) => restart(later, near), 1],
       [compaction(near), 1],
     ]);
-  // A library may keep some entries, and would then repair the old leader's log without a snapshot.
+  // Write and compact further: a library that keeps some entries could repair the old leader without a
+  // snapshot.
   const rest = outrunsKeptEntries && outrun(id);
   const onNewSide = (): Step =>
     dice.weighted<Step>([
@@ -66,7 +67,7 @@ export function interruptedChanges(context: Context): Step {
     dice.chance(75) && [election(far, 85), Array.from({ length: dice.between(1, 2) }, onNewSide)],
     wait(context),
     'heal',
-    // What a node has kept of a change that was lost shows only when it leads.
+    // Mostly re-elect the old leader, because leftovers of its lost change show only when it leads.
     dice.chance(oldLeaderPercents.catchesUp) && [
       waitUntil((later) => follows([id], later.world.leader()?.id ?? id)(later), 3 * timeout),
       wait(context, [-1, 5, 12]),

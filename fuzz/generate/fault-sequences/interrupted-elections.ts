@@ -1,5 +1,5 @@
-// An election stops at one of its steps, and the cluster moves on. What is left of it, such as a role, a message or half of a
-// stored vote, then meets the next leader or the next candidate.
+// Stalls an election at one of its steps while the cluster moves on. Its leftovers, such as a stale candidate,
+// a late message or a half-stored vote, then reach the next leader or candidate.
 
 import type { NodeId } from '../../../core/index.ts';
 import { type Context, group, type Step } from '../context.ts';
@@ -11,7 +11,8 @@ export function interruptedElections(context: Context): Step {
   const cluster = leaderAndVoters(context);
   if (cluster === null) return null;
   const { leader, voters } = cluster;
-  // With pre-vote, a node that is behind seldom gets to ask for a vote.
+  // Interrupt a voter mostly without pre-vote: with it, the lagging node seldom gets as far as requesting
+  // votes.
   const isOfVoter = voters.length > 1 && dice.chance(world.node(leader).options.preVote ? 8 : 70);
   return (isOfVoter ? interruptedVote : stalledCampaign)(context, leader, voters);
 }
@@ -56,7 +57,7 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
   if (!isReplaced || rivals.length === 0) {
     return [
       start,
-      // A leader takes no writes until it has given up a transfer.
+      // Wait out the timeout, because a leader accepts no writes until it has aborted the transfer.
       `tick ${timeout + dice.between(2, 5)}`,
       [burst(dice.between(1, 3)), 'tick 4'],
       dice.chance(85) && recoveryAround(id),
@@ -81,7 +82,7 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
   ];
 }
 
-/** A node fails while it stores a vote. An earlier leader, which has missed entries since, is the next to ask for one. */
+/** A node fails while it stores a vote. The next to request its vote is a former leader with an outdated log. */
 function interruptedVote(context: Context, earlier: NodeId, others: readonly NodeId[]): Step {
   const { dice, world } = context;
   const voter = dice.pick(others);
@@ -93,7 +94,7 @@ function interruptedVote(context: Context, earlier: NodeId, others: readonly Nod
   const hasHeard = ({ world: later }: Context): boolean =>
     later.node(voter).core?.leaderId === successor;
   return [
-    // Its latest vote then stays the one for the earlier leader.
+    // The voter misses this election, so its stored vote stays the one for the former leader.
     dice.chance(85) && `drop all vote-request to ${voter} for ${timeout}`,
     election([successor], 100),
     waitUntil(hasHeard, timeout),

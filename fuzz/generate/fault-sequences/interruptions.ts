@@ -1,12 +1,12 @@
-// Parts of sequences that stop a node halfway through something: between the writes of one request, or between the news of
-// a leader and its entries.
+// Building blocks that catch a node in an intermediate state: between the disk writes of one request, or after
+// it has heard of a new leader but before it has that leader's entries.
 
 import type { NodeId } from '../../../core/index.ts';
 import { asOfEdition, mayVote } from '../../../sim/index.ts';
 import { type Context, leaderAndOthers, type Step } from '../context.ts';
 import { timeoutOf, waitUntil } from './parts.ts';
 
-/** The leader and the other voters that run; null unless there are some of both. */
+/** The running leader, and the other running voters. Null if either is missing. */
 export function leaderAndVoters(context: Context): { leader: NodeId; voters: NodeId[] } | null {
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
@@ -21,7 +21,10 @@ function nextWrite(id: NodeId): Step {
     waitUntil(({ world }) => world.node(id).disk.pending.length > 0, 3 * timeoutOf(context));
 }
 
-/** Some of the writes that `cause` leads to succeed. Then the next one fails, or the node crashes. */
+/**
+ * Runs `cause`, and lets some of the resulting disk writes on node `id` complete. Then the next write fails,
+ * or the node crashes. The number that complete is drawn from `counts`.
+ */
 export function betweenWrites(
   id: NodeId,
   cause: Step,
@@ -37,7 +40,7 @@ export function betweenWrites(
     const start = [`disk ${id} full`, cause, nextWrite(id)];
     if (!can.has('write-errors') || dice.chance(30))
       return [start, completions(count), `crash ${id}`, `disk ${id} works`, `restart ${id}`];
-    // An error strikes the next write that begins, and not the one that is under way.
+    // An injected error hits the next write to begin, not the pending one, so inject it one write early.
     return count === 0
       ? [error, cause]
       : [start, completions(count - 1), error, `disk ${id} works`];

@@ -45,7 +45,7 @@ function mayDamage(context: Context): boolean {
   return tuningOf(context.world).damagesMissedEntries && canDamage && isOn(context, 'corruptions');
 }
 
-/** The leader's copy of what the followers have missed is damaged. */
+/** Corrupts the leader's last entry, which the lagging followers still need. */
 function damagedSource(context: Context): Step {
   const leader = context.world.leader();
   if (leader === undefined || !canLoseDisk(context, leader.id)) return null;

@@ -62,7 +62,7 @@ export function lateMessages(context: Context): Step {
   ];
 }
 
-/** Restrictions of a filter: messages of the leader, of another node, between the two, or all. */
+/** The `from` and `to` clauses to draw from: messages of the leader, of `other`, between the two, or all. */
 function linksBetween(leader: NodeId, other: NodeId): readonly string[] {
   return [
     ` from ${leader}`,

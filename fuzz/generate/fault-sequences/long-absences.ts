@@ -19,7 +19,10 @@ import {
 } from './parts.ts';
 import { tuningOf } from '../tuning.ts';
 
-/** With a spare voter, each leader can be cut off, and can be ahead of its successor. */
+/**
+ * The tuning for clusters that can elect a leader without both the absent node and the old leader. There, each
+ * leader can be cut off with entries that its successor lacks.
+ */
 const SPARE_VOTER = { cutsOldLeader: true, firstAheadPercent: 75, laterAheadPercent: 30 };
 
 export function longAbsences(context: Context): Step {
@@ -57,7 +60,8 @@ export function longAbsences(context: Context): Step {
     const reached = dice.take(followers, dice.chance(60) ? most : dice.between(0, most));
     const isLast = at + 2 === leaders.length;
     return [
-      // The old leader's log may be too long for it to vote, and it would undo the cut by replicating.
+      // Cut off the old leader. Its longer log may keep it from voting, and it would replicate the divergent
+      // entries.
       cutsOldLeader &&
         `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
       election([id], 85),
@@ -79,7 +83,10 @@ export function longAbsences(context: Context): Step {
   ];
 }
 
-/** A follower or a newcomer is away until the others have no log left. Afterwards, no request prompts the leader to help it. */
+/**
+ * A follower or new member is isolated until the others have compacted their whole logs. It returns to an idle
+ * cluster, so the leader must send a snapshot without being prompted by a write.
+ */
 function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
   const { dice, world } = context;
   const outsiders = world.raft.about.can.has('changes') ? outsidersOf(context) : [];
@@ -95,12 +102,12 @@ function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]
     fullCompaction(rest),
     `heal ${absent}`,
     wait(context),
-    // The run's next request would hide that the leader does nothing by itself.
+    // Check now, because the next client request would hide a leader that does not help the node by itself.
     tuningOf(world).checksIdleRecovery && recoveryWithLeader(absent),
   ];
 }
 
-/** A majority with the leader and this node has to recover. */
+/** Checks that a majority with the leader and node `id` can recover on its own. */
 function recoveryWithLeader(id: NodeId): Step {
   return ({ world }) => {
     const leader = presumedLeader(world)?.id ?? id;
@@ -108,7 +115,7 @@ function recoveryWithLeader(id: NodeId): Step {
   };
 }
 
-/** A leader gets a burst of writes, and of `among`, it reaches only some. */
+/** Sends the leader a burst of writes that, of the nodes in `among`, replicate only to `reached`. */
 function lastEntries(
   context: Context,
   leader: NodeId,

@@ -4,7 +4,7 @@
 import { type Context, leaderAndOthers, type Step } from '../context.ts';
 import { burst, compaction, election, timeoutOf, waitUntil } from './parts.ts';
 
-/** A cluster whose log is this long has had its backlog. */
+/** Skip this costly sequence once the run has requested more entries than this. */
 const ENTRIES_MAX = 200;
 const BURST = 40;
 

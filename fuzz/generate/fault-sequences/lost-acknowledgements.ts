@@ -24,7 +24,8 @@ export function lostAcknowledgements(context: Context): Step {
   const restart = ['settle', `crash ${follower}`, `restart ${follower}`];
   const unheard = [
     `cut ${follower} -> ${group(rest)}`,
-    // A new leader repeats its first request until it is answered. An established leader sends on.
+    // Try both cases: a new leader repeats its first append until it gets a response, and an established one
+    // pipelines.
     dice.chance(50) && election(rest, 100),
     requestsToLeader(context),
     heartbeat,
@@ -39,8 +40,8 @@ export function lostAcknowledgements(context: Context): Step {
   ];
   if (!tuningOf(world).variesCompactionOrder || dice.chance(50))
     return [unheard, compacted, healed];
-  // In the other order, the leader resumes right where the follower's log starts. Some libraries keep
-  // a tail of what they have compacted until they restart.
+  // Compact first and lose the acknowledgements afterwards, so that the leader resumes exactly at the start of
+  // the follower's log. The restart is for libraries that keep a tail of compacted entries until then.
   return [
     heartbeat,
     fullCompaction([follower]),

@@ -30,7 +30,8 @@ export function midTickCuts(context: Context): Step {
   );
   return [
     cause,
-    // `at event` could name the moment too, but it would move whenever shrinking removes a line.
+    // Time the cut with `deliver` or `when`. The number in an `at event` would shift whenever the shrinker
+    // removes a line.
     dice.chance(50)
       ? [`deliver next ${dice.between(1, 4 * others.length + 1)}`, cut, 'settle']
       : [
@@ -44,7 +45,7 @@ export function midTickCuts(context: Context): Step {
   ];
 }
 
-/** A condition that becomes true when a message advances a node. */
+/** A condition that becomes true when the node's last index or commit index next grows. */
 function nextChange({ dice, world }: Context, id: NodeId): string {
   const { core } = world.node(id);
   return dice.pick([

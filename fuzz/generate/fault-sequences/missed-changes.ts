@@ -1,5 +1,5 @@
-// A node is away while the members change, and often the leader too. Then a majority needs it, although it does not know
-// the others, or its own role.
+// A node misses several membership changes, and often a change of leader. Then a majority depends on that
+// node, although it knows neither the new members nor its own role.
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
@@ -32,7 +32,7 @@ export function missedChanges(context: Context): Step {
   const absent = dice.pick(learners.length > 0 && dice.chance(60) ? learners : cluster.others);
   const absence = { absent, known: voters };
   const isVoter = voters.includes(absent);
-  // The others could change nothing without it.
+  // With fewer than three voters, no change could commit without the absent one.
   if (isVoter && voters.length < 3) return null;
   const timeout = timeoutOf(context);
   const [leave, comeBack] = dice.weighted([
@@ -51,14 +51,14 @@ export function missedChanges(context: Context): Step {
     [exchange(absence, 4), isVoter ? 4 : 0],
   ]);
   return [
-    // Otherwise a learner is too rare to be promoted in its absence.
+    // Sometimes demote the node first. Learners are rare, so a promotion would otherwise seldom be missed.
     isVoter && dice.chance(20) && [`demote ${absent}`, untilDone],
     leave,
     changes,
     dice.chance(50) && [burst(1), 'tick 4'],
     dice.chance(50) && ((later) => election(votersOf(later, absence).strangers, 85)),
     dice.chance(25) && outrun(absent),
-    // Without pre-vote, its term rises meanwhile.
+    // Without pre-vote, often wait longer, so that the absent node raises its term.
     wait(context, world.node(absent).options.preVote ? [0, 3] : [0, 5 * timeout, 5 * timeout]),
     (later) => recoveryAmongStrangers(later, absence),
     comeBack,
@@ -82,7 +82,7 @@ function untilDone(context: Context): Step {
   return ['settle', waitUntil(isDone, timeoutOf(context)), 'tick 2'];
 }
 
-/** Asks for a change, and goes on only if the voters have changed. */
+/** Requests a membership change, and runs `next` only if the voters have changed. */
 function changeThen(line: string, next: Step): Step {
   return ({ world }) => {
     const before = newestConfiguration(world).voters.join();
@@ -94,7 +94,10 @@ function changeThen(line: string, next: Step): Step {
   };
 }
 
-/** The voters change until a majority of the former ones, the absent node first, is a minority. */
+/**
+ * Makes up to `changes` membership changes, until `side`, a majority of the old voters, is a minority of the
+ * new. `side[0]` is the absent node.
+ */
 function outvote(side: readonly NodeId[], changes: number): Step {
   return (context) => {
     const { dice, world } = context;
@@ -111,7 +114,9 @@ function outvote(side: readonly NodeId[], changes: number): Step {
   };
 }
 
-/** Newcomers join and old voters leave, until the absent node knows nobody in some majority. */
+/**
+ * Replaces old voters by new ones, until the absent node can form a majority with nodes that it does not know.
+ */
 function exchange(absence: Absence, changes: number): Step {
   return (context) => {
     const { dice } = context;
@@ -124,18 +129,21 @@ function exchange(absence: Absence, changes: number): Step {
   };
 }
 
-/** The majority has the absent node, as few as possible of those it knows, and if possible no leader among these. */
+/**
+ * Checks recovery in a majority with the absent node and as few as possible of the voters that it knows. If
+ * there is a choice, none of those known voters is the leader.
+ */
 function recoveryAmongStrangers(context: Context, absence: Absence): Step {
   const { acquaintances, strangers } = votersOf(context, absence);
   const needed = (acquaintances.length + strangers.length + 1) >> 1;
   const fewest = Math.max(0, needed - strangers.length);
-  const spared = acquaintances.length > fewest ? context.world.leader()?.id : undefined;
+  const avoidedLeader = acquaintances.length > fewest ? context.world.leader()?.id : undefined;
   return recoveryOf((majority) => {
     const known = majority.filter((id) => acquaintances.includes(id));
     return (
       majority.includes(absence.absent) &&
       known.length <= fewest &&
-      known.every((id) => id !== spared)
+      known.every((id) => id !== avoidedLeader)
     );
   });
 }
@@ -150,12 +158,13 @@ function interruptedReturn(side: readonly NodeId[], comeBack: string): Step {
     comeBack,
     waitUntil(storesEntries, 2 * timeoutOf(context)),
     (later) => {
-      // The longer its log is, the more likely it wins.
+      // Keep all entries of the interrupted write, so that the node is likelier to win the election.
       const all = `${later.world.node(absent).disk.pending.at(0)?.entries.length ?? 0} entries`;
       const parts = partialWritesOf(later, later.world.node(absent)).filter((kept) =>
         kept.endsWith(all),
       );
-      // The less else it keeps, the more its log and its other state disagree.
+      // Mostly keep as little as possible of the term, vote and commit index, so that they disagree with the
+      // log.
       const kept = later.dice.chance(70) ? parts.slice(0, 1) : parts;
       return `crash ${absent}${kept.length > 0 ? ` keeping ${later.dice.pick(kept)}` : ''}`;
     },

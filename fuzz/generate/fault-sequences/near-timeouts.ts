@@ -17,13 +17,13 @@ export function nearTimeouts(context: Context): Step {
   return choose(context, cluster.leader.id, cluster.others);
 }
 
-/** Releases messages so that they arrive in the last three of so many ticks. */
+/** Lets `ticks` ticks pass, and releases the held messages one to three ticks before the end. */
 function releaseWithin({ dice }: Context, ticks: number): Step {
   const early = dice.between(1, 3);
   return [ticks > early && `tick ${ticks - early}`, 'release', `tick ${early}`];
 }
 
-/** The followers may have lost contact with the leader by the time their answers reach it. */
+/** Holds append responses for almost an election timeout, by when the followers may have lost the leader. */
 function lateAcknowledgements(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
   const { dice, world } = context;
   const { heartbeatTicks, electionTimeoutTicksMin } = world.node(leader).options;
@@ -40,7 +40,7 @@ function lateAcknowledgements(context: Context, leader: NodeId, others: readonly
   ];
 }
 
-/** A candidate almost starts its next election, or a follower its first. */
+/** Holds votes for a candidate, or appends for a follower, until just before its election timer expires. */
 function lateElection(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
   const { dice } = context;
   const id = dice.pick(others);
@@ -59,7 +59,10 @@ function candidacy({ world }: Context, id: NodeId): Step {
   return [`tick ${world.node(id).options.electionTimeoutTicksMin}`, election([id], 0)];
 }
 
-/** Ticks until a node's election timer expires; the least it can be, if the node does not say. */
+/**
+ * Ticks until the node's election timer expires. Assumes the minimum timeout if the node does not report its
+ * timer.
+ */
 function ticksLeft({ world }: Context, id: NodeId): number {
   const { core, options } = world.node(id);
   if (core === null || core.electionTimeout <= 0) return options.electionTimeoutTicksMin - 1;

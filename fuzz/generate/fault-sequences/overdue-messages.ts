@@ -27,7 +27,7 @@ export function overdueMessages(context: Context): Step {
   const ticks = dice.between(2 * timeout + 5, 5 * timeout);
   const [, ends] = /((?: (?:from|to) \d+)+)/.exec(messages) ?? [];
   const meanwhile = dice.weighted<Step>([
-    // Only another term makes these messages stale.
+    // A vote or TimeoutNow becomes stale only in a new term, so never just wait with those.
     [null, /vote|timeout/.test(messages) ? 0 : 4],
     [election(others, 85), 2],
     [[election(others, 85), election([leader.id], 85)], 2],
@@ -44,7 +44,8 @@ export function overdueMessages(context: Context): Step {
         requestsToLeader,
         `tick ${timeout}`,
         meanwhile,
-        // The late message meets entries that are acknowledged, and perhaps not yet known to be committed.
+        // Write around the late message's arrival, so that it finds entries that are acknowledged but perhaps
+        // not known to be committed.
         waitUntil((last) => last.world.now >= due - 6, ticks),
         Array.from({ length: 3 }, () => [burst(1), 'tick 3']),
       ];
@@ -59,7 +60,7 @@ interface Exchange {
   readonly cause: Step;
 }
 
-/** A kind of message, and what makes a node send it. */
+/** Draws the kind of message to delay, with the steps that make a node send it. */
 function exchange(
   context: Context,
   leader: NodeId,

@@ -1,5 +1,5 @@
-// A disk holds a write back while the cluster moves on to another term. When the write ends, its node
-// must neither take it for newer than it is, nor forget what it has stored.
+// A disk write stalls while the cluster moves to a new term. When the write completes, the node must neither
+// count it for the new term nor forget what it has stored.
 
 import type { NodeId } from '../../../core/index.ts';
 import { type Context, ids, leaderAndOthers, running, type Step } from '../context.ts';

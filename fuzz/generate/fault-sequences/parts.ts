@@ -24,18 +24,18 @@ const WAITS: readonly number[] = [0, -1, -1, -1, 1, 2, 5, 12, 30];
 /** Waits that can be long enough for an election timeout. */
 export const LONG_WAITS: readonly number[] = [0, -1, -1, 3, 12, 25, 45];
 
-/** Time between two steps: none, until the cluster settles, or some ticks. */
+/** Draws a wait from `waits`: 0 is none, -1 is `settle`, and any other number is ticks. */
 export function wait({ dice }: Context, waits: readonly number[] = WAITS): Step {
   const ticks = dice.pick(waits);
   return ticks < 0 ? 'settle' : ticks > 0 && `tick ${ticks}`;
 }
 
-/** Waits until something is true, but at most so many ticks. */
+/** Lets single ticks pass until `isTrue`, for at most `ticks` ticks. */
 export function waitUntil(isTrue: (context: Context) => boolean, ticks: number): Step {
   return (context) => ticks > 0 && !isTrue(context) && ['tick 1', waitUntil(isTrue, ticks - 1)];
 }
 
-/** Whether these nodes know this leader, and have its last entry. */
+/** A predicate: whether each of `nodes` that is up follows `leader`, and its log ends in the same term. */
 export function follows(nodes: readonly NodeId[], leader: NodeId): (context: Context) => boolean {
   return ({ world }) => {
     const last = world.node(leader).core?.log.lastTerm;
@@ -46,7 +46,7 @@ export function follows(nodes: readonly NodeId[], leader: NodeId): (context: Con
   };
 }
 
-/** Some commands and writes. */
+/** Draws one to three commands or writes. `aim` can rewrite each line, to choose its target. */
 export function requests(
   context: Context,
   aim: (line: string) => string = (line) => line,
@@ -69,7 +69,7 @@ export function requestsToLeader(context: Context): readonly string[] {
   );
 }
 
-/** Clients from this number on send bursts, so that those wait for no other request. */
+/** The first client number for bursts. It is above the ordinary clients, so a burst never queues behind them. */
 const BURST_CLIENT = 20;
 
 /** A burst of writes, each by a client of its own. */
@@ -77,7 +77,7 @@ export function burst(count: number, verb: 'writes' | 'sends' = 'writes'): Step 
   return burstTo('leader', count, verb);
 }
 
-/** A burst of writes for any node. The writes stay with a node that is named. */
+/** Sends `count` concurrent writes to a node. A node that is given by id gets them without redirects. */
 export function burstTo(
   node: NodeId | 'leader',
   count: number,
@@ -96,7 +96,7 @@ export function burstTo(
   };
 }
 
-/** A client without a request. */
+/** The first burst client that has no outstanding request. */
 export function freeClient({ world }: Context): number {
   let client = BURST_CLIENT;
   while ((world.clients.get(client)?.outstanding ?? null) !== null) client += 1;
@@ -110,7 +110,7 @@ export function readFrom(context: Context, id: NodeId): string {
   return `client ${freeClient(context)} reads ${key(context)}${lease} from ${id} without redirects`;
 }
 
-/** The shortest election timeout, in ticks. */
+/** The minimum election timeout in ticks. If the nodes differ, the largest of their minimums. */
 export function timeoutOf({ world }: Context): number {
   return Math.max(...world.nodes.map(({ options }) => options.electionTimeoutTicksMin));
 }
@@ -119,10 +119,11 @@ export function slowDisk({ dice }: Context, nodes: string): Step {
   return `disk ${nodes} slow ${dice.pick([5, 10, 20, 50])}`;
 }
 
-/** One of these nodes compacts as much of its log as it can; the leader, if it is among them. */
+/** Compacts one node's log up to about its last applied entry. Chooses the leader if it is in `among`. */
 export function compaction(among: readonly NodeId[]): Step {
   return ({ dice, world }) => {
-    // Such a library compacts by itself, once it has enough entries.
+    // Without a reported log, there is no index to compact to. Write entries so that the library compacts by
+    // itself.
     if (!isReported(world.raft.about, 'writes'))
       return Array.from({ length: dice.pick([1, 2, 3, 5]) }, () => [
         burst(dice.between(2, 6)),
@@ -137,7 +138,10 @@ export function compaction(among: readonly NodeId[]): Step {
   };
 }
 
-/** These nodes drop their whole logs, and have the time for it: a library may wait until no request is in flight. */
+/**
+ * Compacts these nodes' whole logs, and then waits, because a library may defer that while requests are in
+ * flight.
+ */
 export function fullCompaction(among: readonly NodeId[]): Step {
   return ({ world }) => {
     if (!world.raft.about.can.has('snapshots') || !isReported(world.raft.about, 'writes'))
@@ -148,7 +152,10 @@ export function fullCompaction(among: readonly NodeId[]): Step {
   };
 }
 
-/** The leader commits and compacts until only a snapshot can help a node that is away. Libraries keep some of their log. */
+/**
+ * Writes and compacts until node `absent` can catch up only from a snapshot. That can take several rounds,
+ * because libraries keep a tail of their log.
+ */
 export function outrun(absent: NodeId, rounds = 4): Step {
   return ({ dice, world }) => {
     const leader = presumedLeader(world);
@@ -172,7 +179,10 @@ export function outrun(absent: NodeId, rounds = 4): Step {
   };
 }
 
-/** One of these nodes campaigns, unless all of them lead or are down. */
+/**
+ * Starts an election on one of `among`, by whatever means the implementation has. Skips leaders and stopped
+ * nodes.
+ */
 export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   return ({ dice, world }) => {
     const able = among.filter((id) => world.node(id).isLive && world.node(id).state !== 'leader');
@@ -188,7 +198,7 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
     if (!isForced || world.raft.about.can.has('forced-campaigns')) {
       return [`campaign ${id}${isForced ? ' by force' : ''}`, 'settle'];
     }
-    // Without force, voters refuse until they have not heard from a leader for some time.
+    // The campaign cannot be forced, so the voters must first go a timeout without hearing from a leader.
     const leader = tuningOf(world).steersElections ? world.leader() : undefined;
     if (leader?.isLive === true && !world.network.isCut(leader.id, id))
       return takeover(leader.id, world.node(id));
@@ -196,7 +206,10 @@ export function election(among: readonly NodeId[], forcedPercent = 70): Step {
   };
 }
 
-/** A leader goes unheard until a node has replaced it. Some voters stay loyal for the longest election timeout. */
+/**
+ * Drops the leader's appends and lets a node campaign after the minimum election timeout. Tries again after
+ * the maximum, because some libraries reject votes for that long.
+ */
 function takeover(leader: NodeId, { id, options }: Server): Step {
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
   const campaignAfter = (ticks: number): Step => [`tick ${ticks}`, `campaign ${id}`, 'settle'];
@@ -249,7 +262,10 @@ function likelyWinners(world: World, among: readonly NodeId[]): readonly NodeId[
   return winners.length > 0 ? winners : among;
 }
 
-/** The others have time to give up their leader, and one node's timer runs out first. A command shows who has won. */
+/**
+ * An election for a black box, which reports no roles: waits until the old leader may have timed out,
+ * fast-forwards one node's clock, and sends a command that reveals who has won.
+ */
 function unseenElection({ id, options }: Server): Step {
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
   return [
@@ -270,17 +286,17 @@ export function withLeader(sequence: Fault): Fault {
       : sequence(context);
 }
 
-/** Nodes that have lost their leader elect another one, by order or because their timers expire. */
+/** Lets `others` replace their lost leader, by an explicit campaign or by waiting for their timers. */
 export function succession({ dice }: Context, others: readonly NodeId[], timeout: number): Step {
   if (dice.chance(40)) return election(others);
   if (dice.chance(50)) return `tick ${timeout + dice.between(0, timeout + 3)}`;
-  // As early as check-quorum allows, while the old leader may still hold its lease.
+  // Campaign as early as check-quorum allows, while the old leader may still hold its lease.
   return [`tick ${timeout + dice.between(0, 2)}`, election(others, 20)];
 }
 
 /**
- * A client that can send a request at once. Others may still wait for an answer. `first`: the least
- * number.
+ * The lowest client number, from `first` on, that has no outstanding request. Gives up after a few spare
+ * clients.
  */
 function idleClient({ profile, world }: Context, first: number): number {
   let client = first;
@@ -303,7 +319,9 @@ export function laterRead(context: Context, node: NodeId, name = key(context)): 
   ];
 }
 
-/** Shows the harm done by late messages: more requests, a read from the old leader, an election. */
+/**
+ * Draws a follow-up that may expose a fault's damage: more writes, a read from the old leader, or an election.
+ */
 export function aftermath(context: Context, leader: NodeId): Step {
   const others = ids(running(context)).filter((id) => id !== leader);
   const choose = context.dice.weighted<() => Step>([
@@ -350,7 +368,10 @@ export function writeThenRead(context: Context, node: NodeId): Step {
   ];
 }
 
-/** A leader that cannot work goes unnoticed if it is replaced before the run ends. */
+/**
+ * Draws a majority and, if it includes `leader`, checks now that it recovers on its own. The final check would
+ * miss a stuck leader that is replaced before the run ends.
+ */
 export function recoveryWith(leader: NodeId): Step {
   return (context) => {
     const { dice, world } = context;
@@ -363,12 +384,18 @@ export function recoveryWith(leader: NodeId): Step {
 
 const CHEAP_COPY_TICKS = 140;
 
-/** A copy of a cluster replays all calls of its nodes, so older clusters are checked less often. */
+/**
+ * Draws whether to make a recovery check. Copying a cluster replays all its calls, so the chance falls with
+ * its age.
+ */
 function affordsCopy({ dice, world }: Context): boolean {
   return world.now <= CHEAP_COPY_TICKS || dice.between(0, 2 * world.now) <= CHEAP_COPY_TICKS;
 }
 
-/** Checks that a majority recovers alone: the first of a few draws that is wanted, or else the last of them. */
+/**
+ * Checks that a majority recovers on its own. Draws up to 16 majorities to find one that `isWanted`, or takes
+ * the last.
+ */
 export function recoveryOf(isWanted: (majority: readonly NodeId[]) => boolean): Step {
   return (context) => {
     const { dice, world } = context;
@@ -382,13 +409,13 @@ export function recoveryOf(isWanted: (majority: readonly NodeId[]) => boolean): 
   };
 }
 
-/** A majority has to elect a leader of its own. */
+/** Checks that a majority without the current leader can elect one and recover. */
 export function recoveryWithoutLeader({ world }: Context): Step {
   const leader = presumedLeader(world)?.id;
   return recoveryOf((majority) => majority.every((id) => id !== leader));
 }
 
-/** A node leads a new term, and gets requests. */
+/** Makes node `id` the leader of a new term, and sends it requests. */
 export function nextTerm(id: NodeId): Step {
   return (context) => {
     const others = ids(running(context)).filter((other) => other !== id);
@@ -402,7 +429,10 @@ export function nextTerm(id: NodeId): Step {
   };
 }
 
-/** A majority with this node, and if possible without another one that leads, has to recover. */
+/**
+ * Checks that a majority with node `id` recovers on its own. If another node leads, tries to leave that one
+ * out.
+ */
 export function recoveryAround(id: NodeId): Step {
   return ({ world }) => {
     const leader = presumedLeader(world)?.id;
@@ -412,7 +442,10 @@ export function recoveryAround(id: NodeId): Step {
   };
 }
 
-/** What a fault has done to a node stays hidden until the cluster relies on it: as its leader, in a majority, or for a read. */
+/**
+ * Exposes hidden damage on a node by relying on it: as the leader, in a bare majority, for a read, or after a
+ * restart.
+ */
 export function exposure(id: NodeId): Step {
   return ({ dice }) =>
     dice.weighted<Step>([

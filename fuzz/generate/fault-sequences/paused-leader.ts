@@ -27,7 +27,7 @@ export function pausedLeaders(context: Context): Step {
   ];
 }
 
-/** A follower has to ask the leader before it can answer. */
+/** A read at a follower, which must ask the leader for a ReadIndex. */
 function readThrough(context: Context, follower: NodeId): string {
   const { dice, profile } = context;
   return `client ${dice.between(1, profile.clients)} reads ${key(context)} from ${follower}`;

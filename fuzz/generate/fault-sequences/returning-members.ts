@@ -17,6 +17,8 @@ export function returningMembers(context: Context): Step {
   // A small cluster may shrink to a single member first. Then the one that returns is needed for a
   // majority.
   const shrinks = others.length < 3 && dice.chance(50);
+  const afterRemoval = (): Step =>
+    dice.chance(40) ? isolatedWrite(context, member) : wait(context);
   return [
     shrinks &&
       [...others.map((id) => `remove ${id}`), ...others.map((id) => `add ${id}`)].map((line) => [
@@ -24,11 +26,7 @@ export function returningMembers(context: Context): Step {
         'tick 12',
       ]),
     `remove ${member}`,
-    shrinks
-      ? wait(context, [12, 25])
-      : dice.chance(40)
-        ? isolatedWrite(context, member)
-        : wait(context),
+    shrinks ? wait(context, [12, 25]) : afterRemoval(),
     dice.chance(40) && requests(context),
     dice.chance(shrinks ? 80 : 50) && [wipe(member), wait(context)],
     shrinks && dice.chance(70) ? `add ${member}` : rejoining(member),

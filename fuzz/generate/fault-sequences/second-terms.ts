@@ -28,7 +28,7 @@ export function secondTerms(context: Context): Step {
   const successors = others.filter((other) => !stragglers.includes(other));
   const isEven = stragglers.length > 0;
   return [
-    // A straggler stays in touch with all, but gets no entries of either term until the leader is back.
+    // A straggler still gets heartbeats, but no entries of either term until the old leader leads again.
     stragglers.map((straggler) => [
       `drop all append-request to ${straggler} with entries for ${3 * options.electionTimeoutTicksMin}`,
       requestsToLeader(context),
@@ -68,5 +68,8 @@ function evenLogs(old: NodeId): Step {
   };
 }
 
-/** Clients with lower numbers may still wait for the old leader. */
+/**
+ * The first client that writes to the new leader. Those with lower numbers may still be waiting for the old
+ * one.
+ */
 const SPARE_CLIENT = 8;

@@ -1,5 +1,5 @@
-// Followers stop answering a leader that stays in office. Its requests time out and its retries become rare, while it
-// needs these followers for an operation or for its quorum.
+// Followers stop responding to a leader that keeps leading. Its requests time out and it backs off, and then
+// it needs those followers for an operation or for its quorum.
 
 import type { NodeId } from '../../../core/index.ts';
 import { type Context, group, type Step } from '../context.ts';
@@ -11,7 +11,7 @@ export function silentFollowers(context: Context): Step {
   const cluster = leaderAndVoters(context);
   if (cluster === null) return null;
   const { leader, voters } = cluster;
-  // Only among an even number of voters does one removal make the quorum smaller.
+  // Removing one voter shrinks the quorum only if their number is even. `voters` excludes the leader.
   const mayEvict = voters.length % 2 === 1 && context.world.raft.about.can.has('changes');
   const sequence = context.dice.weighted([
     [longSilence, voters.length > 1 ? 6 : 0],
@@ -49,12 +49,13 @@ function longSilence(context: Context, leader: NodeId, others: readonly NodeId[]
     [[`drop all append-request to ${id} with entries`, 'calm'], 1],
   ]);
   const isReplaced = ({ world: later }: Context): boolean => later.leader()?.id !== leader;
-  // Without that leader, the long wait would be for nothing.
+  // Skip the long wait if the leader has been replaced, because the aim is to let this leader back off.
   const afterSilence = (steps: Step): Step => [
     [fault, burst(1), `tick ${Math.ceil(1.5 * timeout)}`],
     (later) => (isReplaced(later) ? end : [`tick ${5 * timeout}`, steps]),
   ];
-  // Without pre-vote, the follower returns with a later term.
+  // Make the quorum depend on the returning follower. Mostly without pre-vote, where it returns with a higher
+  // term.
   if (dice.chance(world.node(id).options.preVote ? 10 : 55)) {
     const rest = others.filter((other) => other !== id);
     const lost = dice.take(rest, Math.floor(others.length / 2));
@@ -71,7 +72,7 @@ function longSilence(context: Context, leader: NodeId, others: readonly NodeId[]
       ? `transfer leadership to ${id}`
       : (later: Context) => operation(later, leader, id);
   return afterSilence([
-    // An operator who sees no result asks again.
+    // Repeat the request, as an operator would who sees no result.
     Array.from({ length: dice.pick([1, 1, 2]) }, () => [request, `tick ${timeout + 2}`]),
     [request, 'tick 2'],
     end,
@@ -85,7 +86,7 @@ function dwindlingQuorum(context: Context, leader: NodeId, others: readonly Node
   const timeout = timeoutOf(context);
   const lasting = `for ${4 * timeout}`;
   const silence = dice.weighted<(id: NodeId) => string>([
-    // Such a follower may still answer heartbeats.
+    // A follower with a stalled disk may still respond to heartbeats.
     [(id) => `disk ${id} full ${lasting}`, 6],
     [(id) => `pause ${id} ${lasting}`, 1],
     [(id) => `cut ${id} -> ${leader} ${lasting}`, 1],
@@ -105,7 +106,10 @@ function dwindlingQuorum(context: Context, leader: NodeId, others: readonly Node
   ];
 }
 
-/** A transport reports every send that fails, for as long as the node leads, but at most so many ticks. */
+/**
+ * Reports `peers` as unreachable at every heartbeat, as a transport would, while the node leads and `ticks`
+ * last.
+ */
 function reportFailedSends(leader: NodeId, peers: readonly NodeId[], ticks: number): Step {
   return ({ world }) => {
     const { state, options } = world.node(leader);

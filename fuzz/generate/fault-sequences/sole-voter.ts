@@ -41,7 +41,7 @@ export function soleVoters(context: Context): Step {
     crash,
     wait(context),
     `restart ${id}`,
-    // A sole voter needs no answer to confirm a read, but it does not know yet what is committed.
+    // Read right after the restart: a sole voter confirms a read alone, but may not know its commit index yet.
     readsFromSoleVoters && [
       waitUntil(leads, 8 * timeoutOf(context)),
       (later) => readFrom(later, id),
@@ -52,7 +52,10 @@ export function soleVoters(context: Context): Step {
   ];
 }
 
-/** A voter hears nothing after the change that takes its vote. So the requests that follow depend on the smaller quorum. */
+/**
+ * Cuts off a voter as soon as it has stored its own removal or demotion, so later requests need the smaller
+ * quorum.
+ */
 function hastyDeparture(change: string, leader: NodeId, voter: NodeId): Step {
   return (context) => {
     const { dice, world } = context;

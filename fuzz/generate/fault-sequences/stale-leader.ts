@@ -43,14 +43,15 @@ export function staleLeaders(context: Context): Step {
     others: followers.filter((id) => !companions.includes(id)),
     timeout: leader.options.electionTimeoutTicksMin,
   };
+  const loneLeaderRequestPercent = isChallenged ? 15 : 35;
   return [
     isBehind && `isolate ${companions.join(' ')}`,
     (isBehind || dice.chance(25)) && requests(context),
-    // Only a node that has all entries can be elected.
+    // Let replication finish, because only a node with all entries can be elected.
     (isBehind || (isChallenged && dice.chance(70))) && 'settle',
     dice.chance(isChallenged ? 10 : 40) && wait(context),
     isChallenged ? challenge(context, roles) : isolation(context, roles),
-    dice.chance(hasCompanion ? 55 : isChallenged ? 15 : 35) && [
+    dice.chance(hasCompanion ? 55 : loneLeaderRequestPercent) && [
       requestsToOldLeader(context, leader.id),
       wait(context, [0, 1, 2, 5]),
     ],
@@ -74,7 +75,7 @@ function isolation(context: Context, roles: Roles): Step {
   ];
 }
 
-/** The others go on, a client reads from the old leader, and all meet again. */
+/** The new leader takes writes, a client may read from the old leader, and then the partition mostly heals. */
 function meeting(context: Context, { leader, companions }: Roles, readPercent: number): Step {
   const { dice } = context;
   return [
@@ -104,7 +105,7 @@ function restoration(context: Context, { leader, companions, others }: Roles): S
 
 /**
  * One node alone loses contact with the leader and campaigns when the leader is cut off from all
- * nodes. The others may crash and restart first: they must still refuse votes while the leader can
+ * nodes. The others may crash and restart first: they must still reject votes while the leader can
  * hold a lease.
  */
 function challenge(context: Context, { leader, others, timeout }: Roles): Step {
@@ -118,11 +119,11 @@ function challenge(context: Context, { leader, others, timeout }: Roles): Step {
       cut,
       `when ${challenger}.state is ${role}: isolate ${leader}`,
       `tick ${timeout - 1}`,
-      // A read that reaches the old leader at once may still be answered as if it led.
+      // Continue as soon as the challenger wins, while the old leader may still serve a stale read.
       waitUntil(({ world }) => world.node(challenger).state === 'leader', timeout + 10),
     ];
   }
-  // Mostly so short that the challenger rarely campaigns before the leader is cut off.
+  // Mostly keep the extra wait short, so that the challenger rarely campaigns before the leader is isolated.
   const ticks = dice.chance(60) ? dice.between(0, 2) : dice.between(0, timeout);
   return [
     cut,

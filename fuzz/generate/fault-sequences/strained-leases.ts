@@ -1,12 +1,15 @@
-// A leader's lease rests on as few voters as possible, because the others have given it up. Then the leader is cut off, and at
-// once something may make those voters break their promise. Source: thesis 6.4.1.
+// Attacks a leader's lease (thesis 6.4.1). With three nodes:
+//
+// 1. The leader n0 is cut off from n2, the rival, so its lease depends on n1 alone.
+// 2. n0 is isolated, and n1 restarts, campaigns or gets TimeoutNow, which may make it forget the lease.
+// 3. n2 campaigns. If it wins, a client writes to n2, and another reads from n0 by lease.
 
 import type { NodeId } from '../../../core/index.ts';
 import { key } from '../client-requests.ts';
 import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import { election, follows, freeClient, timeoutOf, waitUntil } from './parts.ts';
 
-/** A leader, the voters on which its lease rests, and the rivals that have given it up. */
+/** A leader, the `voters` that uphold its lease, and the `rivals` that have lost contact with it. */
 interface Lease {
   readonly leader: NodeId;
   readonly voters: readonly NodeId[];
@@ -37,8 +40,11 @@ export function strainedLeases(context: Context): Step {
   ];
 }
 
-/** The rivals lose their leader. After the temptation, the others try to replace it before its lease ends. */
-function strain(lease: Lease, tempt: Step): Step {
+/**
+ * Cuts the rivals off from the leader, runs `disturb`, and then tries to elect a new leader before the lease
+ * ends.
+ */
+function strain(lease: Lease, disturb: Step): Step {
   const { leader, voters, rivals } = lease;
   const leads = ({ world }: Context): boolean => world.leader()?.id === leader;
   return (context) => {
@@ -52,11 +58,11 @@ function strain(lease: Lease, tempt: Step): Step {
     return [
       `cut ${leader} <-> ${group(rivals)}`,
       `tick ${timeout + dice.between(0, timeout >> 1)}`,
-      tempt,
+      disturb,
       attempt(rivals),
-      // Voters that have kept their promise so far may still forget it.
+      // If the voters have upheld the lease so far, a restart may make them forget it.
       dice.chance(50) && ((later) => leads(later) && [restartOf(voters), attempt(rivals)]),
-      // Under load, the rivals lack the log to win.
+      // Let the voters campaign too, because under load the rivals' logs are too short to win.
       dice.chance(50) && attempt(voters),
       (later) => !leads(later) && staleRead(later, leader),
       `heal ${leader}`,
@@ -87,13 +93,13 @@ function restartOf(nodes: readonly NodeId[]): Step {
   return [`crash ${nodes.join(' ')}`, `restart ${nodes.join(' ')}`];
 }
 
-/** The leader is cut off, and something happens to the voters. */
+/** Isolates the leader, and draws an event that may make its voters disregard the lease. */
 function temptation(context: Context, { leader, voters }: Lease): Step {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const cut = `isolate ${leader}`;
   const transfer = ['hold timeout-now', `transfer leadership to ${dice.pick(voters)}`, 'settle'];
-  // A leader may abort the transfer, and take up its lease again.
+  // Sometimes wait until the leader has aborted the transfer, and may trust its lease again.
   const delay = dice.chance(30) && `tick ${timeoutOf(context) + dice.between(1, 5)}`;
   return dice.weighted<Step>([
     [[cut, `tick ${timeoutOf(context) + dice.between(0, 1)}`], 2],
