@@ -37,13 +37,25 @@ const FIRST_LINES = [
   'keep 2 clients busy',
 ];
 
-/** The verbs of the statements that a node shares with its twin. */
+/** The verbs of the statements that apply to an added node as well as to the existing node that it imitates. */
 const SHARED = [
-  ...['crash', 'restart', 'pause', 'resume', 'disk', 'check'],
-  ...['isolate', 'heal', 'partition', 'cut', 'hold', 'drop', 'deliver', 'delay'],
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'disk',
+  'check',
+  'isolate',
+  'heal',
+  'partition',
+  'cut',
+  'hold',
+  'drop',
+  'deliver',
+  'delay',
 ];
 
-/** One list for each kind of edit. */
+/** All edits of the cluster, in three lists: its settings, its members' roles, and its size. */
 export function clusterEdits(scenario: Scenario, about: Implementation): Edit[][] {
   return [settings(scenario, about), roles(scenario), sizes(scenario)];
 }
@@ -76,7 +88,7 @@ function settings(scenario: Scenario, about: Implementation): Edit[] {
   ];
 }
 
-/** The same members, of which one has got its role from a membership change. */
+/** Edits in which a node gets its role from a membership change, instead of having it from the start. */
 function roles(scenario: Scenario): Edit[] {
   const { voters, learners } = sizesOf(scenario);
   const changed = (sizes: Partial<Sizes>, line: string): Edit => ({
@@ -97,7 +109,10 @@ function roles(scenario: Scenario): Edit[] {
   ];
 }
 
-/** Each new node is the twin of an old node, and shares its faults. Otherwise the new node would mostly undo what the faults achieve. */
+/**
+ * Edits that add nodes. Each new node gets the same faults as an existing one, its twin, because a healthy
+ * extra node would mostly cancel their effect.
+ */
 function sizes(scenario: Scenario): Edit[] {
   const ids = upTo(sizesOf(scenario).voters);
   const pairs = ids.flatMap((one) => ids.slice(one + 1).map((other) => [one, other]));

@@ -1,4 +1,4 @@
-// An edit of a scenario, and the guesses about a scenario's run that aim the edits.
+// An edited scenario, and helpers that guess from a scenario's text where an edit should go.
 
 import type { Operand } from '../../dsl/index.ts';
 import {
@@ -18,7 +18,7 @@ export interface Edit {
   readonly what: string;
 }
 
-/** Lines for a sentence. */
+/** Quotes scenario lines for the description of an edit. */
 export function quote(lines: readonly string[]): string {
   return `\`${lines.join('; ')}\``;
 }
@@ -32,7 +32,7 @@ export function idsIn(scenario: Scenario): number {
   return Math.max(nodesIn(scenario), ...scenario.lines.flatMap(nodesNamedBy).map((id) => id + 1));
 }
 
-/** The node that the lines before a place have last made the leader. */
+/** Guesses the leader just before line `place`, from the last election or transfer above it. Default: node 0. */
 export function leaderAt({ lines }: Scenario, place: number): number {
   return (
     lines
@@ -51,7 +51,7 @@ function newLeaderOf(line: Line): Operand | undefined {
   return isRole && right.text === 'leader' ? selector : undefined;
 }
 
-/** The place after the first election, or else the start. */
+/** The index of the line after the first election, or 0 if there is none. */
 export function afterElection({ lines }: Scenario): number {
   const awaitsLeader = (line: Line): boolean =>
     verbOf(line) === 'aim' && line.text.includes('leader');

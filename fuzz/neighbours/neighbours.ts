@@ -1,5 +1,6 @@
-// The neighbours of some scenarios: edited copies, and random runs with related faults. Both sequences depend only on the
-// scenarios and on what the implementation can do.
+// Generates the neighbours of scenarios: edited copies, and random runs with related faults. They look for
+// what an incomplete fix has left open. Both sequences depend only on the scenarios and the implementation's
+// capabilities.
 
 import {
   departureOf,
@@ -39,7 +40,7 @@ export interface Neighbour {
   readonly script: Script;
   /** How the neighbour differs, in words that can follow "with". */
   readonly what: string;
-  /** A file with one test. */
+  /** The neighbour's source text, a file with one test. */
   readonly text: string;
 }
 
@@ -70,7 +71,10 @@ export function editedScenarios(
   });
 }
 
-/** Half of the runs go on from some line of a scenario, and half begin with a random cluster. All runs are of the newest edition. */
+/**
+ * Random runs with faults that are related to each scenario, in the newest edition. Half continue from some
+ * line of the scenario, and half begin with a random cluster.
+ */
 export function relatedRuns(scripts: readonly Script[], about = CORE.about): Iterable<Neighbour> {
   const dice = streamsOf('1', 'neighbours')('random runs');
   return distinct(scripts, about, (at, round) => {
@@ -100,7 +104,8 @@ function* distinct(
 ): Generator<Neighbour> {
   const seen = new Set(scripts.map((script) => fileOf(script, editableOf(script))));
   const lacks = scripts.map((script) => lacksIn(fileOf(script, editableOf(script)), about));
-  for (let [turn, misses] = [0, 0]; scripts.length > 0 && misses < MISSES_MAX; turn += 1) {
+  let misses = 0;
+  for (let turn = 0; scripts.length > 0 && misses < MISSES_MAX; turn += 1) {
     const at = turn % scripts.length;
     const { what, text } = draw(at, Math.trunc(turn / scripts.length));
     const isNew = !seen.has(text) && (lacksIn(text, about) ?? Infinity) <= (lacks[at] ?? 0);
@@ -125,14 +130,17 @@ function lacksIn(text: string, about: Implementation): number | undefined {
   return lacking.length + test.cluster.options.length - options.length;
 }
 
-/** Waits for a certain tick become waits of a certain length, so that an earlier edit does not use them up. */
+/**
+ * Converts a script to a scenario, with `tick N` for each `tick to T`, so that an inserted wait does not
+ * shorten it.
+ */
 function editableOf(script: Script): Scenario {
   const { statements } = script;
   const scenario = scenarioOf(script, (lines, at) => {
     if (actionOf(lines.at(0), 'tickTo') === undefined) return lines;
     return [`tick ${Math.max(1, statements[at + 1].tick - statements[at].tick)}`];
   });
-  // Equal clusters must have equal texts, so the learners come first from the start.
+  // Normalize the order of the options, learners first, because duplicates are detected by their text.
   return resized(scenario, {});
 }
 
@@ -146,8 +154,8 @@ function inTurns(lists: readonly (readonly Edit[])[], dice: Dice): Edit[] {
   return lists
     .flatMap((edits) =>
       edits
-        .map((edit) => ({ edit, lot: dice.between(0, 9999) }))
-        .sort((one, other) => one.lot - other.lot)
+        .map((edit) => ({ edit, sortKey: dice.between(0, 9999) }))
+        .sort((one, other) => one.sortKey - other.sortKey)
         .map(({ edit }, turn) => ({ edit, turn })),
     )
     .sort((one, other) => one.turn - other.turn)
@@ -156,16 +164,16 @@ function inTurns(lists: readonly (readonly Edit[])[], dice: Dice): Edit[] {
 
 function stackedEdits(start: Scenario, about: Implementation, dice: Dice): Edit {
   let scenario = start;
-  const whats: string[] = [];
+  const descriptions: string[] = [];
   for (let left = dice.pick([1, 1, 2, 2, 2, 3]); left > 0; left -= 1) {
     const isListed = scenario.lines.length === 0 || dice.chance(40);
     const edit = isListed
       ? dice.pick(dice.pick(listedEdits(scenario, about)))
       : randomEdit(scenario, dice);
     scenario = edit.scenario;
-    whats.push(edit.what);
+    descriptions.push(edit.what);
   }
-  return { scenario, what: whats.join(', and ') };
+  return { scenario, what: descriptions.join(', and ') };
 }
 
 /** The cluster of a random run, with the scenario's own settings and leases, because its bug may need them. */

@@ -1,5 +1,5 @@
-// The edits of which there are too many to try them all: one more operation, a node that has missed something, and
-// lines that are repeated, moved, dropped or given to another node.
+// Edits that are drawn at random, because there are too many to enumerate: an extra operation, a node's
+// outage, and lines that are repeated, moved, dropped or applied to another node.
 
 import type { Dice } from '../generate/dice.ts';
 import {
@@ -26,12 +26,12 @@ const EDITS: readonly (readonly [RandomEdit, number])[] = [
 
 const WAITS = [[], ['settle'], ['tick 1'], ['tick 3'], ['tick 10'], ['tick 2 timeouts']];
 
-/** The scenario must have a line. */
+/** Applies one random edit. The scenario must have at least one line. */
 export function randomEdit(scenario: Scenario, dice: Dice): Edit {
   return dice.weighted(EDITS)(scenario, dice);
 }
 
-/** A place between two lines. Little can happen before the first election. */
+/** Draws a position for a new line, mostly after the first election, because little can happen before it. */
 export function placeIn(scenario: Scenario, dice: Dice): number {
   return dice.between(dice.chance(10) ? 0 : afterElection(scenario), scenario.lines.length);
 }
@@ -80,7 +80,7 @@ function operationAt(scenario: Scenario, at: number, dice: Dice): string[] {
   ]);
 }
 
-/** A node is away for some lines, or for none. The node may miss writes, and then need a snapshot. */
+/** Takes a node out for up to four lines. The node may miss writes, and then need a snapshot. */
 function absence(scenario: Scenario, dice: Dice): Edit {
   const from = dice.chance(20) ? 0 : placeIn(scenario, dice);
   const to = Math.min(scenario.lines.length, from + dice.pick([0, 1, 1, 2, 4]));
@@ -102,7 +102,10 @@ function absence(scenario: Scenario, dice: Dice): Edit {
   };
 }
 
-/** Half of the repetitions have two nodes trade places, so that another node does the same while the first is still affected. */
+/**
+ * Repeats some lines. Half of the time, two nodes are swapped in the repeat, so that a second node gets the
+ * same faults while the first is still affected.
+ */
 function repetition(scenario: Scenario, dice: Dice): Edit {
   const { lines } = scenario;
   const from = dice.between(0, lines.length - 1);
@@ -118,7 +121,7 @@ function repetition(scenario: Scenario, dice: Dice): Edit {
   };
 }
 
-/** Two nodes trade places, in one line or in all from there on. */
+/** Swaps two nodes, in one line or in all lines from there on. */
 function otherNode(scenario: Scenario, dice: Dice): Edit {
   const from = dice.between(0, scenario.lines.length - 1);
   const to = dice.chance(50) ? from + 1 : scenario.lines.length;
@@ -126,12 +129,15 @@ function otherNode(scenario: Scenario, dice: Dice): Edit {
   return { scenario: spliced(scenario, from, to - from, ...lines), what };
 }
 
-/** Some lines, in which the first node that they name has traded places with another. */
+/** Swaps the first node that these lines name with a random other node. */
 function traded(scenario: Scenario, some: readonly Line[], dice: Dice) {
   const [one = 0] = some.flatMap(nodesNamedBy);
   const ids = Math.max(2, idsIn(scenario));
   const other = (one + dice.between(1, ids - 1)) % ids;
-  const lines = renumbered(some, (id) => (id === one ? other : id === other ? one : id));
+  const lines = renumbered(some, (id) => {
+    if (id === one) return other;
+    return id === other ? one : id;
+  });
   return { lines, what: `n${other} for n${one}` };
 }
 

@@ -1,4 +1,4 @@
-// The kinds of faults for a random run that is to meet the same code as a scenario.
+// Chooses the faults for a random run that should exercise the same code as a given scenario.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
 import { EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
@@ -6,7 +6,7 @@ import type { Dice } from '../generate/dice.ts';
 import { canDoFault, isInModel } from '../generate/fault-kinds.ts';
 import type { Scenario } from '../scenario/index.ts';
 
-/** The terms that show a topic in a scenario (see `termsIn`), and the kinds of faults for that topic. */
+/** For each topic: the keywords that indicate it in a scenario (see `termsIn`), and its kinds of faults. */
 const TOPICS: readonly (readonly [readonly string[], readonly RandomFault[]])[] = [
   [
     ['add', 'remove', 'promote', 'demote', 'replace', 'reconfigure', 'learners'],

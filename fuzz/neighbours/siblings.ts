@@ -19,7 +19,7 @@ import {
 } from '../scenario/index.ts';
 import { afterElection, type Edit, idsIn, leaderAt, quote, upTo } from './edit.ts';
 
-/** A line, and what its siblings may need to know. */
+/** The line to replace, with its position and its scenario. */
 interface Place {
   readonly scenario: Scenario;
   readonly about: Implementation;
@@ -52,7 +52,7 @@ const FAMILIES: readonly (readonly string[])[] = [
   ],
 ];
 
-/** Within a row, a message has the same job as the others. */
+/** Each row lists kinds of messages with a similar purpose, which an edit can exchange. */
 const MESSAGES: readonly (readonly string[])[] = [
   ['append-request', 'snapshot-request'],
   ['append-response', 'snapshot-response'],
@@ -62,7 +62,7 @@ const MESSAGES: readonly (readonly string[])[] = [
 
 const SIBLINGS = [departures, arrivals, absences, requests, relatives, messages, lengths];
 
-/** One list for each family of statements. */
+/** All edits that replace a statement by a similar one, with a list for each family of statements. */
 export function siblingEdits(scenario: Scenario, about: Implementation): Edit[][] {
   return SIBLINGS.map((editsAt) =>
     scenario.lines.flatMap((line, at) => editsAt({ scenario, about, at, line })),
@@ -110,7 +110,7 @@ function arrivingIn(line: Line): number | undefined {
   return numberIn(actionOf(line, 'add', 'promote')?.node ?? actionOf(line, 'replace')?.by);
 }
 
-/** The node that an operator asks, also in a statement after a colon. */
+/** The node after `through` in an operator's request, even in a nested statement. Null if there is none. */
 function askedIn(line: Line): Operand | null {
   return actionsIn(line).find((action) => 'through' in action)?.through ?? null;
 }
@@ -160,13 +160,16 @@ function arrivals(place: Place): Edit[] {
   return [...replacedByEach(place, lines), promotion];
 }
 
-/** The rows of a table, with the first node of a line for `#`. */
+/** Fills in a table of line templates: `#` becomes the first node that `line` names. */
 function rowsFor(line: Line, rows: readonly (readonly string[])[]): string[][] {
   const [id] = nodesNamedBy(line);
   return rows.map((row) => row.map((text) => text.replace('#', String(id))));
 }
 
-/** The new absence ends where the old absence did. */
+/**
+ * Replaces one way to take a node out, such as a crash, by each of the others. The outage ends at the same
+ * line.
+ */
 function absences(place: Place): Edit[] {
   const { scenario, at, line } = place;
   const action = actionOf(line, 'crash', 'isolate', 'shutDown', 'pause', 'hold', 'diskFull');
@@ -188,12 +191,12 @@ function absences(place: Place): Edit[] {
     });
 }
 
-/** Any other request to the same node. */
+/** Replaces a request by each other kind of request to the same node. */
 function requests(place: Place): Edit[] {
   const { scenario, about, at, line } = place;
   const { action } = line;
   const named = numberIn('redirects' in action ? action.to : askedIn(line));
-  // Commands for any node mostly just fill the log.
+  // Leave writes without a target alone: they mostly just fill the log.
   if (named === undefined && action.kind !== 'clientReads' && action.kind !== 'transfer') return [];
   const id = named ?? leaderAt(scenario, at);
   const other = votersAt(place).findLast((one) => one !== id) ?? id;
@@ -220,7 +223,7 @@ function relatives(place: Place): Edit[] {
   const [id] = nodesNamedBy(line);
   const plain = plainTextOf(line);
   const family = rowsFor(line, FAMILIES).find((row) => row.includes(plain));
-  // Only `elect` waits for its result.
+  // `elect` waits until the node leads and its replacements do not, so add that wait.
   const wait = actionOf(line, 'elect')
     ? [`aim for ${id}.state is leader within 3 timeouts else "not elected"`]
     : [];
@@ -260,7 +263,10 @@ function messages(place: Place): Edit[] {
   ];
 }
 
-/** A much shorter or longer time, or many more commands, because a fix may depend on a threshold. */
+/**
+ * Makes a duration four times shorter or longer, or adds many commands, because a fix may depend on a
+ * threshold.
+ */
 function lengths(place: Place): Edit[] {
   const { at, line } = place;
   if (actionOf(line, 'client')?.commands.every(({ kind }) => kind === 'word')) {
@@ -278,7 +284,7 @@ function lengths(place: Place): Edit[] {
   ]);
 }
 
-/** The time of an action that `lengths` scales. */
+/** The operand that holds an action's duration or time. Null if there is none to scale. */
 function timeOf(action: Action): Operand | null {
   if (action.kind === 'tick') return action.count;
   if ('tick' in action) return action.tick;

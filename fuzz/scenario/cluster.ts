@@ -50,7 +50,7 @@ export function optionsIn(text: string): readonly Option[] {
   return actionOf(uncheckedLine(`cluster of 1 with ${text}`), 'cluster')?.options ?? [];
 }
 
-/** Each added option replaces the option with the same name. */
+/** Adds options to the `cluster of` line. Each replaces an existing option with the same name. */
 export function withAdded<S extends Scenario>(scenario: S, added: readonly Option[]): S {
   const isKept = (old: Option): boolean =>
     !added.some((one) => one.kind === old.kind && nameOf(one) === nameOf(old));

@@ -1,4 +1,4 @@
-// Lines of text, and the actions that those lines mean.
+// Parses and prints the lines of a scenario that is being edited.
 
 import {
   type Action,
@@ -15,7 +15,10 @@ export interface Line<Meaning = Action> {
   readonly action: Meaning;
 }
 
-/** Reads one statement, or a whole test, which means its `cluster of`. Null for an invalid text. */
+/**
+ * Parses one statement. Given a whole test, validates it and returns its `cluster of`. Null for an invalid
+ * text.
+ */
 export type Language = (text: string) => Line | null;
 
 /** Single statements are parsed for this cluster, which has every node that a statement may name. */
@@ -23,7 +26,7 @@ const CLUSTER = 'cluster of 900\n';
 /** How many texts to remember. */
 const REMEMBERED_MAX = 50_000;
 
-/** The valid statements of an edition. Each text is parsed once. */
+/** A parser that validates lines for an edition, and caches the results. */
 export function languageOf(parse: typeof parseFile, edition: EditionName): Language {
   const known = new Map<string, Line | null>();
   const read: Language = (text) => {
@@ -41,7 +44,10 @@ export function languageOf(parse: typeof parseFile, edition: EditionName): Langu
   };
 }
 
-/** The language for a scenario that is checked later. A text that is no statement calls an unknown definition. */
+/**
+ * Parses a line without validating it. A syntax error becomes a call of an unknown definition, which fails
+ * later, when the whole scenario is validated.
+ */
 export function uncheckedLine(text: string): Line {
   try {
     return { text, action: parseStatement(text).action };

@@ -5,10 +5,10 @@ import { actionText, type Line } from './language.ts';
 
 export type Part = Action | Condition | Operand;
 
-/** The replacement of a part. Undefined keeps the part. */
+/** Returns the replacement for a node of the syntax tree, or undefined to keep it. */
 export type Change = (part: Part) => Part | undefined;
 
-/** A copy of a tree. A part for which `change` returns nothing is searched for further parts. */
+/** Copies a syntax tree with `change` applied. Descends only into parts that `change` does not replace. */
 export function withParts<Tree>(tree: Tree, change: Change): Tree {
   if (typeof tree !== 'object' || tree === null) return tree;
   if (Array.isArray(tree)) return tree.map((item: unknown) => withParts(item, change)) as Tree;
@@ -25,7 +25,7 @@ export function partsIn(tree: unknown): Part[] {
   return parts;
 }
 
-/** The text of a line with other parts. A line in which nothing changes keeps its wording. */
+/** Prints a line with `change` applied to its parts. If nothing changes, the line keeps its original wording. */
 export function textWith({ text, action }: Line, change: Change): string {
   return partsIn(action).some(change) ? actionText(withParts(action, change)) : text;
 }
@@ -39,7 +39,7 @@ export function numberOperand(value: number) {
   return { kind: 'number', value, text: String(value), span: NOWHERE } as const;
 }
 
-/** A number or a range with other numbers, in the same unit. */
+/** Applies `change` to a number, or to both ends of a range. The unit stays. */
 export function withNumbers(operand: Operand, change: (value: number) => number): Operand {
   return withParts(operand, (part) =>
     part.kind === 'number' ? { ...part, ...numberOperand(change(part.value)) } : undefined,

@@ -25,7 +25,7 @@ export function idsOf(operand: Operand): number[] {
   return id === undefined ? [] : [id];
 }
 
-/** The texts of some lines with new numbers for their nodes, without the parts and lines that lose all their nodes. */
+/** Prints the lines with their nodes renumbered. Drops any part or line whose nodes are all removed. */
 export function renumbered(lines: readonly Line[], newNumber: NewNumber): string[] {
   return lines.flatMap(({ text, action }) => {
     const { nodes } = traitsOf(action);
@@ -73,6 +73,9 @@ export function removeNode<S extends Scenario>(scenario: S, removed: number): S 
     return logs.length === 0 ? [] : [{ ...option, logs }];
   });
   const smaller = withOptions(scenario, options, numberOperand(isVoter ? voters - 1 : voters));
-  const newNumber: NewNumber = (id) => (id === removed ? null : id > removed ? id - 1 : id);
+  const newNumber: NewNumber = (id) => {
+    if (id === removed) return null;
+    return id > removed ? id - 1 : id;
+  };
   return smaller === scenario ? null : withLines(smaller, renumbered(scenario.lines, newNumber));
 }

@@ -1,9 +1,13 @@
-// A scenario, and the edits of its lines. Each edit leaves out the new lines that are invalid.
+// Edits of a scenario's lines. Each returns a new scenario, and silently drops new lines that are invalid.
 
 import { type Action, type ClusterAction, NOWHERE, reachable } from '../../dsl/index.ts';
 import type { Language, Line } from './language.ts';
 import { numberIn } from './parts.ts';
 
+/**
+ * An immutable, editable test. Each line's `text` and `action` must mean the same, because the shrinker runs
+ * the actions but saves the texts. So new lines are written as text, and parsed with `language`.
+ */
 export interface Scenario {
   readonly language: Language;
   readonly cluster: Line<ClusterAction>;

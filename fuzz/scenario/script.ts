@@ -1,4 +1,4 @@
-// A scenario as plain text with the times of one run, for the exchange between threads.
+// A scenario as plain data, with the tick at which each statement ran, which can be passed between threads.
 
 import { type Line, uncheckedLine } from './language.ts';
 import { type Scenario, scenarioText, verbOf, withLines, type Written } from './scenario.ts';
@@ -15,7 +15,7 @@ export interface Script {
   readonly statements: readonly { readonly lines: readonly string[]; readonly tick: number }[];
 }
 
-/** `edit` can replace the lines of each recorded statement. */
+/** Parses a script into a scenario. `edit` can replace the lines of each recorded statement. */
 export function scenarioOf(
   { head, statements }: Script,
   edit: (lines: readonly Line[], at: number) => readonly Written[],
@@ -26,7 +26,10 @@ export function scenarioOf(
   return withLines({ language: uncheckedLine, cluster, lines: [] }, lines);
 }
 
-/** A file with a script's header and an edited scenario. Each of `headers` replaces the line with its verb. */
+/**
+ * Prints a scenario below the script's header lines. Each of `headers` replaces the header with the same first
+ * word.
+ */
 export function fileOf({ head }: Script, scenario: Scenario, ...headers: string[]): string {
   const given = headers.map(uncheckedLine);
   const own = head.split('\n').slice(0, -1).map(uncheckedLine);

@@ -1,25 +1,31 @@
-// How much work the failures of a session get. Work is what `Meter` counts.
+// Divides the shrinking budget of a fuzz session among its bugs. Work is in the units of `Meter`.
 
 /**
- * What a search costs: the final checks of a run, which a failed one mostly skips, and a tick. Measured on etcd's raft,
- * raft-rs and hashicorp/raft.
+ * The estimated work of fuzzing: for the final checks of each passed run, and for each tick. Measured on
+ * etcd's raft, raft-rs and hashicorp/raft.
  */
 const RUN_WORK = 3_000;
 const TICK_WORK = 17;
-/** The share of that for shrinking. Easy bugs leave most of theirs unused, and the search for causes needs some. */
+/**
+ * The shrinking budget, as a percentage of the work spent on fuzzing. Easy bugs leave most of their share
+ * unused, and the search for causes needs some work too.
+ */
 const SESSION_PERCENT = 72;
-/** A short session gets this for each of its first few bugs, which is enough for the usual one. */
+/** Even a short session gets this much work for each of its first `FLOOR_BUGS` bugs, enough for a typical one. */
 const BUG_FLOOR = 600_000;
 const FLOOR_BUGS = 4;
-/** With less, a bug is left as it is, and the earlier ones get its share. */
+/** The smallest useful budget. If the total cannot give every bug this much, the later bugs are not shrunk. */
 const BUG_MIN = 100_000;
-/** Longer runs get no more, so that a hopeless one does not starve the others. */
+/** Caps the run length by which budgets are weighted, so that one huge run does not starve the others. */
 const STATEMENTS_MAX = 60;
-/** A candidate that shows one of these restarts the adapter, goes in circles, or waits for the whole deadline. */
+/**
+ * Properties that are expensive to reproduce: each hit restarts the adapter, livelocks, or waits out a
+ * deadline.
+ */
 const COSTLY = ['assertion', 'convergence'];
 const COSTLY_FACTOR = 2;
 
-/** The `budgetWork` of the search for the cause of a bug behind an adapter, in a session. */
+/** The work that a fuzz session allows for finding the cause of one bug in a library. */
 export const CAUSE_WORK = 120_000;
 
 /** The smallest failed run of a bug. */
@@ -30,8 +36,8 @@ interface Failed {
 }
 
 /**
- * The `budgetWork` of each bug of a session; 0 for one that is not to be shrunk. `bugs` are in the order of their first
- * runs. The sum is bounded by the search, however many bugs there are.
+ * Returns each bug's `budgetWork`, or 0 if it is not to be shrunk. `bugs` are in the order of discovery. The
+ * total depends on the work spent on fuzzing, and does not keep growing with the number of bugs.
  */
 export function allotWork(
   search: { readonly runs: number; readonly failed: number; readonly ticks: number },
@@ -50,7 +56,7 @@ export function allotWork(
   );
 }
 
-/** A longer run needs more candidates, and each takes longer. */
+/** A bug's relative share of the budget. A longer run needs more candidates, and each takes longer. */
 function weightOf({ ticks, statements, finding }: Failed): number {
   const size = 5 + Math.min(statements + Math.floor(ticks / 20), STATEMENTS_MAX);
   return size * (COSTLY.includes(finding?.property ?? '') ? COSTLY_FACTOR : 1);

@@ -1,4 +1,4 @@
-// How a cluster stands between two lines, as far as a new cluster can be brought there in a few lines.
+// Summarizes a cluster in mid-run, so that the shrinker can recreate a similar one in a few lines.
 
 import type { NodeId } from '../../core/index.ts';
 import type { Server, World } from '../../sim/index.ts';
@@ -18,7 +18,10 @@ export interface ClusterState {
   readonly faults: readonly string[];
 }
 
-/** Undefined without a leader, during a change of the members, and while a `hold` or `drop all` is in force. */
+/**
+ * Summarizes the cluster. Undefined if that is too hard to recreate: with no leader, during a membership
+ * change, or while a `hold` or `drop all` is active.
+ */
 export function clusterStateOf(world: World): ClusterState | undefined {
   const { network } = world;
   const leader = world.currentLeader();

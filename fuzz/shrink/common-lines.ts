@@ -3,7 +3,7 @@
 import { type Line, linesIn, nodesIn } from '../scenario/index.ts';
 import type { Draft } from './draft.ts';
 
-/** N and M are different nodes. */
+/** Templates of lines, in which N and M stand for two different nodes. */
 const LINES = `
 delay 5
 delay 15
@@ -54,7 +54,7 @@ hold append-response from N to M
 drop all append-request from N to M
 drop next append-request from N to M`;
 
-/** Higher nodes are not tried. */
+/** The templates are filled in only for this many nodes. */
 const NODES_MAX = 5;
 
 /** All common lines for the nodes of a draft, and one that adds another node. */

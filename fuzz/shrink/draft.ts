@@ -1,4 +1,4 @@
-// A draft is a scenario with what the shrinker needs to run the scenario, and to compare sizes.
+// A draft is the shrinker's form of a test. This file defines drafts, and which of two is smaller.
 
 import { traitsOf } from '../../dsl/index.ts';
 import { type Scenario, scenarioText } from '../scenario/index.ts';
@@ -6,7 +6,9 @@ import { type Scenario, scenarioText } from '../scenario/index.ts';
 /** The seed of a file without a `seed` line. */
 export const DEFAULT_SEED = '1';
 
-/** A test, or a candidate for a smaller one. */
+/**
+ * The test being shrunk, or a candidate for a smaller one. It must not be mutated, because its size is cached.
+ */
 export interface Draft extends Scenario {
   /** The seed with which the draft is known to fail. The draft's text and size leave out the seed. */
   readonly seed: string;
@@ -18,25 +20,24 @@ export function draftText(draft: Draft): string {
   return `${scenarioText(draft)}${draft.convergence ? '' : '\nno convergence'}`;
 }
 
-/** The size of a draft. */
+/** Drafts are ordered by `cost`, and then by `weight`. */
 export interface Size {
   /** Lines that are neither comments nor blank. */
   readonly statements: number;
-  /** The cost is compared first. A statement costs `STATEMENT`, an option 1, and randomness `RANDOMNESS`. */
+  /** The main measure. A statement costs `STATEMENT`, a random one `RANDOMNESS` more, and a cluster option 1. */
   readonly cost: number;
-  /** What counts between drafts of equal cost: characters, and the numbers in the text. */
+  /** Breaks ties in cost: grows with the length of the text and with the numbers in it. */
   readonly weight: number;
 }
 
-/** What a statement costs. */
 export const STATEMENT = 10;
-/** What a random statement costs in addition. */
+/** The extra cost of a statement with a random effect, such as `lose 10%`. */
 const RANDOMNESS = 3 * STATEMENT;
 /**
  * What a header line or an option of the cluster weighs, because a reader has to think about it.
  */
 const UNUSUAL_WEIGHT = 100;
-/** What a character weighs. A number weighs its value, up to this maximum. */
+/** The weight of each character. A number also weighs its value, up to `NUMBER_WEIGHT_MAX`. */
 const CHARACTER_WEIGHT = 4;
 const NUMBER_WEIGHT_MAX = 1_000;
 

@@ -1,4 +1,5 @@
-// Drafts that say in a line what has happened by chance in a run.
+// Rewrites a draft so that it forces what happened by chance in a failing run. For example, if n2 happened to
+// win an election during `tick 30`, that line becomes `elect 2` and the rest of the wait.
 
 import type { TraceEvent } from '../../sim/index.ts';
 import {
@@ -24,7 +25,10 @@ export interface Step {
   readonly events: readonly TraceEvent[];
 }
 
-/** Other lines for a step; undefined keeps the step. `timeout` is the longest election timeout. */
+/**
+ * Returns the lines to replace a traced line with, or undefined to keep it. `timeout` is the longest election
+ * timeout.
+ */
 type Rewrite = (step: Step, timeout: number) => readonly string[] | undefined;
 
 const REWRITES: readonly Rewrite[] = [
@@ -42,7 +46,7 @@ const REWRITES: readonly Rewrite[] = [
   (step) => shorter(step),
 ];
 
-/** Two ways to take the draws out of a statement: its strongest effect, and its weakest. */
+/** Two ways to make a random statement deterministic: fix it at its strongest effect, or at its weakest. */
 const CERTAINTIES: readonly Change[] = [
   (part) => {
     if ('percent' in part) return { ...part, percent: numberOperand(100) };
@@ -55,8 +59,8 @@ const CERTAINTIES: readonly Change[] = [
 ];
 
 /**
- * Yields the likeliest draft first. `lucky` is a traced run of the draft that shows the bug, and `unlucky` a run with another seed that
- * does not.
+ * Yields rewrites that may depend less on the seed, the most promising first. `lucky` is a traced run of the
+ * draft that shows the bug, and `unlucky` a run with another seed that does not.
  */
 export function* explicitDrafts(
   draft: Draft,
@@ -81,7 +85,7 @@ export function* explicitDrafts(
     if (scenarioText(sure) !== scenarioText(draft)) yield sure;
   }
   for (const at of suspects) for (const texts of changes) yield* changed(texts, [at]);
-  // The last election can be one of the final recovery.
+  // If the last election happened during the final recovery (line 0), try it as a last line.
   const last = trace.findLast(isWin);
   if (last?.line === 0 && lucky.at === steps.length) {
     for (const end of [[`elect ${last.node}`], ['heal', `elect ${last.node}`]])
@@ -92,7 +96,7 @@ export function* explicitDrafts(
     for (const at of all) if (!suspects.includes(at)) yield* changed(texts, [at]);
 }
 
-/** A draft in which `elect` chooses each leader that a timer has chosen in a traced run. */
+/** Replaces each wait in which the traced run elected a leader by an `elect` of that node. */
 export function withElections(draft: Draft, lucky: Finished): Draft {
   const steps = stepsOf(draft, lucky);
   return rewritten(draft, (line, at) =>
@@ -108,7 +112,7 @@ export function stepsOf({ lines }: Draft, { starts, result: { trace = [] } }: Fi
   }));
 }
 
-/** The places of the first line after which two runs have other leaders, and of the first after which they have other roles. */
+/** The indexes of the first line after which two runs differ in their leaders, and the first for any role. */
 function divergences(one: Finished, other: Finished): readonly number[] {
   const views = [(state: string) => String(state === 'leader'), (state: string) => state];
   const places = views.map((view) => {
@@ -123,14 +127,14 @@ function isWin({ change }: TraceEvent): boolean {
   return change?.kind === 'role' && change.to === 'leader';
 }
 
-/** Whether a step has asked for an election before this election was won. */
+/** Whether the line explicitly starts an election, and began no later than the win `won`. */
 function isOrdered(won: TraceEvent, { line, start }: Step): boolean {
   return (
     start <= won.tick && actionOf(line, 'elect', 'campaign', 'timeOut', 'nominate') !== undefined
   );
 }
 
-/** The lines for what is left of a wait. */
+/** Returns the lines that replace the remaining `ticks` of a wait. */
 type Rest = (ticks: number) => readonly string[];
 
 function elected(step: Step, rest: Rest): readonly string[] | undefined {
@@ -139,7 +143,7 @@ function elected(step: Step, rest: Rest): readonly string[] | undefined {
   return [`elect ${won.node}`, ...rest(ticksAfter(won, step))];
 }
 
-/** Starts the election that a timer has started, in the same tick. */
+/** Splits a wait at the tick in which a timer started an election, and starts that election there with `verb`. */
 function prompted(step: Step, verb: string): readonly string[] | undefined {
   const began = campaignIn(step);
   if (began === undefined) return undefined;
@@ -147,13 +151,13 @@ function prompted(step: Step, verb: string): readonly string[] | undefined {
   return [...before, `${verb} ${began.node}`, ...waitOf(ticksAfter(began, step))];
 }
 
-/** Starts a timer's election at once, before any other timer can expire. */
+/** Times out the node that campaigned during a wait right at its start, before any other timer can expire. */
 function timedOut(step: Step): readonly string[] | undefined {
   const began = campaignIn(step);
   return began && [`time out ${began.node}`, ...waitOf(ticksAfter(began, step))];
 }
 
-/** The start of the last election that was won in a wait, or else of its first one. */
+/** The campaign that led to the last win during a wait, or else the wait's first campaign. */
 function campaignIn({ line, events }: Step): TraceEvent | undefined {
   if (ticksOf(line) === undefined) return undefined;
   const starts = events.filter(
@@ -164,7 +168,7 @@ function campaignIn({ line, events }: Step): TraceEvent | undefined {
   return starts.findLast(({ node, i }) => node === won?.node && i < won.i) ?? starts.at(0);
 }
 
-/** Waits for the last change of a role in a wait. */
+/** Replaces a fixed wait by a `tick until` for the last role change that happened in it. */
 function awaited(step: Step, rest: Rest): readonly string[] | undefined {
   const last = step.events.findLast(({ change }) => change?.kind === 'role');
   if (last?.change?.kind !== 'role' || ticksOf(step.line) === undefined) return undefined;

@@ -1,6 +1,5 @@
-// What a failed `check` is about. `check one leader` fails for many reasons, for example because
-// nothing has happened yet. A smaller test must fail for the same reason, because otherwise
-// the smaller test would explain nothing.
+// Captures why a `check` failed. `check one leader` also fails in an empty test, which would explain nothing.
+// So the shrinker accepts a smaller test only if the check fails for the same reason.
 
 import { clientIndex, nodeIndex, type TestResult, tokensIn } from '../../dsl/index.ts';
 import { OBSTACLES, PENDING } from '../../sim/index.ts';
@@ -12,19 +11,19 @@ export interface FailedCheck {
   readonly words: string;
   /** The codes of the faults that make the statement fail, most important first, such as `down`. */
   readonly causes: readonly string[];
-  /** What has not happened yet. */
+  /** The codes of the reasons that only say that something has not happened yet. */
   readonly missing: readonly string[];
   /** Whether some node has led before. */
   readonly hasLed: boolean;
 }
 
-/** What the failed statement is about; null if the run failed in another way. Needs a trace. */
+/** Summarizes why a statement failed. Null if the run failed in another way. `result` must have a trace. */
 export function failedCheckOf(result: TestResult, line?: Line): FailedCheck | null {
   const { failure, verdict, trace = [] } = result;
   if (verdict !== 'failed' || failure === undefined) return null;
   const codes = [...new Set(failure.reasons?.flat().map(({ code }) => code))];
-  // Output that differs from a golden line has as many lines as the cluster has nodes, so its text
-  // says nothing.
+  // Ignore the output of a `show` that differs from its golden lines, because it varies with the cluster's
+  // size.
   const observed = failure.difference === undefined ? withZeros(failure.observed) : '';
   return {
     words: `${shapeOf(line?.text ?? '')}: ${sorts(observed)}`,
@@ -46,7 +45,10 @@ export function hasSameReason(candidate: FailedCheck, original: FailedCheck): bo
   );
 }
 
-/** The different terms of a statement, with one `N` for each series of numbers, nodes and clients. */
+/**
+ * Normalizes a statement: each run of numbers, nodes or clients becomes `N`, and its `and` terms become a
+ * sorted set.
+ */
 function shapeOf(text: string): string {
   const words = tokensIn(text).map(({ image }) =>
     (nodeIndex(image) ?? clientIndex(image)) === undefined ? image : 'N',
@@ -55,12 +57,12 @@ function shapeOf(text: string): string {
   return [...new Set(shape.split(' and '))].sort().join(', ');
 }
 
-/** Keeps zeros, because a value of 0 mostly means that something has not begun. */
+/** Replaces nodes, clients and numbers by `N`. Keeps zeros, which mostly mean that something has not begun. */
 function withZeros(text: string): string {
   return text.replace(/\b(?:[nc]\d+|(?!0\b)\d+)\b/g, 'N');
 }
 
-/** The different items of an observation, however often each occurs. */
+/** Sorts the items of an observation, and removes duplicates. */
 function sorts(text: string): string {
   const items = text.replace(/\bN( N)+\b/g, 'N').split(/, and |, | and |; /);
   return [...new Set(items)].sort().join(', ');

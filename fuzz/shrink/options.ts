@@ -5,7 +5,7 @@ import type * as Dsl from '../../dsl/index.ts';
 import type { FilePort } from '../../dsl/index.ts';
 import type { FindingPattern, PropertyId, RaftFactory, Strictness } from '../../sim/index.ts';
 
-/** The parts of `dsl/index.ts`, or of an engine built like it, that the shrinker uses. */
+/** The exports of `dsl/index.ts` that the shrinker uses. They may come from a build with a planted bug. */
 export type Engine = Pick<typeof Dsl, 'parseFile' | 'printStatements' | 'TestRun'>;
 
 /** How a test is shrunk. */
@@ -17,15 +17,15 @@ export interface ShrinkOptions extends Strictness {
   readonly property?: PropertyId;
   /** The seed of a test without a `seed` line. Default '1'. */
   readonly seed?: string;
-  /** Record violated assertions of the core, but go on with the run. */
+  /** Record failed assertions of the built-in Raft, but continue the run. */
   readonly lenient?: boolean;
   /** What `use` lines of the test read from. */
   readonly files?: FilePort;
-  /** The place of the test in its file, from 0. */
+  /** The index of the test in its file, from 0. */
   readonly test?: number;
   /** The implementation that runs the test, if not the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
-  /** Known findings to go on past. */
+  /** Known bugs to accept, so that a run continues past them. */
   readonly known?: readonly FindingPattern[] | undefined;
   /** An engine without the planted bug. A candidate counts only if it passes there. */
   readonly clean?: Engine;

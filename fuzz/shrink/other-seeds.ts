@@ -4,30 +4,39 @@ import { DEFAULT_SEED, type Draft } from './draft.ts';
 import type { Hit, Reproducer } from './reproducer.ts';
 import type { Steps } from './search.ts';
 
-/** What the seeds make of a draft. */
+/** The results of running one draft with several seeds. */
 export interface Sample {
   /** The seeds with which the draft does not show the bug. */
   readonly misses: readonly string[];
-  /** Whether the file needs no `seed` line. */
+  /**
+   * Whether the draft fails with the default seed and nearly all others, so that its file needs no `seed`
+   * line.
+   */
   readonly isReliable: boolean;
-  /** A seed with which the draft can stand for the original run. */
+  /** A seed with which the draft reproduces the original failure exactly. See `Target.standsFor`. */
   readonly faithful: string | undefined;
-  /** The hit that took the most work. */
+  /** The most expensive of the runs that showed the bug. */
   readonly costliest: Hit | undefined;
 }
 
-/** Nobody types these seeds, so the seeds that a user tries are new to the scenario. */
+/** Apart from the default, no user would choose these seeds, so a user's own seeds are an independent test. */
 const SEEDS = [DEFAULT_SEED, ...Array.from({ length: 15 }, (_, at) => `shrink.${at + 1}`)];
-/** With one miss in 16, a scenario most likely fails with 17 or more of 20 new seeds. */
+/**
+ * How many seeds may miss the bug in a reliable draft. With 1 in 16, it most likely fails with 17 or more of
+ * 20 new seeds.
+ */
 const MISSES_MAX = 1;
-/** So many seeds without a miss make a draft reliable too. */
+/** Sampling stops early if this many seeds all show the bug. */
 const FLAWLESS = 12;
-/** The most seeds of a quick check. */
+/** The most seeds that `screen` tries. */
 const SCREEN_MAX = 3;
 
 export class OtherSeeds {
   private readonly reproducer: Reproducer;
-  /** The seeds that have missed last come first, so that an unreliable draft mostly costs one run. */
+  /**
+   * The seeds that most recently missed the bug come first, so an unreliable draft is mostly rejected in one
+   * run.
+   */
   private order = SEEDS;
   private readonly missed = new Set<string>();
 
@@ -35,7 +44,10 @@ export class OtherSeeds {
     this.reproducer = reproducer;
   }
 
-  /** Null if more than `most` seeds miss, if the first `patience` all do, or if the budget ends. */
+  /**
+   * Runs the draft with each seed. Gives up with null if more than `most` seeds miss the bug, if the first
+   * `patience` seeds all miss it, or if the budget runs out.
+   */
   *sample(draft: Draft, most = Infinity, patience = Infinity): Steps<Sample | null> {
     const misses: string[] = [];
     let costliest: Hit | undefined;
@@ -60,7 +72,10 @@ export class OtherSeeds {
     return { misses, isReliable, faithful: faithful.at(0), costliest };
   }
 
-  /** Whether a draft suits the seeds that others have missed last, as far as a reliable one did. */
+  /**
+   * A quick check: whether the draft shows the bug with a few seeds on which other drafts have recently missed
+   * it. Skips the seeds that `reliable`, the best draft's sample, misses too.
+   */
   *screen(draft: Draft, reliable: Sample | null): Steps<boolean> {
     const hard = this.order.filter(
       (seed) => this.missed.has(seed) && reliable?.misses.includes(seed) !== true,
@@ -72,7 +87,7 @@ export class OtherSeeds {
     return true;
   }
 
-  /** Null unless a draft is reliable, and misses no more seeds than another one did. */
+  /** Samples the draft. Null unless it is reliable, and misses the bug with no more seeds than `other`. */
   *asReliable(draft: Draft, other: Sample | null): Steps<Sample | null> {
     const sample = yield* this.sample(draft, other?.misses.length ?? MISSES_MAX);
     return sample?.isReliable === true ? sample : null;

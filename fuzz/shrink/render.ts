@@ -14,7 +14,7 @@ import type { Best } from './search.ts';
 import type { Shrunk } from './shrinker.ts';
 import type { Ending } from './target.ts';
 
-/** What is the same for all drafts of a test. */
+/** The settings for the file's header, which are the same for all drafts of a test. */
 export interface Header {
   readonly edition: EditionName;
   readonly strictness: Strictness;
@@ -25,7 +25,7 @@ export interface Header {
 }
 
 const WIDTH = 96;
-/** The most characters of foreign text in the comment at the top, and in any other line. */
+/** Length limits for text that may come from a library: in the file's first comment, and in any other line. */
 const SENTENCE_MAX = 600;
 const PHRASE_MAX = 200;
 const FAILED_ON = '# Failed on ';
@@ -33,7 +33,7 @@ const BUILT_IN = 'the built-in Raft';
 const NEEDS_SEED = '# It needs this seed: with some others, the bug did not show.';
 const MAY_NEED_SEED = '# It may need this seed: shrinking ended before it had tried others.';
 
-/** The file of a draft, which has failed as `ending` says. */
+/** Prints the best draft as a scenario file, with a comment on how it failed in `ending`. */
 export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header): Shrunk {
   const { draft, isFile, sample } = best;
   const { failure } = ending.result;
@@ -68,7 +68,7 @@ export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header)
 export function failedOn(text: string): string | undefined {
   const lines = text.replaceAll('\r', '\n').split('\n');
   const end = lines.findIndex((line) => tokensIn(line).length > 0);
-  // The sentence above that comment can quote anything.
+  // Take the last match, because the failure message above it could contain the same words.
   const line = lines
     .slice(0, end < 0 ? undefined : end)
     .findLast((each) => each.startsWith(FAILED_ON));
@@ -90,7 +90,7 @@ function titleOf(failure: Failure | undefined, failedLine = ''): string {
 function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
   const { failure, verdict } = result;
   if (failure === undefined) return 'This fails.';
-  // That time ran out says less than what is still missing.
+  // For a stall, say what is still missing. The message would only say that time ran out.
   if (verdict === 'stalled') return `The cluster does not recover: ${failure.observed}.`;
   const message = failure.message.trimEnd().replace(/\.$/, '');
   if (failure.finding?.rule === 'crash') return `${message}.`;
@@ -109,7 +109,7 @@ function subjectOf(line: Line): string {
   return actionText({ kind: 'check', condition }).slice('check '.length);
 }
 
-/** Foreign text without line breaks and characters that a terminal would obey, cut to `most` characters. */
+/** Sanitizes untrusted text: removes line breaks and control characters, and cuts it to `most` characters. */
 function oneLine(text: string, most: number): string {
   const letters = [...text.replace(/[\s\p{Cc}\p{Cf}\p{Cs}\ufffd]+/gu, ' ').trim()];
   return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : letters.join('');

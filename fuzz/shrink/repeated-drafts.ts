@@ -1,10 +1,10 @@
-// Drafts that try again and again what shows a bug only sometimes. Such drafts are for luck that no line can replace, such as the
-// order in which messages arrive.
+// Wraps a draft's lines in a `repeat` loop, so that a bug which shows only sometimes gets many chances. This
+// is for randomness that no line can force, such as the order in which messages arrive.
 
 import { actionOf, type Line, numberIn, spliced, ticksOf, verbOf } from '../scenario/index.ts';
 import type { Draft } from './draft.ts';
 
-/** Enough for a bug that shows in one round of eight. */
+/** The loop's iterations: enough for a bug that shows in one round of eight. */
 export const ROUNDS = 24;
 
 /** The verbs of lines that set up the network or the nodes. */
@@ -21,7 +21,10 @@ const UNDO = {
   resume: ['pause'],
 };
 
-/** `timeout` is the longest election timeout. The drafts must run as plans, because a later round may find other roles. */
+/**
+ * Yields drafts that loop over the last lines, and repair their faults after each round. `timeout` is the
+ * longest election timeout. The drafts need a `plan` line, because a statement may not apply in a later round.
+ */
 export function* repeatedDrafts(draft: Draft, timeout: number): Generator<Draft> {
   const { lines } = draft;
   if (lines.some((line) => line.text.includes('\n') || actionOf(line, 'tickTo'))) return;

@@ -12,27 +12,29 @@ import { type Draft, draftText } from './draft.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
 import { type Ending, type Target, targetOf } from './target.ts';
 
-/** How a run has shown the bug. */
+/** A run that reproduced the bug: where it failed, and what it cost. */
 export interface Hit extends Cost, Pick<Ending, 'at'> {
-  /** Whether the run can stand for the original run. */
+  /** Whether the run also matches the original failure's details. See `Target.standsFor`. */
   readonly isFaithful: boolean;
-  /** The run's work with a restart of the adapter. */
+  /** The run's work, including the restart of a crashed adapter. */
   readonly price: number;
 }
 
-/** What a run took, without a restart of the adapter. */
+/** The ticks and work of a run, not counting a restart of the adapter. Also used for limits on them. */
 interface Cost {
   readonly ticks: number;
   readonly work: number;
-  /** The part of that work after the last line. */
+  /** The part of `work` that was spent in the final recovery. */
   readonly recovery: number;
 }
 
 export interface Finished extends Ending {
   readonly world: World;
-  /** By place: how things stood before a line, and after the last one, if the run came there. */
+  /**
+   * By line index: the state just before that line, if the run got there. One more item follows the last line.
+   */
   readonly starts: readonly (Start | undefined)[];
-  /** Null if the run was ended at its bounds. */
+  /** Null if the run was aborted at its work limit. */
   readonly cost: Cost | null;
 }
 
@@ -42,7 +44,6 @@ interface Start {
   readonly states: readonly string[];
 }
 
-/** What differs from the usual run of a draft. */
 interface Manner {
   readonly trace?: boolean;
   /** Whether the run gets more time for its recovery. Default true. */
@@ -53,42 +54,62 @@ interface Manner {
 
 /** Ticks that a candidate may take beyond those of the original test, so that it can converge. */
 const EXTRA_TICKS = 600;
-/** A candidate may take so many times the work of the smallest test, and some more. */
+/** The default work limit of a candidate: about `times` the work of the smallest test so far, plus `more`. */
 const THOROUGH = { times: 10, more: 200_000, recovery: Infinity };
-/** The bounds with `budgetWork`. Most candidates pass, and would spend most of their time in the final recovery. */
+/**
+ * The tighter limits with `budgetWork`. Most candidates pass, and would spend most of their work in the final
+ * recovery.
+ */
 const FRUGAL = { times: 2, more: 4_000, recovery: 100 };
-/** With another seed, the same bug may come some ticks later. */
+/** Extra work for the final recovery with another seed, where the same bug may show some ticks later. */
 const PATIENT_RECOVERY = 800;
 const UNBOUNDED: Cost = { ticks: Infinity, work: Infinity, recovery: Infinity };
-/** A clean engine may pass where the other one fails early. */
+/**
+ * The limits without the planted bug. They are generous, because a passing run can be far longer than the
+ * failing one.
+ */
 const CLEAN: Cost = { ...UNBOUNDED, ticks: 100_000 };
-/** With these seeds, a shrunk test must run alike before and after a panic. */
+/**
+ * Seeds for detecting a damaged adapter process: with each, a test must run the same before and after a panic.
+ */
 const PROBING_SEEDS = ['2', '3', '4'];
 const STATEMENTS_MAX = 20_000;
 const EVENTS_PER_TICK_MAX = 20_000;
 
-/** Runs drafts and counts the runs. No draft runs twice to answer the same question. */
+/**
+ * Runs drafts, caches their results, and counts their cost against the budget. Call `learn` first.
+ *
+ * Three shortcuts make candidates cheaper: cached adapter responses, shorter deadlines for stalls, and reuse
+ * of an adapter process after a panic. Each can produce a false failure, so a draft may be shown to the user
+ * only after `verify`, which takes none of them.
+ */
 export class Reproducer {
   /** Runs and work so far. */
   runs = 0;
   work = 0;
-  /** Whether drafts run as recorded plans, in which an action that finds no node is skipped. */
+  /** Whether drafts run as recorded runs (`plan`), which skip a statement that matches no node. */
   isPlan = true;
-  /** How many of the last runs, in a row, the adapter has ended with another failure than the wanted one. */
+  /** How many consecutive runs have ended with an adapter crash or error that is not the wanted failure. */
   breakdowns = 0;
   private readonly engine: Engine;
   private readonly original: TestCase;
   private readonly options: ShrinkOptions;
-  private readonly known = new Map<string, Hit | null>();
+  private readonly resultCache = new Map<string, Hit | null>();
   private target: Target | null = null;
-  /** What the original test took, and what a candidate may take. */
+  /** The cost of the original test. `bounds` are the limits for a candidate. */
   private first = UNBOUNDED;
   private bounds = UNBOUNDED;
-  /** The implementation, which may answer from memory. */
+  /** The implementation, possibly wrapped in a cache of the adapter's responses. */
   private raft: RaftFactory | undefined;
-  /** Whether a stall or an endless exchange counts after a fraction of its deadline, which is most of the work of a candidate that has one. */
+  /**
+   * Whether a stall or livelock is reported after a fraction of its deadline. Waiting is most of such a run's
+   * work.
+   */
   private isImpatient = false;
-  /** Set while candidates share a process, even after a panic. Each check of that process gets a new one. */
+  /**
+   * Tracks the adapter process that candidates keep using after a panic. Replaced whenever that process is
+   * checked.
+   */
   private survival: Survival | undefined;
   private hasOutlivedPanic = false;
   private hasSeenDamage = false;
@@ -114,22 +135,28 @@ export class Reproducer {
     return this.options.budgetWork !== undefined;
   }
 
-  /** Whether a draft may fail here, and pass in `verify`. */
+  /** Whether cached responses or short deadlines are in use, so that `verify` may not confirm a failure. */
   get takesShortcuts(): boolean {
     return this.raft !== this.options.raft || this.isImpatient;
   }
 
-  /** Whether a panic may have damaged the process in which later candidates ran, so that none of them counts. */
+  /**
+   * Whether a panic may have damaged the adapter process, so that the results of later candidates cannot be
+   * trusted.
+   */
   get isMisled(): boolean {
     return this.hasSeenDamage || this.survival?.hasEnded === true;
   }
 
-  /** From now on, a candidate that panics costs no new process. Work is counted as if it did, so results stay the same. */
+  /**
+   * From now on, reuses the adapter process after a panic. A restart is still charged, so the results do not
+   * change.
+   */
   outlivePanics(): void {
     this.survival = { hasPanicked: false, hasEnded: false };
   }
 
-  /** Whether a share of the runs or of the work is spent, or would be after `more` work. */
+  /** Whether `percent` of the budget of runs or work is spent, or would be after `more` work. */
   hasSpent(percent: number, more = 0): boolean {
     const { budgetRuns = BUDGET_RUNS, budgetWork = Infinity } = this.options;
     return (
@@ -137,7 +164,7 @@ export class Reproducer {
     );
   }
 
-  /** Whether some work is more than a share of the budget. */
+  /** Whether `work` is more than `percent` of the work budget. */
   exceeds(percent: number, work: number): boolean {
     return work * 100 > (this.options.budgetWork ?? Infinity) * percent;
   }
@@ -150,31 +177,34 @@ export class Reproducer {
   learn(draft: Draft): Ending | null {
     this.bounds = UNBOUNDED;
     this.isImpatient = false;
-    this.known.clear();
+    this.resultCache.clear();
     let ending = this.run(draft);
     this.target = targetOf(ending, this.options);
-    // The reason of a failed check is in the trace.
+    // Rerun a failed check with a trace, which is needed to tell why it failed.
     if (this.isFailedCheck)
       this.target = targetOf((ending = this.run(draft, { trace: true })), this.options);
     if (this.target === null || ending.cost === null || !this.passesWhenClean(draft)) return null;
-    this.known.set(this.keyOf(draft), this.hitIn(ending));
+    this.resultCache.set(this.keyOf(draft), this.hitIn(ending));
     this.first = ending.cost;
     this.boundBy(ending.cost);
     return ending;
   }
 
-  /** From now on, waits less for what is overdue, if the original test then shows the same failure. */
+  /**
+   * Shortens the deadlines for stalls and livelocks from now on, if the original test still fails in the same
+   * way.
+   */
   tryImpatience(draft: Draft): void {
     if (!this.isFrugal || this.target?.isOverdue !== true) return;
     this.isImpatient = true;
     const hit = this.hitIn(this.run(draft));
     this.isImpatient = hit?.isFaithful === true;
     if (hit === null || !this.isImpatient) return;
-    this.known.set(this.keyOf(draft), hit);
+    this.resultCache.set(this.keyOf(draft), hit);
     this.boundBy(hit);
   }
 
-  /** Limits candidates by what the smallest test takes. */
+  /** Sets the limits for candidates from the cost of the smallest test so far. */
   boundBy({ ticks, work, recovery }: Cost): void {
     const { first } = this;
     const allowed = this.isFrugal ? FRUGAL : THOROUGH;
@@ -185,7 +215,7 @@ export class Reproducer {
     };
   }
 
-  /** Lets candidates do several times what a run has done, with some ticks in between, until the next `boundBy`. */
+  /** Raises the limits to allow `rounds` repetitions of a run, `pause` ticks apart, until the next `boundBy`. */
   allowRounds({ ticks, work }: Cost, rounds: number, pause: number): void {
     const { bounds } = this;
     this.bounds = {
@@ -195,16 +225,19 @@ export class Reproducer {
     };
   }
 
-  /** Null unless a draft shows the bug and, if there is a clean engine, passes there. */
+  /**
+   * Runs a draft, or uses its cached result. Null unless it shows the bug, and passes without the planted bug,
+   * if any.
+   */
   hit(draft: Draft, isPatient = false): Hit | null {
     const key = this.keyOf(draft);
     const ownKey = isPatient && this.isFrugal ? `patient ${key}` : key;
-    let hit = this.known.get(key) ?? this.known.get(ownKey);
+    let hit = this.resultCache.get(key) ?? this.resultCache.get(ownKey);
     if (hit === undefined) {
       if (this.isSpent) return null;
       hit = this.hitIn(this.run(draft, { trace: this.isFailedCheck, isPatient }));
       if (hit !== null && !this.passesWhenClean(draft)) hit = null;
-      this.known.set(hit === null ? ownKey : key, hit);
+      this.resultCache.set(hit === null ? ownKey : key, hit);
     }
     return hit;
   }
@@ -215,25 +248,30 @@ export class Reproducer {
   }
 
   /**
-   * Runs a draft without remembered answers, with the whole deadline, and in a process that has not panicked. That is work,
-   * but no run of the search. A process that has outlived a panic must show the same failure.
+   * Runs a draft without shortcuts: no cached responses, full deadlines, and a process that has not panicked.
+   * This counts as work, but not as a run. If the shared process has panicked, the draft runs there first, and
+   * any difference between the two runs marks that process as damaged.
    */
   verify(draft: Draft, asPlan: boolean): Finished {
     const { survival, work, breakdowns } = this;
-    const used = survival?.hasPanicked === true ? this.runExactly(draft, asPlan, survival) : null;
+    const used =
+      survival?.hasPanicked === true ? this.runWithoutShortcuts(draft, asPlan, survival) : null;
     if (used !== null) {
       Object.assign(this, { work, breakdowns, hasOutlivedPanic: true });
       this.hasSeenDamage = this.isMisled || !this.isSameFailure(used);
       this.outlivePanics();
     }
-    const fresh = this.runExactly(draft, asPlan);
+    const fresh = this.runWithoutShortcuts(draft, asPlan);
     const isConfirmed =
       this.isSameFailure(fresh) && (used ?? fresh).result.hash === fresh.result.hash;
     this.hasSeenDamage ||= this.hasOutlivedPanic && !isConfirmed;
     return fresh;
   }
 
-  /** Makes sure that no panic since the last `verify` has done damage. `draft` has been verified. */
+  /**
+   * Checks at the end whether a panic has damaged the shared process, which sets `isMisled`. `draft` must be
+   * verified.
+   */
   checkProcess(draft: Draft, asPlan: boolean): void {
     const { survival, work } = this;
     if (survival?.hasPanicked === true) this.verify(draft, asPlan);
@@ -242,21 +280,28 @@ export class Reproducer {
     this.work = work;
   }
 
-  /** Damage can make other seeds fail too, so that a test which needs its seed would lose it. */
+  /**
+   * Whether a panic changes how other seeds run in the same process. If so, the test may only seem to fail
+   * with any seed.
+   */
   private changesOtherSeeds(draft: Draft, asPlan: boolean): boolean {
     const endingsIn = (within?: Survival): string =>
       PROBING_SEEDS.map((seed) => {
-        const { verdict, hash } = this.runExactly({ ...draft, seed }, asPlan, within).result;
+        const { verdict, hash } = this.runWithoutShortcuts(
+          { ...draft, seed },
+          asPlan,
+          within,
+        ).result;
         return `${verdict} ${hash}`;
       }).join();
     const survival = { hasPanicked: false, hasEnded: false };
-    this.runExactly(draft, asPlan, survival);
+    this.runWithoutShortcuts(draft, asPlan, survival);
     return survival.hasPanicked && endingsIn(survival) !== endingsIn();
   }
 
-  private runExactly(draft: Draft, asPlan: boolean, within?: Survival): Finished {
+  private runWithoutShortcuts(draft: Draft, asPlan: boolean, within?: Survival): Finished {
     const { raft, runs, isPlan, bounds, isImpatient, survival } = this;
-    const exact = { raft: this.options.raft, isImpatient: false, bounds: this.widest };
+    const exact = { raft: this.options.raft, isImpatient: false, bounds: this.verificationBounds };
     Object.assign(this, { ...exact, isPlan: asPlan, survival: within });
     try {
       return this.run(draft, { trace: this.isFailedCheck });
@@ -265,12 +310,12 @@ export class Reproducer {
     }
   }
 
-  /** Forgets what drafts came to, and takes no shortcuts from now on. */
+  /** Clears the cached results, and takes no shortcuts from now on. */
   forget(): void {
     this.isImpatient = false;
     this.raft = this.options.raft;
     this.survival = undefined;
-    this.known.clear();
+    this.resultCache.clear();
     this.boundBy(this.first);
   }
 
@@ -298,8 +343,8 @@ export class Reproducer {
     return cost !== null && (result.failure ?? result.skipped) === undefined ? world : null;
   }
 
-  /** Bounds that no accepted draft comes near. */
-  private get widest(): Cost {
+  /** Limits for verification, far above the cost of any accepted draft. */
+  private get verificationBounds(): Cost {
     const work = THOROUGH.times * Math.max(this.first.work, this.bounds.work);
     return { ...UNBOUNDED, work };
   }
@@ -396,7 +441,7 @@ function surviving(raft: RaftFactory, survival: Survival | undefined): RaftFacto
   return { about: raft.about, begin: () => raft.begin(survival), end: () => raft.end() };
 }
 
-/** A statement, and those after its colon or in its block, moved to a line. */
+/** Gives a statement and all its nested statements the line number `line`. */
 function atLine({ action }: Pick<Statement, 'action'>, line: number): Statement {
   const span = spanOf(line);
   if (action.kind === 'repeat')

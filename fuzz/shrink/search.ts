@@ -14,14 +14,14 @@ import { OtherSeeds, type Sample } from './other-seeds.ts';
  */
 export type Pass<Result = void> = Generator<Candidate | null, Result, boolean>;
 type Candidate = Draft | { readonly larger: Draft };
-/** Work that pauses between its runs. */
+/** A computation that yields between runs, so that the caller can pause or stop it. */
 export type Steps<Result> = Generator<null, Result, unknown>;
 
-/** A draft that fails, and what is known about it. */
+/** The smallest failing draft so far, and what is known about it. */
 export interface Best {
   readonly draft: Draft;
   /**
-   * Whether the draft fails as an ordinary file, and not only as a recorded plan, where a statement that
+   * Whether the draft fails as an ordinary file, and not only as a recorded run, where a statement that
    * matches no node is skipped instead of being an error.
    */
   readonly isFile: boolean;
@@ -29,29 +29,33 @@ export interface Best {
   readonly sample: Sample | null;
 }
 
-/** A longer draft will probably lose more lines. */
+/** A draft with more lines than this counts as long, and can probably be shrunk further. */
 const SHORT_LINES_MAX = 16;
 const TENTATIVE_PASSES_MAX = 3;
 /** Random mutations end after this share of the budget. The rest makes the result minimal. */
 const MUTATIONS_PERCENT = 75;
 /** Random mutations end after this many runs without progress, for each unit of cost. */
 const PATIENCE_RUNS = 90;
-/** The patience behind an adapter, where a run takes three times as long. */
+/** Replaces `PATIENCE_RUNS` with an adapter, where a run takes three times as long. */
 const PATIENCE_RUNS_WITH_ADAPTER = 30;
-/** The patience where requests time out. There, a run may wait thousands of ticks for a recovery. */
+/** Replaces `PATIENCE_RUNS` for a library with RPC timeouts, where a recovery may take thousands of ticks. */
 const PATIENCE_RUNS_WITH_RPCS = 1;
 
+/**
+ * Both `current` and `best` always fail like the original test. `current` may be larger than `best`, so that a
+ * pass can take a detour. Once `best` fails with nearly any seed, only an equally reliable draft replaces it.
+ */
 export class Search {
   readonly reproducer: Reproducer;
   readonly seeds: OtherSeeds;
-  /** The draft that passes change. */
+  /** The draft that the shrinking passes are working on. */
   current: Draft;
   /** The smallest draft so far. Once a draft fails with nearly any seed, only such drafts count. */
   best: Best;
   private readonly patienceRuns: number;
   /** The number of runs when the cost of the best draft last went down. */
   private improvedAt = 0;
-  /** Whether candidates only change the current draft, and get only a few seeds. */
+  /** Whether accepted candidates update only `current`, not `best`, and are checked with only a few seeds. */
   private isTentative = false;
 
   constructor(reproducer: Reproducer, best: Best, { raft }: ShrinkOptions) {
@@ -85,7 +89,7 @@ export class Search {
     return !reproducer.hasSpent(MUTATIONS_PERCENT) && reproducer.runs - this.improvedAt < patience;
   }
 
-  /** Continues with a candidate if `Pass` allows it. */
+  /** Runs a candidate, and makes it the current draft if it qualifies (see `Pass`). Returns whether it did. */
   *attempt(candidate: Candidate): Steps<boolean> {
     const draft = 'larger' in candidate ? candidate.larger : candidate;
     if (draft === candidate && !isSmaller(draft, this.current)) return false;
@@ -102,8 +106,9 @@ export class Search {
   }
 
   /**
-   * Makes a pass, and tries all seeds only on its result, because that is most of the work of a candidate that succeeds.
-   * A seed that the result misses is tried on each candidate when the pass is repeated.
+   * Runs a pass, but checks only its final result with all seeds, because that check is most of the cost of
+   * accepting a candidate. If a seed then misses the bug, the pass is repeated, and tries that seed on each
+   * candidate.
    */
   *inOneStep(pass: (search: Search) => Pass): Pass {
     const { current: before, best } = this;
@@ -139,7 +144,7 @@ export class Search {
     if (hit !== null) reproducer.boundBy(sample?.costliest ?? hit);
   }
 
-  /** From now on, runs candidates as ordinary files, if the current draft fails as one with as many seeds. */
+  /** Drops the `plan` line from now on, if the current draft fails just as reliably without it. */
   *becomeFile(): Steps<void> {
     const { reproducer, current, best, isReliable } = this;
     if (best.isFile) return;

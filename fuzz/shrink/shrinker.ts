@@ -27,12 +27,12 @@ export interface Shrunk {
   readonly statements: number;
   /** Whether the file has a `seed` line, because other seeds passed or were not tried. */
   readonly needsSeed: boolean;
-  /** Undefined if the test does not fail. The failure has no events, and its span is no place in `text`. */
+  /** Undefined if the test does not fail. The failure has no events, and its span does not refer to `text`. */
   readonly failure?: Failure | undefined;
 }
 
 export interface ShrinkProgress {
-  /** What is being tried. */
+  /** The name of the current phase, such as `remove statements`. */
   readonly phase: string;
   /** Runs so far, including those of the clean engine. */
   readonly runs: number;
@@ -42,9 +42,9 @@ export interface ShrinkProgress {
   readonly work: number;
 }
 
-/** A better draft is confirmed once the search has done so many times the work of the last confirmation. */
+/** A new best draft is verified once the search has spent this many times the cost of the last verification. */
 const CONFIRMATION_INTERVAL = 16;
-/** After so many runs in a row that the adapter has ended, the adapter must show that it still works. */
+/** After this many unrelated adapter failures in a row, the shrinker checks that the adapter still works. */
 const BREAKDOWNS_MAX = 8;
 
 /**
@@ -61,11 +61,11 @@ export class Shrinker {
   private stage = firstStage();
   private steps: Steps<void> | null;
   private shrunk: Shrunk;
-  /** What `shrunk` was when the search started again, for a caller that stops early. */
+  /** The result from before the search was restarted, for a caller that stops early. */
   private earlier: Shrunk | undefined;
-  /** What `shrunk` is made from. */
+  /** The verified draft that `shrunk` was printed from. */
   private confirmed: Best | null = null;
-  /** The last draft that ran without remembered answers, what that cost, and all work up to then. */
+  /** The last draft that was run without shortcuts, the cost of that run, and the total work at that time. */
   private verified = { best: null as Best | null, cost: 0, work: 0 };
   private isOver = false;
   private isDone = false;
@@ -108,12 +108,12 @@ export class Shrinker {
     return this.isOver;
   }
 
-  /** Whether the budget or the adapter ended before the result was known to be minimal. */
+  /** Whether shrinking stopped before the result was minimal, because the budget ran out or the adapter broke. */
   get isCut(): boolean {
     return this.isOver && !this.isDone;
   }
 
-  /** What the adapter did instead of failing as before, if that has ended the search. */
+  /** The adapter's unrelated failure, if one has ended the search. */
   get obstacle(): Failure | undefined {
     return this.breakdown;
   }
@@ -124,15 +124,16 @@ export class Shrinker {
     return { phase, runs, statements: this.shrunk.statements, work };
   }
 
-  /** The smallest test that has failed without remembered answers, as a file. This getter makes no run. */
+  /** The smallest verified test so far, as a file. Reading it runs nothing. */
   get best(): Shrunk {
     const { shrunk, earlier = shrunk } = this;
     return !this.isOver && earlier.statements < shrunk.statements ? earlier : shrunk;
   }
 
   /**
-   * Begins with a new process after each panic. When damage shows depends on what the adapter ran before, so nothing is
-   * kept, and the budget is whole again: the result is then the same with any number of threads.
+   * Restarts the search after a panic has damaged the shared adapter process, now with a new process after
+   * each panic. When such damage shows depends on what the process ran before. So the search drops its
+   * progress and gets its whole budget back, which keeps the result the same with any number of threads.
    */
   private startAgain(): void {
     this.earlier = this.shrunk;
@@ -145,13 +146,16 @@ export class Shrinker {
     if (first !== null) this.steps = this.searches(first);
   }
 
-  /** The original test, as a plan if it fails as one; null if it does not fail. */
+  /**
+   * Runs the original test, and returns it as the first draft, in `plan` mode if it fails alike there. Null if
+   * it passes.
+   */
   private start(): Best | null {
     const { reproducer, test } = this;
     const language = languageOf(this.engine.parseFile, this.header.edition);
     const draft = flatten(test, language, this.options.seed ?? DEFAULT_SEED);
     if (draft === null) return null;
-    // A plan skips a statement that cannot be carried out, and may then fail in another way.
+    // In `plan` mode, a statement that cannot be executed is skipped, so the test may fail in another way.
     reproducer.isPlan = false;
     const failsAsFile = !test.plan && reproducer.learn(draft) !== null;
     reproducer.isPlan = true;
@@ -172,7 +176,7 @@ export class Shrinker {
     return null;
   }
 
-  /** Searches again without shortcuts if they turn out to mislead. */
+  /** Searches with shortcuts, and again without them if a result fails verification. */
   private *searches(first: Best): Steps<void> {
     if (yield* this.search(first)) {
       const best = this.confirmed ?? first;
@@ -183,7 +187,7 @@ export class Shrinker {
     yield* this.search(this.confirmed ?? first);
   }
 
-  /** Returns false if the implementation does not confirm what its shortcuts have shown. */
+  /** Runs all passes. Returns false if a draft that failed with shortcuts does not fail without them. */
   private *search(from: Best): Steps<boolean> {
     const { reproducer } = this;
     const search = new Search(reproducer, from, this.options);
@@ -193,7 +197,7 @@ export class Shrinker {
       const isAccepted = step.value !== null && (yield* search.attempt(step.value));
       yield null;
       if (reproducer.breakdowns >= BREAKDOWNS_MAX && this.hasBrokenDown(from)) return true;
-      if (this.isDue(search.best) && !this.confirm(search.best)) return false;
+      if (this.needsVerification(search.best) && !this.confirm(search.best)) return false;
       if (!reproducer.isSpent) step = passes.next(isAccepted);
     }
     if (search.best !== this.confirmed && !this.confirm(search.best)) return false;
@@ -201,14 +205,17 @@ export class Shrinker {
     return true;
   }
 
-  private isDue(best: Best): boolean {
+  private needsVerification(best: Best): boolean {
     const { best: last, cost, work } = this.verified;
     if (last === null || best === last) return false;
     const isHalved = 2 * sizeOf(best.draft).cost <= sizeOf(last.draft).cost;
     return isHalved || this.reproducer.work - work >= CONFIRMATION_INTERVAL * cost;
   }
 
-  /** Returns false if a draft has failed only with shortcuts. */
+  /**
+   * Verifies a draft, and makes it the result if it still fails. Returns false if it failed only with
+   * shortcuts.
+   */
   private confirm(best: Best): boolean {
     const { reproducer } = this;
     const ending = reproducer.verify(verifiedDraft(best), !best.isFile);

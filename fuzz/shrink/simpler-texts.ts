@@ -12,8 +12,18 @@ const REQUESTS = ['sends', 'writes', 'reads', 'deletes', 'appends', 'cas'];
 /** The words that a command, a key or a value follows. */
 const BEFORE_VALUES = ['=', '==', '!=', '>=', '<=', '->', '<->', 'client', ...REQUESTS];
 const KEYWORDS = [
-  ...['to', 'from', 'without', 'redirects', 'by', 'lease', 'index', 'stale', 'expecting'],
-  ...['retries', 'within', ...REQUESTS],
+  'to',
+  'from',
+  'without',
+  'redirects',
+  'by',
+  'lease',
+  'index',
+  'stale',
+  'expecting',
+  'retries',
+  'within',
+  ...REQUESTS,
 ];
 
 /** Simpler texts for a line, the shortest first. */
@@ -45,13 +55,13 @@ export function wordsIn(text: string): string[] {
   return words;
 }
 
-/** Client 0, and a keyword in the place of a value, are valid, but look like mistakes. */
+/** Whether a line is valid but looks like a mistake: it names client 0, or has a keyword as a value. */
 function isMisleading(words: readonly string[]): boolean {
   if (words[0] === 'client' && words[1] === '0' && words.length > 2) return true;
   return words.some((word, at) => BEFORE_VALUES.includes(word) && KEYWORDS.includes(words[at + 1]));
 }
 
-/** The words with blanks between them, but not in `{0 1}.term`. */
+/** Joins words with spaces, except before a property, as in `{0 1}.term`. */
 function lineOf(words: readonly string[]): string {
   return words.reduce((line, word) => line + (word.startsWith('.') ? '' : ' ') + word);
 }

@@ -1,5 +1,8 @@
-// The order of the passes. The passes that remove the most for the least work come first. Then the test is made independent of
-// its seed, before its waits are cut to what that seed needs, and the rest of the budget makes the test minimal.
+// The order of the shrinking passes:
+//
+// 1. Reduce: the passes that remove the most for the least work.
+// 2. Make the test independent of its seed, before its waits are cut to what that one seed needs.
+// 3. Refine: minimize the test with the rest of the budget.
 
 import { isSmaller } from './draft.ts';
 import { makeDeterministic } from './passes/make-deterministic.ts';
@@ -23,24 +26,30 @@ import { startLate } from './passes/start-late.ts';
 import type { Pass, Search } from './search.ts';
 import { withJoinedWaits } from './waits.ts';
 
-/** What a caller can watch. */
+/** The progress of the passes, which they update for the caller. */
 export interface Stage {
-  /** What is being tried. */
+  /** The name of the current phase, such as `remove statements`. */
   phase: string;
-  /** Whether the last passes were ended early, to leave some of the budget for the seed. */
+  /** Whether refinement was cut short, to leave budget for making the test independent of its seed. */
   isCut: boolean;
 }
 
-/** The share of the budget after which the seed is removed, even if the draft could be smaller. */
+/** Reduction stops at this share of the budget, to leave work for making the test independent of its seed. */
 const REDUCTION_PERCENT = 65;
-/** The share after which the second try to remove the seed begins. */
+/**
+ * If the test still needs its seed, refinement stops at this share of the budget, for a second try to remove
+ * it.
+ */
 const REFINEMENT_PERCENT = 80;
-/** The share for a draft that is too long to explain anything, and seldom fails with other seeds. */
+/**
+ * A draft that is too long to read keeps shrinking up to this share of the budget. It seldom fails with other
+ * seeds.
+ */
 const UNREADABLE_PERCENT = 95;
 const READABLE_LINES_MAX = 22;
-/** Work is left for so many runs with other seeds. */
+/** Budget is reserved for this many runs with other seeds. */
 const SEED_RUNS = 16;
-/** The most random mutations. Many mutations need no run, so the budget is no bound. */
+/** Caps the random mutations. The budget alone would not, because many mutations need no run. */
 const MUTATIONS_MAX = 20_000;
 
 export function* allPasses(search: Search, stage: Stage): Pass {
@@ -144,7 +153,8 @@ function* mutate(search: Search, stage: Stage): Pass {
 /** Repeats some passes until none of them finds anything smaller. */
 function* minimize(search: Search): Pass {
   const { isFailedCheck } = search.reproducer;
-  // A violated property does not depend on how the logs came about, but the reason of a failed check may.
+  // Replace setup lines by initial logs only for a violation. Why a check fails may depend on how the logs
+  // arose.
   const last = isFailedCheck ? nameLeader : startFromLogs;
   let before;
   do {

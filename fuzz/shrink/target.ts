@@ -1,4 +1,4 @@
-// The failure that must stay while a test gets smaller.
+// Defines the failure that a smaller test must still show.
 
 import type { TestResult } from '../../dsl/index.ts';
 import {
@@ -16,18 +16,18 @@ import type { ShrinkOptions } from './options.ts';
 /** How a run of a draft ended. */
 export interface Ending {
   readonly result: TestResult;
-  /** The place of the line that failed; the number of lines if the run failed after the last line. */
+  /** The index of the line that failed, or the number of lines if the run failed after the last one. */
   readonly at: number;
   /** Undefined if the run failed after the last line. */
   readonly failedLine: Line | undefined;
-  /** How the run left the library's model. */
+  /** The faults in the run that the library's fault model excludes. */
   readonly departures: World['departures'];
   /** What the run cost. */
   readonly work: number;
 }
 
 export interface Target {
-  /** Whether a statement such as `check` fails, which must stay as it is. Runs then need a trace. */
+  /** Whether the failure is that of a statement such as `check`, not a violation. Comparing it needs a trace. */
   readonly isStatement: boolean;
   /** Whether the cluster does not recover. */
   readonly isStall: boolean;
@@ -35,11 +35,14 @@ export interface Target {
   readonly isOverdue: boolean;
   /** Whether a run shows the same bug. */
   shows(ending: Ending): boolean;
-  /** Whether such a run can also stand for the original one. */
+  /**
+   * Whether a run that shows the bug can replace the original. It must add no fault outside the library's
+   * model, and no detail or earlier known bug to the failure's signature.
+   */
   standsFor(ending: Ending): boolean;
 }
 
-/** The target of the original test; null if that does not fail as it should. */
+/** Derives the failure to preserve from the original run. Null if that passed, or did not violate `property`. */
 export function targetOf(original: Ending, { property, known }: ShrinkOptions): Target | null {
   const { failure } = original.result;
   if (failure === undefined) return null;

@@ -12,7 +12,7 @@ export function waitOf(ticks: number): readonly string[] {
   return ticks > 0 ? [ticks === 1 ? 'tick' : `tick ${ticks}`] : [];
 }
 
-/** A draft with one line for waits that follow each other. */
+/** Merges consecutive waits into one line. */
 export function withJoinedWaits(draft: Draft): Draft {
   const lines: Line[] = [];
   for (const line of draft.lines) {

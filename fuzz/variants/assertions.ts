@@ -1,4 +1,5 @@
-// A test's own assertions describe the run without the added fault, so a variant has none. The test's waits stay, but cannot fail.
+// Strips a test's assertions for its variants, because they need not hold once a fault is added. Waits stay,
+// but cannot fail.
 
 import { asRecorded, NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
 import { numberOperand } from '../scenario/index.ts';
@@ -6,10 +7,10 @@ import { numberOperand } from '../scenario/index.ts';
 /** What a report says about a wait that timed out. */
 export const NOT_REACHED = 'not reached';
 
-/** `check … recover alone` is no assertion: it applies a rule, which holds after any fault. */
+/** The statements to strip. `check … recover alone` stays, because it must pass after any fault. */
 const ASSERTIONS: readonly string[] = ['check', 'always', 'never', 'show'];
 
-/** How a statement went in the run without the fault. */
+/** How long a statement took in the run without the added fault, and how to rewrite it. */
 export interface Course {
   readonly ticks: number;
   /** How many ticks longer the statement may wait with the fault. */

@@ -1,5 +1,6 @@
-// The faults that can hit one step of a run, as statements and the points at which they run. A point between two ticks is
-// preferred to one inside a tick, because it is easier to read, and stays right while the shrinker deletes earlier lines.
+// Lists the faults that can hit one step of a node, each as statements and the points at which to insert them.
+// A point between two ticks is preferred to one inside a tick: it is easier to read, and stays valid when the
+// shrinker deletes earlier lines.
 
 import { departureOf, lackForStatement } from '../../dsl/index.ts';
 import { isClient, leavesOut, type Packet, type TraceEvent, type World } from '../../sim/index.ts';
@@ -8,15 +9,15 @@ import { statementOf } from '../generate/statements.ts';
 import { type Step, writesIn } from './steps.ts';
 import { isDeed, isPause, type Point, type Stretch } from './timeline.ts';
 
-/** A fault takes two statements if it first slows a disk, to get between its writes. */
+/** The statements of one added fault. There are two if a disk is first slowed down, to get between its writes. */
 export type Fault = readonly { readonly point: Point; readonly statement: string }[];
 
 type Placed = readonly (readonly [Point | null, string])[];
 
-/** Whether some events would take a fault that is meant for others. */
+/** Whether these events would be hit by a fault that is aimed at another step, or would escape it. */
 type Rival = (events: readonly TraceEvent[]) => boolean;
 
-/** The writes of one step that can be hit. */
+/** Faults are aimed at no more than this many disk writes of one step. */
 const WRITES_MAX = 4;
 
 export class FaultFinder {
@@ -56,15 +57,15 @@ export class FaultFinder {
     const starts = events.some(isStart);
     const { edition, raft } = this.world;
     if (starts && !(edition.failsStarts === true && raft.about.can.has('start-errors'))) return [];
-    const anyDeed = this.before(at, (some) => some.some(isDeedOf(node)));
+    const beforeStep = this.before(at, (some) => some.some(isDeedOf(node)));
     const writes = [`${fails} write`, `${fails} write after storing it`];
     return [
       ...(writesIn(events) > 0 ? writes : []).map((line): Placed => [[this.atWrite(step), line]]),
       ...writes.flatMap((line) => this.atLaterWrites(step, 0, line)),
-      // No trace shows reads, so any step may make one.
-      [[anyDeed, `${fails} read`]],
-      ...(has('snapshot-taken') ? [[[anyDeed, `${fails} snapshot save`]] as const] : []),
-      ...(has('install') || starts ? [[[anyDeed, `${fails} snapshot load`]] as const] : []),
+      // The trace does not show storage reads, so try a read error at every step.
+      [[beforeStep, `${fails} read`]],
+      ...(has('snapshot-taken') ? [[[beforeStep, `${fails} snapshot save`]] as const] : []),
+      ...(has('install') || starts ? [[[beforeStep, `${fails} snapshot load`]] as const] : []),
     ];
   }
 
@@ -84,7 +85,7 @@ export class FaultFinder {
     ];
   }
 
-  /** What the step has sent is lost too. */
+  /** Isolates the node right after the step, so that the messages it has just sent are lost too. */
   private cut({ node, at }: Step): Placed {
     const isInvolved = ({ kind, message }: TraceEvent): boolean =>
       kind === 'deliver' && (message?.from === node || message?.to === node);
@@ -92,7 +93,7 @@ export class FaultFinder {
     return [[point, `isolate ${node} for ${this.dice.pick([1, 3])} timeouts`]];
   }
 
-  /** For the first message of each kind that the step sends to each node. */
+  /** Drops, delays or duplicates the first message of each kind that the step sends to each node. */
   private messageFaults({ events, at }: Step): Placed[] {
     const sent = events.flatMap(({ kind, message }) =>
       kind === 'send' && message !== null && !isClient(message.to) ? message : [],
@@ -127,7 +128,10 @@ export class FaultFinder {
     return leavesOut(about, 'duplication') ? [lost, late] : [lost, late, again];
   }
 
-  /** The stretch in which a packet arrives; undefined if it is lost, or is still on its way at the end. */
+  /**
+   * The index of the trace segment in which a packet arrives. Undefined if it is lost, or still in flight at
+   * the end.
+   */
   private arrivalOf(packet: Packet, from: number): number | undefined {
     for (let at = from; at < this.stretches.length; at += 1) {
       const ending = this.stretches[at].events.find(
@@ -143,8 +147,9 @@ export class FaultFinder {
   }
 
   /**
-   * If the writes of a step take no time, they are made to take a tick each. A statement then runs for each write but the
-   * first: before that write begins, or with a `lag` of 1, while it is under way.
+   * Aims `statement` at each of a step's disk writes but the first. Instant writes have no gap between them,
+   * so the disk is slowed to one write per tick. With `lag` 0, the statement runs before the write, and with
+   * 1, during it.
    */
   private atLaterWrites(step: Step, lag: number, statement: string): Placed[] {
     const { node, events } = step;
@@ -154,7 +159,7 @@ export class FaultFinder {
       return [];
     const { tick } = events[0];
     const pause = this.after(step.at, () => false);
-    // `settle` completes writes without letting time pass.
+    // Slowing the disk does not help inside a `settle`, which completes writes without letting time pass.
     const isSettling =
       this.stretches[step.at].point?.event !== undefined &&
       tick === slowing.tick &&
@@ -167,29 +172,29 @@ export class FaultFinder {
   }
 
   /**
-   * The last point between two ticks or statements before a stretch. If events in between would
-   * take the fault, the result is the stretch's own point.
+   * Where to inject a fault before a trace segment: at the last boundary between ticks or statements. If an
+   * event in between would be hit instead, directly before the segment.
    */
-  private before(stretch: number, isRival: Rival): Point | null {
+  private before(stretch: number, interferes: Rival): Point | null {
     for (let at = stretch; at >= 0; at -= 1) {
       const { point, events } = this.stretches[at];
-      if (at < stretch && isRival(events)) break;
+      if (at < stretch && interferes(events)) break;
       if (isPause(point)) return point;
     }
     return this.stretches[stretch].point;
   }
 
   /**
-   * The first point between two ticks or statements after a stretch. If earlier events would take
-   * the fault, the result is the point just before them.
+   * Where to inject a fault after a trace segment: at the next boundary between ticks or statements. If an
+   * event in between would escape the fault, directly before that event.
    */
-  private after(stretch: number, isRival: Rival): Point | null {
+  private after(stretch: number, interferes: Rival): Point | null {
     for (let at = stretch + 1; at < this.stretches.length; at += 1) {
       const { point, events } = this.stretches[at];
       const next = this.stretches.at(at + 1)?.point ?? null;
-      // The end of a wait is also the beginning of the next line.
+      // The end of a wait and the start of the next line are the same moment. Prefer the latter.
       const isLikeNext = events.length === 0 && isPause(next) && next.tick === point?.tick;
-      if (isPause(point) ? !isLikeNext : isRival(events)) return point;
+      if (isPause(point) ? !isLikeNext : interferes(events)) return point;
     }
     return null;
   }

@@ -1,22 +1,26 @@
-// The distinct steps of a run. A step is what one node does in one stretch, and its kind leaves out ids, indexes and terms.
+// Finds the distinct steps of a run. A step is one node's reaction to a delivery, timer, completed write or
+// statement. Its kind leaves out ids, indexes and terms.
 
 import type { NodeId } from '../../core/index.ts';
 import type { Packet, TraceEvent } from '../../sim/index.ts';
 import { isDeed, type Stretch } from './timeline.ts';
 
 export interface Step {
-  /** The place of the step's stretch. */
+  /** The index of the trace segment that contains the step. */
   readonly at: number;
   readonly node: NodeId;
   readonly events: readonly TraceEvent[];
-  /** Such as `follower: append-request with entries, truncate, append command, 2 writes, send append-response`. */
+  /** A summary by which similar steps are grouped: the node's role, the trigger, and what the node did. */
   readonly kind: string;
 }
 
-/** Further steps of one kind in one test do not count as distinct. */
+/** The most steps of one kind that are taken from one test. */
 const STEPS_OF_A_KIND_MAX = 50;
 
-/** A step that repeats an earlier one while nothing has changed in the cluster, as heartbeats do, is left out. */
+/**
+ * Lists the nodes' steps. Skips one that repeats an earlier step while the cluster is unchanged, as heartbeats
+ * do.
+ */
 export function distinctSteps(stretches: readonly Stretch[]): Step[] {
   const steps: Step[] = [];
   const roles = new Map<NodeId, string>();
@@ -44,7 +48,7 @@ export function distinctSteps(stretches: readonly Stretch[]): Step[] {
   return steps;
 }
 
-/** How many writes a node begins in some of its events. A first `sync` is the end of an earlier one. */
+/** Counts the disk writes that begin in a node's events. A leading `sync` only completes an earlier write. */
 export function writesIn(events: readonly TraceEvent[]): number {
   return events.filter(({ kind }, at) => kind === 'write' || (kind === 'sync' && at > 0)).length;
 }

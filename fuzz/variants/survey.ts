@@ -22,12 +22,15 @@ import { Timeline } from './timeline.ts';
 
 /** One step of one node, and the faults that can hit it. */
 export interface Moment {
-  /** See `Step.kind`. */
+  /** A summary of the step, by which similar moments are grouped. */
   readonly kind: string;
   readonly faults: readonly Fault[];
 }
 
-/** Plain data. A test that `failed` breaks a rule without another fault, or gets no answer from its adapter. */
+/**
+ * The moments at which faults can be added to a test, as plain data. `failed` means that, even with no added
+ * fault, the test violates a rule or its adapter hangs.
+ */
 export type Survey =
   | {
       readonly outcome: 'passed' | 'failed';
@@ -37,17 +40,17 @@ export type Survey =
     }
   | { readonly outcome: 'skipped'; readonly reason: string };
 
-/** Call `advance` until it returns true, then `survey`. */
+/** Runs a test once to find where faults can be added. Call `advance` until it returns true, then `survey`. */
 export class SurveyRun {
   private readonly test: TestCase;
   private readonly run: TestRun;
   private readonly timeline: Timeline;
   private readonly obstacle: string | undefined;
-  /** The places in the recording of the statements whose wait has timed out. */
+  /** The indexes of the recorded statements whose wait has timed out. */
   private readonly timedOut = new Set<number>();
   private course: ReturnType<Timeline['end']> | undefined;
 
-  /** The run has the class `TestRun` of `engine`, which may add options or have a planted bug. */
+  /** `engine` supplies the `TestRun` class, which may add options or have a planted bug. */
   constructor(engine: { readonly TestRun: typeof TestRun }, test: TestCase, options: RunOptions) {
     const statements = reachable(test.statements, test.define);
     this.test = test;
@@ -114,7 +117,7 @@ export class SurveyRun {
   private scriptOf(beginnings: readonly number[]): Script {
     const { test, run } = this;
     const { recording } = run;
-    // Time for the longest added fault, and for an election after it.
+    // Extend each wait by enough for the longest added fault, and an election after it.
     const slack = 2 * faults.electionRound(run.scope.world);
     const keepsOrders = run.scope.world.edition.hasCarefulOperator === true;
     const statements = beginnings.map((tick, at) => {

@@ -13,19 +13,22 @@ export interface Point {
   readonly event?: number;
 }
 
-/** What happens from one point to the next: a delivery, a timer, the end of a write, or a statement. */
+/**
+ * The trace from one insertion point to the next: a delivery, timer, completed write or statement, and its
+ * effects.
+ */
 export interface Stretch {
-  /** Null if no statement can run just before the stretch. */
+  /** The insertion point just before these events. Null if no statement can run there. */
   readonly point: Point | null;
   readonly events: readonly TraceEvent[];
 }
 
 /** `at event` cannot run a statement between the deliveries that these statements make. */
 const DELIVERING: readonly string[] = ['deliver', 'resume', 'calm'];
-/** Blocks are recorded as the statements that they lead to. */
+/** Statements that do not appear in a recording, which has their inner statements instead. */
 const BLOCKS: readonly string[] = ['repeat', 'call', 'runRandom'];
 
-/** Listens to a world that keeps its trace. */
+/** Splits a run's trace at the points where a statement can be inserted. The world must keep its trace. */
 export class Timeline implements Listener {
   private readonly world: World;
   private readonly recorded: readonly Statement[];
@@ -40,12 +43,15 @@ export class Timeline implements Listener {
     this.recorded = recorded;
   }
 
-  /** A statement on a line of its own is about to run. */
+  /** Call before each statement that is not nested in a trigger such as `when`. */
   beforeStatement({ action }: Statement): void {
     if (!BLOCKS.includes(action.kind)) this.add({ line: this.line, tick: this.world.now });
   }
 
-  /** The statements are over. Returns the stretches, and the tick in which each statement began and the last one ended. */
+  /**
+   * Call after the last statement. Returns the trace segments, and each statement's first tick, followed by
+   * the final tick.
+   */
   end(): { stretches: Stretch[]; beginnings: readonly number[] } {
     const { now, trace } = this.world;
     this.world.stopListening(this);
@@ -88,7 +94,7 @@ export class Timeline implements Listener {
     while (this.beginnings.length < this.recorded.length) this.beginnings.push(this.endedTick);
   }
 
-  /** `traced`: how many trace events the event has made already. */
+  /** Adds an insertion point before the current event, which has already put `traced` entries into the trace. */
   private addEvent(traced: number): void {
     const { line } = this;
     const { now: tick, eventOrdinal: event } = this.world;

@@ -1,4 +1,5 @@
-// The variants of some tests: each test once for each fault at each of its moments, the rarest kind of moment first.
+// Enumerates variants: copies of a written test with one added fault, for each fault at each step of a node.
+// The rarest kinds of steps come first.
 
 import { foldText, saltOf } from '../../sim/index.ts';
 import { fileOf, type Scenario, scenarioOf, type Script } from '../scenario/index.ts';
@@ -7,18 +8,18 @@ import type { Moment, Survey } from './survey.ts';
 
 /** One test with one more fault. Plain data. */
 export interface Variant {
-  /** The place of the test, and the fault. */
+  /** The test's file and line, and the added fault, as text for reports. */
   readonly origin: string;
   /** The added fault, such as "`crash 2 for 3` in tick 83". Null if the test fails without a fault. */
   readonly fault: string | null;
-  /** A file with one test. */
+  /** The variant's source text, a file with one test. */
   readonly text: string;
   /**
    * For `RunOptions`: the variant is skipped if the added fault makes the test's own lines leave
    * the library's model.
    */
   readonly staysInModel: boolean;
-  /** Whether the variant has the last fault of its moment. */
+  /** Whether this is the last of the variants that target the same step of a node. */
   readonly endsMoment: boolean;
 }
 
@@ -30,21 +31,21 @@ interface Entry {
 
 interface Candidate extends Moment {
   readonly script: Script;
-  /**
-   * How many moments of the same kind come before this moment in its test, when they are sorted by the random
-   * number `lot`.
-   */
+  /** This moment's rank among those of the same kind in its test, in the random order of `lot`. */
   readonly repeats: number;
   readonly lot: number;
 }
 
-/** The same surveys and seed give the same list. Each test that fails as it is comes first, once. */
+/**
+ * The list of all variants, which depends only on the surveys and the seed. A test that fails with no added
+ * fault comes first, and only once.
+ */
 export class Variants {
   readonly length: number;
   /** The distinct moments of all tests. */
   readonly moments: number;
   private readonly entries: readonly Entry[];
-  /** By entry: the number of variants up to its last. */
+  /** The cumulative number of variants, up to and including each entry. */
   private readonly ends: number[] = [];
 
   /** `seed` decides between moments that are equally rare. */
@@ -57,7 +58,7 @@ export class Variants {
     for (const { faults } of this.entries) this.ends.push((this.length += faults.length));
   }
 
-  /** `index` is from 0, and below `length`. */
+  /** Builds the variant at `index`, which must be below `length`. */
   at(index: number): Variant {
     const entry = this.entriesWithin(index);
     const { script, faults } = this.entries[entry];

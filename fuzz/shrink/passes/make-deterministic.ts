@@ -22,12 +22,12 @@ const MESSAGES_MAX = 240;
 
 /** A line to insert at a certain time, after the lines that are there already. */
 interface Insertion {
-  /** Ticks that have passed; -1 is before everything else. */
+  /** The tick after which the line runs. -1 puts it before all other lines. */
   readonly tick: number;
   readonly text: string;
 }
 
-/** Replaces lost messages, then late messages. */
+/** Replaces random loss by explicit `drop` lines, and then random latency by explicit `delay` lines. */
 export function* makeDeterministic(search: Search): Pass {
   yield* replaceLines(search, (line) => verbOf(line) === 'lose', dropsIn);
   yield* replaceLines(search, isDelay, delaysIn);

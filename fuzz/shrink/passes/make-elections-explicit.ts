@@ -1,6 +1,6 @@
-// Replaces elections that a timer started by `campaign`. The draft gets longer, but no longer
-// depends on when timers expire, so that other passes can remove its waits. This pass is for tests that
-// stay large because of their timers; in 8 that became small, the pass made no difference.
+// Replaces elections that a timer started by `campaign` lines. The draft gets longer, but no longer depends on
+// when timers expire, so other passes can remove its waits. This helps only tests that stay large because of
+// their timers.
 
 import { type Line, optionsIn, rewritten, ticksOf, withAdded } from '../../scenario/index.ts';
 import { type Step, stepsOf } from '../explicit-drafts.ts';
@@ -43,7 +43,7 @@ export function* makeElectionsExplicit(search: Search): Pass {
   }
 }
 
-/** For each step, what timers caused if the step is a wait. */
+/** For each line, the campaigns and step-downs that timers caused during it. Empty unless the line is a wait. */
 function expiriesIn(steps: readonly Step[]): Expiry[][] {
   const expiries = steps.map((): Expiry[] => []);
   const preCandidates = new Set<number>();

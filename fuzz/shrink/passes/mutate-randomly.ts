@@ -11,9 +11,9 @@ import { type Draft, sizeOf } from '../draft.ts';
 import type { Pass, Search } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';
 
-/** Options that make preparations in a scenario unnecessary, or messages small. */
+/** Cluster options that can make a scenario's setup lines unnecessary, or its messages smaller. */
 const OPTIONS = ['prevote off', 'checkquorum off', 'noop off', 'joint off', 'batch 1', 'window 1'];
-/** Initial logs. After the longest log, an index has two digits. */
+/** Initial logs to try. The longest has nine entries, so that the next index has two digits. */
 const LOGS = ['[]', '[1]', '[1 1]', '[2]', '[1 2]', '[1 1 1 1 1 1 1 1 1]'];
 const SALT = saltOf('shrink', 'random mutation');
 

@@ -1,5 +1,5 @@
-// Names the leader by its role. A test that elects a certain node only to affect that node gets
-// shorter, and depends on no draw, if the test waits for any leader.
+// Replaces a node's number by `leader`. A test that elects n2 only to crash it gets shorter, and independent
+// of the seed, if it waits for any leader and crashes that.
 
 import { tokensIn } from '../../../dsl/index.ts';
 import { actionOf, type Line, spliced } from '../../scenario/index.ts';
@@ -24,7 +24,7 @@ export function* nameLeader({ current }: Search): Pass {
   }
 }
 
-/** `crash leader` for `crash 2`. A line keeps its text unless a number follows the verb. */
+/** Turns `crash 2` into `crash leader`. A line stays unchanged unless a number follows its verb. */
 function withLeaderNamed({ text }: Line): string {
   const subject = tokensIn(text).at(1)?.image ?? 'leader';
   return Number(subject) >= 0 ? text.replace(subject, 'leader') : text;

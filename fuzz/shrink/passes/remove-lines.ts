@@ -4,9 +4,9 @@ import { type Line, spliced, verbOf, withLines } from '../../scenario/index.ts';
 import type { Pass, Search } from '../search.ts';
 import { isWait, withJoinedWaits } from '../waits.ts';
 
-/** Fewer lines of one kind are left to `removeChunks`. */
+/** `removeKinds` tries a kind of statement only if it has at least this many lines. */
 const KIND_LINES_MIN = 3;
-/** So few lines after a cluster got stuck are left to `removeChunks` too. */
+/** The binary search of `removeAftermath` stops at this many lines, and leaves them to `removeChunks`. */
 const AFTERMATH_MIN = 2;
 
 /** Removes the lines after the line that failed. */
@@ -16,8 +16,8 @@ export function* removeTail({ reproducer, current }: Search): Pass {
 }
 
 /**
- * A cluster that does not recover may have been stuck long before the last line, and only the end of the test shows the stall. This pass
- * looks for the shortest beginning by halving.
+ * Finds the shortest prefix that still stalls, by binary search. A stall is detected only at the end of the
+ * test, but the cluster may have been stuck long before.
  */
 export function* removeAftermath(search: Search): Pass {
   const { current: draft, reproducer } = search;
@@ -26,7 +26,9 @@ export function* removeAftermath(search: Search): Pass {
   const at = reproducer.hit(draft)?.at ?? lines.length;
   const before = lines.slice(0, at);
   const last = lines.slice(at);
-  for (let [low, high] = [0, before.length]; high - low > AFTERMATH_MIN;) {
+  let low = 0;
+  let high = before.length;
+  while (high - low > AFTERMATH_MIN) {
     const middle = (low + high) >> 1;
     if (yield withLines(draft, [...before.slice(0, middle), ...last])) high = middle;
     else low = middle;
@@ -34,8 +36,8 @@ export function* removeAftermath(search: Search): Pass {
 }
 
 /**
- * Removes all requests of clients, all crashes, and so on. A random run has many kinds of lines, a bug needs few of them,
- * and the others keep their times.
+ * Tries to remove all lines of one kind at once, such as all crashes. A bug needs few of a random run's kinds.
+ * Waits stay, so the remaining lines keep their timing.
  */
 export function* removeKinds(search: Search): Pass {
   yield withJoinedWaits(search.current);
@@ -64,7 +66,7 @@ export function* removeLargeChunks(search: Search): Pass {
     yield* removeEach(search, size);
 }
 
-/** Tries once without each chunk of a size. Returns whether a chunk could go. */
+/** Tries once to remove each chunk of `size` lines. Returns whether any was removed. */
 export function* removeEach(search: Search, size: number): Pass<boolean> {
   let isShorter = false;
   // Backwards, because late lines often depend on early ones, but hardly ever the other way round.

@@ -1,5 +1,6 @@
-// Makes a test fail with nearly any seed. The seed mostly decides which node is elected and when, so this pass says in a line what
-// luck has done. Where no line can, the test tries its luck many times. The test may get longer.
+// Makes a test fail with nearly any seed, even if it gets longer. The seed mostly decides which node is
+// elected and when, so this pass adds lines that force those events. If that is not enough, it repeats the
+// test's lines in a loop.
 
 import { DEFAULT_SEED, type Draft } from '../draft.ts';
 import { explicitDrafts, withElections } from '../explicit-drafts.ts';
@@ -7,9 +8,12 @@ import type { Sample } from '../other-seeds.ts';
 import { repeatedDrafts, ROUNDS } from '../repeated-drafts.ts';
 import type { Pass, Search } from '../search.ts';
 
-/** A change gets a try with one seed for so many that the draft has missed, because the draft may need a second change to suit all. */
+/**
+ * A rewrite gets one try to show the bug for every this many seeds that the draft misses. A very unreliable
+ * draft gets more tries, because it may need a second rewrite before all seeds fail.
+ */
 const MISSES_PER_TRY = 6;
-/** With `budgetWork`, so many changes are tried before the next step. Later changes seldom help. */
+/** With `budgetWork`, the most rewrites to try in each round. Later ones seldom help. */
 const FRUGAL_CHANGES_MAX = 14;
 
 interface Sampled {
@@ -17,7 +21,7 @@ interface Sampled {
   readonly sample: Sample;
 }
 
-/** Climbs from change to change, while each lets more seeds show the bug. */
+/** Hill climbing: applies one rewrite after another, as long as each makes more seeds show the bug. */
 export function* removeSeed(search: Search): Pass {
   const { reproducer, seeds } = search;
   const { draft } = search.best;
@@ -38,7 +42,7 @@ function* moreExplicit(search: Search, { draft, sample }: Sampled): Pass<Sampled
   const { reproducer, seeds } = search;
   const { length } = sample.misses;
   const tries = Math.ceil(length / MISSES_PER_TRY);
-  // One miss fewer is mostly chance.
+  // Require an eighth fewer misses, because a smaller improvement is mostly chance.
   const most = Math.max(0, length - Math.ceil(length / 8));
   const lucky = reproducer.run(draft, { trace: true });
   yield null;
@@ -65,7 +69,7 @@ function* repeat(search: Search, { draft }: Sampled): Pass {
   reproducer.allowRounds(cost, ROUNDS, timeout);
   try {
     for (const candidate of repeatedDrafts(withElections(draft, lucky), timeout)) {
-      // A miss takes all rounds, so one miss at the start is enough.
+      // Give up if the first seed misses the bug: a miss runs all rounds, and is expensive.
       const sample = yield* seeds.sample(candidate, 1, 1);
       const seedless = { ...candidate, seed: DEFAULT_SEED };
       if (sample?.isReliable === true && search.fails(seedless))

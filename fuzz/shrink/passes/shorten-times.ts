@@ -17,7 +17,7 @@ export function* makeTimesRelative({ current, reproducer }: Search): Pass {
   yield { larger: withRelativeTimes(current, reproducer.run(current).starts) };
 }
 
-/** A draft that says the same without absolute times. `starts` has the start of each line. */
+/** Replaces each `tick to T` by the equivalent `tick N`. `starts` has the tick at which each line began. */
 export function withRelativeTimes(draft: Draft, starts: Finished['starts']): Draft {
   return rewritten(draft, (line, at) => {
     const time = numberIn(actionOf(line, 'tickTo')?.time);
@@ -40,7 +40,7 @@ function* shortenWait(search: Search, at: number): Pass {
   for (const wait of ['settle', ...shorter]) {
     if (yield spliced(search.current, at, 1, wait)) return;
   }
-  // The very shortest wait is the likeliest to need a lucky seed.
+  // On a small budget, stop here. The very shortest wait is also the likeliest to fail only with a lucky seed.
   if (isFrugal) return;
   // A binary search for the shortest duration between the usual durations.
   for (let step = ticks >> 1; step > 0;) {

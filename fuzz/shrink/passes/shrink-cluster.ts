@@ -27,7 +27,7 @@ export function* shrinkCluster(search: Search): Pass {
   yield* removeNodes(search);
 }
 
-/** Keeps the options that set times, because the waits of a draft would fit other times only by luck. */
+/** Removes cluster options except timeouts and heartbeats, to which the draft's waits are fitted. */
 export function* removeOtherOptions(search: Search): Pass {
   yield* removeOptions(search, (option) => TIMES.some((word) => nameOf(option).includes(word)));
 }

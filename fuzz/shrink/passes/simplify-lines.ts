@@ -39,14 +39,17 @@ function* simplifyLine({ current, reproducer }: Search, at: number): Pass<boolea
   const old = current.lines[at];
   const texts = reproducer.isFrugal ? likelyTexts(old) : simplerTexts(old);
   for (const line of linesIn(current, [...plainerTexts(old), ...texts])) {
-    // The language understands some lines that lack a word, but such lines are no simpler to read.
+    // Skip a shorthand whose standard form has more words: it parses, but is no easier to read.
     if (wordsIn(actionText(line.action)).length > wordsIn(line.text).length) continue;
     if (!writesTarget(line.text, old) && (yield spliced(current, at, 1, line))) return true;
   }
   return false;
 }
 
-/** The texts without the last words, or without a range or a share. Lower numbers seldom make a test easier to read. */
+/**
+ * The simplifications that are worth a small budget: dropping a line's last words, and any for a line with a
+ * range or percentage. Lower numbers seldom make a test easier to read.
+ */
 function likelyTexts(line: Line): readonly string[] {
   const { text, action } = line;
   if (text.includes('\n')) return [];
@@ -54,7 +57,10 @@ function likelyTexts(line: Line): readonly string[] {
   return simplerTexts(line).filter((simpler) => isRandom || text.startsWith(`${simpler} `));
 }
 
-/** Without two of its words, `writes x = v1 to leader` writes the value `leader`, which would confuse a reader. */
+/**
+ * Whether dropping words has turned a write's target into its value, as from `x = v1 to leader` to
+ * `x = leader`.
+ */
 function writesTarget(simpler: string, line: Line): boolean {
   const target = actionsIn(line).find((action) => action.kind === 'clientWrites')?.to;
   if (!target || !('text' in target)) return false;
@@ -84,7 +90,7 @@ function plainerActions(action: Action): readonly Action[] {
     }));
   }
   if (kind !== 'pauseGoroutines') return [];
-  // With one goroutine of one node, it is clear which goroutine was late.
+  // Narrow the pause to one node, and then to one goroutine, so that the test shows which goroutine was late.
   const [group, ...others] = action.nodes;
   if (group.kind === 'set')
     return group.items.map((node) => ({ ...action, nodes: [node, ...others] }));

@@ -1,4 +1,4 @@
-// Replaces the first lines by the logs that those lines lead to.
+// Replaces a test's first lines by `cluster of … with logs`, with the logs that those lines produce.
 
 import { traitsOf } from '../../../dsl/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
@@ -7,7 +7,7 @@ import type { Draft } from '../draft.ts';
 import { withLowerIndex } from '../log-indexes.ts';
 import type { Pass, Search } from '../search.ts';
 
-/** The most places that are tried as a start. */
+/** The most lines at which to try cutting off the beginning. */
 const PLACES_MAX = 40;
 /** Longer logs would be harder to read than the lines they replace. */
 const LOG_MAX = 16;
@@ -31,7 +31,10 @@ export function* startFromLogs(search: Search): Pass {
   }
 }
 
-/** The lines after the start: alone, after the same node's election, and after lasting faults. */
+/**
+ * Candidates that start from the given logs and skip `count` lines: with and without re-electing `leader`, and
+ * with and without the lasting faults of the skipped lines.
+ */
 function draftsFrom(
   draft: Draft,
   { logs, removed }: Start,
@@ -62,7 +65,10 @@ interface Start {
 /** Terms of the entries, by node. */
 type Logs = readonly (readonly number[])[];
 
-/** The initial members' logs: complete, with one of the entries that all share, and with none. */
+/**
+ * Candidate initial logs from the world: whole, with their common prefix cut to one entry, and without that
+ * prefix.
+ */
 function startsIn(world: World): readonly Start[] {
   const { voters, learners } = world.initialConfiguration;
   const complete = world.nodes.slice(0, voters.length + learners.length).map(termsOf);

@@ -23,9 +23,9 @@ import type { Pass, Search } from '../search.ts';
 import { isWait } from '../waits.ts';
 import { withRelativeTimes } from './shorten-times.ts';
 
-/** A shorter beginning is cheaper to remove line by line. */
+/** The shortest prefix worth replacing. A shorter one is cheaper to remove line by line. */
 const BEGINNING_MIN = 14;
-/** Each try keeps so many times the lines of the previous try, in percent. */
+/** Each try keeps this percentage of the lines that the previous try kept. */
 const GROWTH_PERCENT = 130;
 
 /** Tries the latest start first, because that start saves the most, and costs the least. */
@@ -50,7 +50,10 @@ export function* startLate(search: Search): Pass {
   }
 }
 
-/** The last lines, and those lines with a write in the place of the requests that clients would have sent meanwhile. */
+/**
+ * The kept lines as they are and, if requests were pending at the cut, also with a write that stands for
+ * those.
+ */
 function endings({ hasRequests, leader }: ClusterState, end: Draft): Draft[] {
   const at = end.lines.findIndex(isWait);
   if (!hasRequests || at < 0 || end.lines.some((line) => verbOf(line) === 'client')) return [end];
