@@ -1,6 +1,6 @@
 // Which layer may import what. Arrows: core <- core/client <- sim <- sim/explore <- dsl <- fuzz, and api on all of these.
 // apps/system adds files and processes; apps/cli, apps/web and integrations stand on top and are imported by nobody. A pure
-// layer is reached through its index.ts only. test/project/layers.test.ts proves that each rule catches a planted fault.
+// layer is reached through its index.ts only. test/project/layers.slow.test.ts proves that each rule catches a planted fault.
 
 /** Layer -> its folder. A layer does not include the layers that lie in its folder. */
 const FOLDERS = {

@@ -1,7 +1,7 @@
 // What the lint refuses: sources of nondeterminism in the pure folders, holes in the types, and
 // leftovers of debugging. The rules that need types are in .oxlintrc.json, and arrows between folders
 // in .dependency-cruiser.cjs. Dead files and exports are found by knip.
-// test/project/lint.test.ts proves that planted faults are caught.
+// test/project/lint.slow.test.ts proves that planted faults are caught.
 
 import { builtinModules } from 'node:module';
 import js from '@eslint/js';

@@ -1,28 +1,17 @@
-import { chmodSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
 import { defineConfig } from 'vitest/config';
 import { TotalsReporter } from './test/project/totals-reporter.ts';
 import { compiledSources } from './test/setup/compiled.ts';
-import { isLoadedIn } from './test/setup/files.ts';
-import { reaches, type Tier, TIERS } from './test/setup/sweep.ts';
+import { filesOf } from './test/setup/files.ts';
+import { reaches, TIERS } from './test/setup/sweep.ts';
 
 /** For what is built once and used by all threads. */
 const shared = realpathSync(mkdtempSync(join(tmpdir(), 'whitewater-tests-')));
 process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
 // Root can read everything, so some tests run the command as another user.
 chmodSync(shared, 0o755);
-
-function filesOf(tier: Tier): string[] {
-  const files = globSync('test/**/*.{test,long}.ts', { ignore: '**/node_modules' });
-  // Plain `.ci/run` sets the variable, so that no file runs in both tiers.
-  const longFollows = tier === 'slow' && process.env.WHITEWATER_LONG_FOLLOWS === '1';
-  return files.filter((file) => {
-    const text = readFileSync(file, 'utf8');
-    return isLoadedIn(tier, file, text) && !(longFollows && isLoadedIn('long', file, text));
-  });
-}
 
 // The mode is a tier, or `queue` for the tests that need Redis.
 export default defineConfig(({ mode }) => {
@@ -36,7 +25,7 @@ export default defineConfig(({ mode }) => {
   return {
     plugins: [compiledSources(join(shared, 'compiled-sources'))],
     test: {
-      include: mode === 'queue' ? ['test/**/*.queue.ts'] : filesOf(tier),
+      ...(mode === 'queue' ? { include: ['test/**/*.queue.ts'] } : filesOf(tier)),
       globalSetup: 'test/setup/whole-run.ts',
       setupFiles: 'test/setup/each-file.ts',
       snapshotSerializers: ['test/setup/snapshots.ts'],

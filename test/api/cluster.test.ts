@@ -15,7 +15,7 @@ import {
 } from '../../index.ts';
 import { expectFile, runFile } from '../../integrations/node/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 /** A cluster that n0 leads. */
@@ -38,8 +38,7 @@ function thrownBy(call: () => unknown): RaftFailure {
 }
 
 describe('a cluster', () => {
-  it('has timed faults and message filters like the language', () => {
-    tier('slow');
+  slow.it('has timed faults and message filters like the language', () => {
     const [called, written] = [led(), led()];
     called.forTicks(5, 'isolate 1');
     called.atTick(20, 'crash 2');
@@ -148,8 +147,7 @@ describe('a cluster', () => {
     );
   });
 
-  it('has a method for every action', () => {
-    tier('slow');
+  slow.it('has a method for every action', () => {
     const cluster = led({ nodes: 4 });
     cluster.settle();
     cluster.settle(0, 1);
@@ -258,8 +256,7 @@ describe('a cluster', () => {
     expect(cluster.hasStopped).toBe(false);
   });
 
-  it('can be written as a scenario with the same hash', () => {
-    tier('slow');
+  slow.it('can be written as a scenario with the same hash', () => {
     const verbs: readonly ((cluster: Cluster) => unknown)[] = [
       (cluster) => cluster.tick(7),
       (cluster) => cluster.tick(),

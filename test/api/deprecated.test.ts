@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { createCluster, RandomRun, runScenario } from '../../index.ts';
 import * as core from '../../api/public/core.ts';
 import * as sim from '../../api/public/sim.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 
 test.each(['add 0\ntick 30', 'cut 0 -> 0', 'partition 0 1 2', 'heal candidate'])(
   'only edition 0.1 continues after %j',
@@ -34,8 +34,7 @@ test('old names draw what the new ones do', () => {
   expect(spec).toEqual({ seed: '1', profile: 'clients', overrides: { pace: 'stepwise' } });
 });
 
-test('nodes survive encoding throughout a random run', () => {
-  tier('long');
+long.test('nodes survive encoding throughout a random run', () => {
   const cluster = createCluster({ nodes: 5 });
   for (let round = 0; round < 20; round++) {
     cluster.runRandom(10, ['writes', 'reads', 'compactions', 'campaigns', 'transfers']);

@@ -7,7 +7,7 @@ import * as fuzz from '../../fuzz/index.ts';
 import { type Bug, plantBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { runText } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -116,17 +116,19 @@ const CASES: Record<string, [string, string, string, string]> = {
 
 const engine = { ...dsl, ...fuzz };
 
-it.each(sampleOf(Object.entries(CASES), 2))('%s', async (rule, [file, find, replace, lines]) => {
-  tier('slow');
-  const text = `${lines.replaceAll('; ', '\n')}\nno convergence`;
-  const bug = { id: rule, edits: [{ file: `core/${file}.ts`, find, replace }] } as unknown as Bug;
-  expect(runText(engine, text).failure?.message).toBeUndefined();
-  const planted = await plantBug(bug);
-  expect(runText(planted, text, { lenient: true }).failure?.finding?.rule).toBe(rule);
-  expect(falseSentences(planted, text)).toEqual([]);
-  const raft = coreAdapter(await plantInCore(bug));
-  expect(runText(engine, text, { raft }).failure?.finding?.rule).toBe(rule);
-});
+slow.it.each(sampleOf(Object.entries(CASES), 2, 'long'))(
+  '%s',
+  async (rule, [file, find, replace, lines]) => {
+    const text = `${lines.replaceAll('; ', '\n')}\nno convergence`;
+    const bug = { id: rule, edits: [{ file: `core/${file}.ts`, find, replace }] } as unknown as Bug;
+    expect(runText(engine, text).failure?.message).toBeUndefined();
+    const planted = await plantBug(bug);
+    expect(runText(planted, text, { lenient: true }).failure?.finding?.rule).toBe(rule);
+    expect(falseSentences(planted, text)).toEqual([]);
+    const raft = coreAdapter(await plantInCore(bug));
+    expect(runText(engine, text, { raft }).failure?.finding?.rule).toBe(rule);
+  },
+);
 
 it('a read that a client repeats may get the answer to its first attempt', () => {
   const lines =

@@ -6,7 +6,7 @@ import * as fuzz from '../../fuzz/index.ts';
 import { plantInCore } from '../../tools/detection/planting/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { bugs, leftOut } from './protocol-bugs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
@@ -20,10 +20,9 @@ const MISSED = {
 
 const engine = { ...dsl, ...fuzz };
 
-const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 6), 3), 'full');
+const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 6), 3, 'long'));
 
-test.each(toPlant)('$id', async (bug) => {
-  tier('slow');
+slow.test.each(toPlant)('$id', async (bug) => {
   const text = cleanTwin(scenarioOf(bug.id));
   const { seed } = runText(engine, text);
   const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
@@ -41,7 +40,7 @@ test('at least 95% are found', () => {
 
 test('the clean core holds in random runs', () => {
   const raft = coreAdapter();
-  for (let index = 0; index < sweep(30, sweep(6, 2), 'full'); index++) {
+  for (let index = 0; index < sweep(30, sweep(6, 2, 'long')); index++) {
     const run = new fuzz.RandomRun(
       { seed: `1.${index}`, profile: 'everything', overrides: {} },
       { raft },

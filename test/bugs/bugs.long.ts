@@ -26,7 +26,7 @@ function rulesOf(planted: PlantedEngine, text: string): string[] {
   }
 }
 
-it.each(sampleOf(bugIds, Math.ceil(bugIds.length / 10), 'full'))('%s', async (id) => {
+it.each(sampleOf(bugIds, Math.ceil(bugIds.length / 10)))('%s', async (id) => {
   const text = scenarioOf(id);
   const planted = await plantBug(loadBug(join(BUGS, id)));
   for (const offset of text.split('\n').keys()) {

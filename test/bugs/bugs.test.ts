@@ -1,4 +1,4 @@
-// Every planted bug is found by its scenario, which passes without the bug. `bugs.long.ts` checks
+// Every planted bug is found by its scenario, which passes without the bug. `bugs.long.test.ts` checks
 // that the scenario needs each of its lines.
 
 import { join } from 'node:path';
@@ -15,10 +15,10 @@ import { findProperty } from '../../sim/index.ts';
 import { falseSentences } from '../explanations/planted-runs.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const clean = { ...dsl, ...fuzz };
-const toPlant = sampleOf(bugIds, 3);
+const toPlant = sampleOf(bugIds, 3, 'long');
 
 describe.each(bugIds)('%s', (id) => {
   const bug = loadBug(join(BUGS, id));
@@ -35,8 +35,7 @@ describe.each(bugIds)('%s', (id) => {
   });
 
   if (toPlant.includes(id))
-    it('is found by its scenario, and described truly', async () => {
-      tier('slow');
+    slow.it('is found by its scenario, and described truly', async () => {
       const planted = await plantBug(bug);
       const result = runText(planted, text, { lenient: true });
       const lost = `lost ${id}: with the bug, ${scenario} must violate ${bug.property}\n${again}\n`;

@@ -52,7 +52,7 @@ const bugs = bugIds
 
 const third = bugs.filter((_, at) => at % 3 === 1);
 
-test.each(sweep(sweep(bugs, third, 'full'), bugs.slice(0, 1)))('$id', async (bug) => {
+test.each(sweep(sweep(bugs, third), bugs.slice(0, 1), 'long'))('$id', async (bug) => {
   const text = cleanTwin(scenarioOf(bug.id));
   const engine = await plantBug(bug);
   const { verdict, warnings = [] } = runText(engine, text, { failOn: 'act', lenient: true });

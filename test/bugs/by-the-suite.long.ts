@@ -20,7 +20,7 @@ test('every bug is accounted for once', () => {
 
 const caught = bugs.filter(({ id }) => id in caughtBy);
 
-test.each(sampleOf(caught, 12, 'full'))('$id', async (bug) => {
+test.each(sampleOf(caught, 12))('$id', async (bug) => {
   const core = await plantInCore(bug);
   const run = (one: TestCase, raft = coreAdapter()) =>
     runTest({ ...one, suite: { knownLines: [] } }, { raft, failOn: 'act' });

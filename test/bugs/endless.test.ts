@@ -2,10 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { plantBug } from '../../tools/detection/planting/index.ts';
-import { tier } from '../setup/tier.ts';
 import { runText } from './planted.ts';
-
-tier('slow');
 
 const edits = [
   ['core/log.ts', ': this.entryAt(index)?.term;', ': (this.entryAt(index)?.term ?? 0);'],

@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
-import { tier } from '../setup/tier.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -42,17 +41,19 @@ const EARLIER: Record<string, string> = {
   'prevote-without-log-check': 'pre-vote-for-shorter-log: ',
 };
 
-it.each(sampleOf(Object.entries(FINDINGS), 2))('%s is found as %s', async (id, expected) => {
-  tier('slow');
-  const planted = await plantBug(loadBug(join(BUGS, id)));
-  const find = (disabled: string[]) => {
-    const { failure } = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true, disabled });
-    return failure!.finding!;
-  };
-  const textOf = ({ rule, facts }: ReturnType<typeof find>) => `${rule}: ${facts.join(' ')}`;
-  const first = find([]);
-  expect(textOf(first)).toBe(EARLIER[id] ?? expected);
-  // The bug that counts learners also makes a leader step down while a quorum of voters answers, so
-  // `no-disruption` is left out too.
-  if (id in EARLIER) expect(textOf(find([first.property, 'no-disruption']))).toBe(expected);
-});
+it.each(sampleOf(Object.entries(FINDINGS), 2, 'long'))(
+  '%s is found as %s',
+  async (id, expected) => {
+    const planted = await plantBug(loadBug(join(BUGS, id)));
+    const find = (disabled: string[]) => {
+      const { failure } = runText(planted, cleanTwin(scenarioOf(id)), { lenient: true, disabled });
+      return failure!.finding!;
+    };
+    const textOf = ({ rule, facts }: ReturnType<typeof find>) => `${rule}: ${facts.join(' ')}`;
+    const first = find([]);
+    expect(textOf(first)).toBe(EARLIER[id] ?? expected);
+    // The bug that counts learners also makes a leader step down while a quorum of voters answers, so
+    // `no-disruption` is left out too.
+    if (id in EARLIER) expect(textOf(find([first.property, 'no-disruption']))).toBe(expected);
+  },
+);

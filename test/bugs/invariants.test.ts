@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { PROPERTIES, type PropertyId } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from './planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -46,10 +46,9 @@ describe('invariants', () => {
     expect(Object.keys(SEEN_ALONE).sort()).toEqual([...ids].sort());
   });
 
-  it.each(sampleOf(Object.entries(SEEN_ALONE), 2))(
+  slow.it.each(sampleOf(Object.entries(SEEN_ALONE), 2, 'long'))(
     '%s detects %s, which is missed without it',
     async (property, id) => {
-      tier('slow');
       const planted = await plantBug(loadBug(join(BUGS, id)));
       const twin = cleanTwin(scenarioOf(id));
       const seen = runText(planted, twin, { lenient: true });
@@ -68,8 +67,7 @@ describe('invariants', () => {
     },
   );
 
-  it('a wrong answer is reported at the line that sent the request', async () => {
-    tier('slow');
+  slow.it('a wrong answer is reported at the line that sent the request', async () => {
     const id = 'leader-local-read-no-quorum';
     const planted = await plantBug(loadBug(join(BUGS, id)));
     const { failure } = runText(planted, cleanTwin(scenarioOf(id)), {

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { loadBug, loadCleanEngine, plantBug } from '../../tools/detection/planting/index.ts';
 import type { PlantedEngine } from '../../tools/detection/planting/index.ts';
 import { findProperty } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { BUGS, bugIds, runText } from './planted.ts';
 
 const MASKED = join(import.meta.dirname, '../../fixtures/masked');
@@ -46,12 +46,11 @@ describe.each(ids)('%s', (id) => {
   });
 });
 
-describe.each(plantable)('%s, planted', (id) => {
+slow.describe.each(plantable)('%s, planted', (id) => {
   const bug = loadBug(join(MASKED, id));
   const text = scenarioOf(id);
 
   it('violates nothing, though its scenario reaches it unless that is impossible', async () => {
-    tier('slow');
     expect(bug.id).toBe(id);
     expect(findProperty(bug.property)?.id).toBe(bug.property);
     const planted = await plantBug(bug);
@@ -69,8 +68,7 @@ describe('what masks them', () => {
     ]);
   });
 
-  it('prevents stale acknowledgements, which violate a property without it', async () => {
-    tier('slow');
+  slow.it('prevents stale acknowledgements, which violate a property without it', async () => {
     const planted = await plantBug(loadBug(join(BUGS, 'ack-append-before-fsync')));
     const result = runText(planted, scenarioOf('stale-ack-after-log-reversion'), { lenient: true });
     expect(result.failure?.property?.name).toBe(findProperty('durable-promises')?.name);

@@ -4,9 +4,6 @@ import * as fuzz from '../../fuzz/index.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { runText } from './planted.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 function* verdictsOf(engine: Parameters<typeof runText>[0], seeds: number): Generator<string> {
   const random = engine.createRandomPort();
@@ -21,5 +18,7 @@ it('a second term shows a batch that a leader kept from its first', async () => 
   let verdict;
   for (verdict of verdictsOf(planted, 60)) if (verdict === 'violated') break;
   expect(verdict).toBe('violated');
-  expect(new Set(verdictsOf({ ...dsl, ...fuzz }, sweep(60, 6)))).toEqual(new Set(['passed']));
+  expect(new Set(verdictsOf({ ...dsl, ...fuzz }, sweep(60, 6, 'long')))).toEqual(
+    new Set(['passed']),
+  );
 });

@@ -10,7 +10,7 @@ import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import type { AdapterOutput, HelloAnswer } from '../../sim/protocol/messages.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import {
   commitAll,
   DIVERGED,
@@ -200,10 +200,9 @@ it('an entry that is applied before any write has it breaks a rule, and not the 
   expect(found[0]).toBe('own-write-counted-early (act)');
 });
 
-it.each([undefined, coreAdapter()])(
+slow.it.each([undefined, coreAdapter()])(
   'a correct Raft has the same runs without warnings, whatever fails',
   (raft) => {
-    tier('slow');
     for (let index = 0; index < sweep(25, 1); index++) {
       const [strict, lenient] = (['convention', 'act'] as const).map((failOn) => {
         const run = new RandomRun(

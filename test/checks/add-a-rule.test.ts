@@ -5,12 +5,9 @@ import type { Exploration } from '../../sim/explore/index.ts';
 import type * as Coverage from '../../sim/checks/coverage.ts';
 import { CORE } from '../../sim/index.ts';
 import { blocksOf } from '../../tools/docs/pages.ts';
-import { tier } from '../setup/tier.ts';
 import type * as Bugs from './bugs.ts';
 import type * as Cases from './case.ts';
 import { withRule } from './extended.ts';
-
-tier('slow');
 
 const CODE = 'announces-beyond-log';
 

@@ -4,7 +4,6 @@
 import { describe, expect, it } from 'vitest';
 import { findRule } from '../../sim/index.ts';
 import type { Edit } from '../designs/planted.ts';
-import { tier } from '../setup/tier.ts';
 import { led, onTick, WRITE } from './exemptions/logs/common.ts';
 import { runTrial } from './exemptions/trial.ts';
 
@@ -48,7 +47,6 @@ describe('a read without a quorum', () => {
     ['earlier-requests-answered', LEAVING],
     ['leader-is-no-voter', LEAVING],
   ] as const)('has the fact %s if that is the only mistake', async (fact, lines) => {
-    tier('slow');
     const [{ failure }] = await runTrial({ design: 'paper', edits: [MISTAKES[fact]], lines });
     expect(failure?.finding).toMatchObject({ rule: 'read-without-quorum', facts: [fact] });
   });
@@ -58,7 +56,6 @@ it.each([
   ['Committed entry removed', ''],
   ['Lost write', 'isolate 2; '],
 ])('a follower that drops a committed write is reported as "%s"', async (headline, fault) => {
-  tier('slow');
   const drops = onTick(
     'if (node.id === 1 && node.now > 25 && node.log.last.index === 2) { node.log.truncateFrom(2); node.store({ truncate: 2 }); }',
   );

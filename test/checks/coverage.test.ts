@@ -11,7 +11,7 @@ import type { TestResult } from '../../dsl/index.ts';
 import { campaign } from '../cli/fuzz/local-workers.ts';
 import { merge, shards } from '../cli/shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { LED } from './bugs.ts';
 import { runCase } from './case.ts';
 
@@ -88,11 +88,10 @@ it('a test that is skipped has checked and waived nothing', () => {
   expect(having(rulesAfter(skipped), 'off')).toHaveLength(RULES.length);
 });
 
-it.each([
+slow.it.each([
   ['run', ['run', 'a.raft']],
   ['suite', ['suite', 'transfer']],
 ])('`%s --coverage` lists every rule', async (_name, words) => {
-  tier('slow');
   const folder = folderWith({ 'a.raft': HURRIED });
   const [plain, listing] = [
     await whitewater(folder, words),
@@ -109,8 +108,7 @@ it('`fuzz --coverage` lists every rule', async () => {
   expect(codesIn(done).size).toBe(RULES.length);
 });
 
-it('shards add up to the rules of one session', async () => {
-  tier('slow');
+slow.it('shards add up to the rules of one session', async () => {
   const folder = folderWith({});
   const { rules } = summaryIn(await campaign(hostIn(folder), { ...FUZZ, json: true }));
   expect(having(rules, 'waived')).not.toEqual([]);

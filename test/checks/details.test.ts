@@ -14,7 +14,7 @@ import { Traffic } from '../../sim/liveness/traffic.ts';
 import { Before } from '../../sim/server/before.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { assumes } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 
@@ -262,11 +262,10 @@ client 3 reads x by lease from 0 without redirects
 tick 2
 `;
 
-test.each([
+long.test.each([
   ['lease-starts-at-acknowledgement', ['promises-expired'], undefined],
   ['lease-without-vote-stickiness', undefined, EARLY_ELECTION],
 ])('the stale read of the bug %s has the details %j', async (id, details, text) => {
-  tier('long');
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
   const { failure } = runText(engine, text ?? cleanTwin(scenarioOf(id)), { failOn: 'outcome' });
   expect(failure?.finding?.facts, failure?.message).toEqual([
@@ -277,14 +276,13 @@ test.each([
   expect(failure?.finding?.details).toEqual(details);
 });
 
-test.each([
+long.test.each([
   ['duplicate-votes-counted', 'vote-arrived-twice'],
   ['up-to-date-uses-wrong-term', 'earlier-last-term'],
   ['joint-commit-single-config', 'quorum-of-another-configuration'],
   ['snapshot-discards-matching-suffix', 'node-got-a-snapshot'],
   ['higher-term-restarts-timer', 'rival-has-shorter-timeout'],
 ])('the bug %s has the detail %s', async (id, detail) => {
-  tier('long');
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
   const { failure } = runText(engine, cleanTwin(scenarioOf(id)));
   expect(failure?.finding).toMatchObject({ details: expect.arrayContaining([detail]) as unknown });

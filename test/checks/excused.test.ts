@@ -3,13 +3,11 @@
 import { expect, it } from 'vitest';
 import type { RunOptions } from '../../dsl/index.ts';
 import type { Edit } from '../designs/planted.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { before, onInput } from './exemptions/progress/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
 import { HELD_UP_BUGS, insert } from './held-up-bugs.ts';
-
-tier('slow');
 
 const LED = 'cluster of 3; elect 0; tick until all follow 0';
 
@@ -153,8 +151,7 @@ it('a candidate that drops votes after 6 ticks gets a warning', async () => {
   expect(await reported(lines, [bug])).toEqual(['passed', 'stalls-under-delays']);
 });
 
-it.each(HELD_UP_BUGS)('$name', async ({ design, lines, sound, at, when, does, report }) => {
-  tier('long');
+long.it.each(HELD_UP_BUGS)('$name', async ({ design, lines, sound, at, when, does, report }) => {
   const bug = insert(at, `if (${when}) { ${does} }`);
   expect(await reported(lines, sound, design)).toEqual(['passed']);
   expect(await reported(lines, [...sound, bug], design)).toEqual(report);

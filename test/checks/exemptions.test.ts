@@ -2,8 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { EXEMPTIONS } from '../../sim/index.ts';
-import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { reaches, sampleOf, sweep } from '../setup/sweep.ts';
 import { outcomeOf } from './case.ts';
 import { EXEMPTION_CASES } from './exemptions/index.ts';
 import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
@@ -13,15 +12,16 @@ const DEAR =
   /\/(slow-messages|slow-disk|short-terms|still-busy)$|-read\/leader-changed$|^endless-exchange\//;
 const CHEAP = Object.keys(EXEMPTION_CASES).filter((id) => !DEAR.test(id));
 const SAMPLE = sampleOf(CHEAP, 12, 'slow');
+const CASES = Object.entries<ExemptionCases>(EXEMPTION_CASES).filter(
+  ([id]) => reaches('slow') || SAMPLE.includes(id),
+);
 const AS_PLAN = sweep([false, true], [false], 'slow');
 
 it('each exemption has its cases', () => {
   expect(Object.keys(EXEMPTION_CASES).sort()).toEqual([...EXEMPTIONS.keys()].sort());
 });
 
-describe.each(Object.entries<ExemptionCases>(EXEMPTION_CASES))('%s', (id, { legal, bug }) => {
-  if (!SAMPLE.includes(id)) tier('slow');
-
+describe.each(CASES)('%s', (id, { legal, bug }) => {
   it('lets a correct Raft pass, and is counted', async () => {
     for (const result of await runTrial(legal, AS_PLAN)) {
       expect(outcomeOf(result)).toBe(legal.endsRun ? 'skipped' : 'passed');

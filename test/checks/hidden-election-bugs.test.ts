@@ -1,13 +1,10 @@
 // Bugs in elections that a transfer, a lease, an old request or a library's design must not hide.
 
 import { expect, it } from 'vitest';
-import { tier } from '../setup/tier.ts';
 import { ELECT, LED, PLAIN } from './bugs.ts';
 import { outcomeOf } from './case.ts';
 import { before, eachTick, TIMER_NEEDS_ACCEPTANCE } from './exemptions/elections/edits.ts';
 import { type FaultyTrial, runTrial } from './exemptions/trial.ts';
-
-tier('slow');
 
 const BUGS: readonly FaultyTrial[] = [
   {

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Edit } from '../designs/planted.ts';
-import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { before } from './exemptions/elections/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
@@ -23,7 +22,6 @@ describe.each(['separate-vote', 'rpc'])('%s', (design) => {
     });
 
   it('waives a stall if a vote takes as long as the longest election timeout', async () => {
-    tier('slow');
     for (const result of await run('8..8')) {
       expect(result.failure).toBeUndefined();
       expect(result.waived).toContain('no-leader/slow-messages');
@@ -31,12 +29,10 @@ describe.each(['separate-vote', 'rpc'])('%s', (design) => {
   });
 
   it('fails a candidate that gives up although its timeout is long enough', async () => {
-    tier('slow');
     expect((await run('9..9')).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
   });
 
   it('fails a candidate that does not win with a fast disk either', async () => {
-    tier('slow');
     expect((await run('8..8', STAYS_DEAF)).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
   });
 });

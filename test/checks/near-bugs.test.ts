@@ -1,13 +1,10 @@
 // Further bugs next to exemptions, written from their declarations and not from the code of the rules.
 
 import { describe, expect, it } from 'vitest';
-import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { runTrial } from './exemptions/trial.ts';
 import { NEAR_BUGS } from './near-bugs/index.ts';
 import { withMistake } from './near-bugs/near-bug.ts';
-
-tier('slow');
 
 describe.each(Object.entries(NEAR_BUGS))('%s', (id, bug) => {
   it('lets the twin without the mistake pass', async () => {

@@ -2,14 +2,13 @@
 
 import { expect, test } from 'vitest';
 import { step } from '../../core/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { ignores, instead, LED as CORE_LED } from './bugs.ts';
 import { outcomeOf, runCase } from './case.ts';
 import { before, LED, onInput, paper } from './exemptions/progress/edits.ts';
 import { runTrial } from './exemptions/trial.ts';
 
-test('a backlog extends the deadline of the final check only while it shrinks', () => {
-  tier('slow');
+slow.test('a backlog extends the deadline of the final check only while it shrinks', () => {
   const given = `cluster of 3 with snapshotChunk 1; campaign 0; settle; isolate 2; client 1 writes x = ${'a'.repeat(400)} to 0; settle; compact 0 to 2`;
   const slow = runCase({ given });
   expect([outcomeOf(slow), slow.ticks > 800]).toEqual(['passed', true]);
@@ -27,7 +26,7 @@ test('an excuse that its rule does not declare is none under a leader that lasts
   expect(outcomeOf(runCase({ given, lines, bug }))).toBe('peer-behind');
 });
 
-test.each([
+slow.test.each([
   ['the committed entry', 'node.missed', 'passed'],
   ['an entry of another term', '{ ...node.missed, term: 2 }', 'other-entry-applied'],
   [
@@ -36,7 +35,6 @@ test.each([
     'other-entry-applied',
   ],
 ])('a node applies %s in the answer that installs a snapshot', async (_, entry, outcome) => {
-  tier('slow');
   const trial = paper(
     `${LED}; client 1 sends apple to 0; tick until 2.lastIndex is 2; isolate 2; client 2 sends b to 0; tick 9; compact 0`,
     before(

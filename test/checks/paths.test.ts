@@ -5,13 +5,10 @@ import { IS_IN_CORE_SEARCH, type RuleEvent } from '../../sim/checks/events.ts';
 import { drawBetween, saltOf } from '../../sim/common/determinism/random.ts';
 import type { RuleCode } from '../../sim/index.ts';
 import type { AdapterOutput } from '../../sim/protocol/messages.ts';
-import { tier } from '../setup/tier.ts';
 import { after, erasesVote, LED, PLAIN } from './bugs.ts';
 import type { Case } from './case.ts';
 import { withRule } from './extended.ts';
 import type * as Runs from './probe/runs.ts';
-
-tier('slow');
 
 const { CASES, hearing, outcomeOf, randomRun, runCase, search, walk } = await withRule<typeof Runs>(
   ['test/checks/probe/runs.ts'],

@@ -2,13 +2,10 @@
 
 import { expect, it } from 'vitest';
 import type { Edit } from '../designs/planted.ts';
-import { tier } from '../setup/tier.ts';
 import { outcomeOf } from './case.ts';
 import { before, onInput } from './exemptions/progress/edits.ts';
 import { EAGER, SAVES_ALWAYS } from './exemptions/progress/slow-disk.ts';
 import { runTrial } from './exemptions/trial.ts';
-
-tier('slow');
 
 async function reported(lines: string, ...edits: Edit[]): Promise<string[]> {
   const [result] = await runTrial({ design: 'hobby', edits, lines }, [false]);

@@ -3,9 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('long');
 
 const EXAMPLE = new URL('../../fixtures/released/1.0.0/adapter/server/', import.meta.url);
 const read = (name: string): string => readFileSync(new URL(name, EXAMPLE), 'utf8');

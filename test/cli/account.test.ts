@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { FUZZ_REPORTERS, REPORTERS } from '../../apps/cli/run/options.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
@@ -39,10 +39,9 @@ test('--no-cause leaves out the search', async () => {
   );
 });
 
-test.each(FUZZ_REPORTERS)(
+slow.test.each(FUZZ_REPORTERS)(
   'a campaign as %s that tested nothing does not pass',
   async (reporter) => {
-    tier('slow');
     const host = hostIn(folderWith({ 'refuses.mjs': REFUSES }));
     const adapter = `"${process.execPath}" "${host.folder}/refuses.mjs"`;
     const setup = { ...localSetup(undefined, true), loadModules };

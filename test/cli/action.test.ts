@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Cache, Job } from '../install/runner.ts';
 import { Shell } from '../install/shell.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 const SCRIPT = 'integrations/github/test-adapter.sh';
@@ -41,8 +41,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect(used.flatMap((step) => step.with.name ?? [])).toEqual(Object.values(outputs));
   });
 
-  test('restores a cache of 0.6.0, or else one of 0.5.0', async () => {
-    tier('slow');
+  slow.test('restores a cache of 0.6.0, or else one of 0.5.0', async () => {
     const shell = repository();
     const of5 = { key: 'whitewater-3-1', path: 'whitewater-out' };
     const of6 = { key: `whitewater-${NAME}-4-1`, path: shell.path('whitewater-out') };
@@ -50,8 +49,7 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect((await ran(shell, {}, [of5, of6])).restored).toEqual([of6.key]);
   });
 
-  test('keeps its cache after an edit, and shares none within a matrix', async () => {
-    tier('slow');
+  slow.test('keeps its cache after an edit, and shares none within a matrix', async () => {
     const shell = repository();
     const { caches } = await ran(shell);
     const edited = await ran(shell, { build: ': b' }, caches);
@@ -62,47 +60,54 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect((await ran(shell, {}, caches, '2')).restored).toEqual([]);
   });
 
-  test('with `cache: false`, restores and saves no cache, but uploads its artifacts', async () => {
-    tier('slow');
-    const shell = repository();
-    const caches = [
-      ...(await ran(shell)).caches,
-      { key: 'whitewater-3-1', path: 'whitewater-out' },
-    ];
-    const { used, status } = await ran(shell, { cache: 'false' }, caches);
-    expect(status).toBe(0);
-    expect(used.map(({ uses }) => uses.split('@')[0])).toEqual([
-      'actions/upload-artifact',
-      'actions/upload-artifact',
-    ]);
-    const mistyped = await ran(shell, { cache: 'no' }, caches);
-    expect(mistyped).toMatchObject({ status: 2, restored: [] });
-    expect(mistyped.log).toContain('to true or false');
-  });
+  slow.test(
+    'with `cache: false`, restores and saves no cache, but uploads its artifacts',
+    async () => {
+      const shell = repository();
+      const caches = [
+        ...(await ran(shell)).caches,
+        { key: 'whitewater-3-1', path: 'whitewater-out' },
+      ];
+      const { used, status } = await ran(shell, { cache: 'false' }, caches);
+      expect(status).toBe(0);
+      expect(used.map(({ uses }) => uses.split('@')[0])).toEqual([
+        'actions/upload-artifact',
+        'actions/upload-artifact',
+      ]);
+      const mistyped = await ran(shell, { cache: 'no' }, caches);
+      expect(mistyped).toMatchObject({ status: 2, restored: [] });
+      expect(mistyped.log).toContain('to true or false');
+    },
+  );
 
   test('does not continue the fuzz session of a cancelled job', async () => {
     const { log } = await ran(repository({}, { fuzz: 'echo "$@"' }), { seed: '1', runs: '9' });
     expect(log).toContain(' fuzz --fresh --minutes 10 --runs 9 --seed 1 ');
   });
 
-  test('repeats the suite and the project’s tests with one more fault, if it is asked to', async () => {
-    tier('slow');
-    const shell = repository({}, { fuzz: 'echo "$@"; [[ $3 != --suite ]]' });
-    expect(await ran(shell)).toMatchObject({ status: 0 });
-    const { log, status } = await ran(shell, { 'one-more-fault': '5', tests: 'a.raft', seed: '7' });
-    expect(log).toContain(
-      ' fuzz --suite a.raft --fresh --minutes 5 --seed 7 --out whitewater-out/',
-    );
-    expect(status).toBe(1);
-  });
+  slow.test(
+    'repeats the suite and the project’s tests with one more fault, if it is asked to',
+    async () => {
+      const shell = repository({}, { fuzz: 'echo "$@"; [[ $3 != --suite ]]' });
+      expect(await ran(shell)).toMatchObject({ status: 0 });
+      const { log, status } = await ran(shell, {
+        'one-more-fault': '5',
+        tests: 'a.raft',
+        seed: '7',
+      });
+      expect(log).toContain(
+        ' fuzz --suite a.raft --fresh --minutes 5 --seed 7 --out whitewater-out/',
+      );
+      expect(status).toBe(1);
+    },
+  );
 
-  test.each<[Record<string, string>, boolean]>([
+  slow.test.each<[Record<string, string>, boolean]>([
     [{ 'scenarios/login.feature': '' }, false],
     [{ 'scenarios/a.raft': '', 'scenarios/.whitewaterignore': 'a.raft' }, false],
     [{ 'scenarios/deep/a.raft': 'cluster of 1\n' }, true],
     [{ 'scenarios/a.raft': 'clutser of 1\n' }, true],
   ])('with %j, runs `scenarios`: %s', async (files, isRun) => {
-    tier('slow');
     const { out, err, status } = await whitewater(folderWith(files), ['check', 'scenarios']);
     const answers = {
       check: `cat said >&2; return ${String(status)}`,
@@ -112,12 +117,11 @@ describe.skipIf(process.platform === 'win32')('the action', () => {
     expect([job.log.includes('ran scenarios'), job.status]).toEqual([isRun, isRun ? 2 : 0]);
   });
 
-  test.each([
+  slow.test.each([
     [{ adapter: '' }, '{ "adapter": "./b", "known": "list.json" }', 'suite --html'],
     [{ adapter: '' }, '{ "adapter": "./b" }', 'suite --known known.json --html'],
     [{}, '{ "adapter": "./b", "known": "list.json" }', 'suite --adapter ./a --known known.json'],
   ])('with %j and the project file %s, runs `%s`', async (inputs, project, words) => {
-    tier('slow');
     const files = { 'whitewater.config.json': project, 'known.json': 'whitewater known findings' };
     const { log } = await ran(repository(files, { suite: 'echo "$@"' }), inputs);
     expect(log).toContain(` ${words} `);

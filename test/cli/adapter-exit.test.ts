@@ -6,11 +6,9 @@ import { describe, expect, test, vi } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
-
-tier('slow');
 
 describe.runIf(existsSync('/bin/sh'))('an adapter that needs a second to exit', () => {
   const WORKS = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
@@ -36,13 +34,12 @@ describe.runIf(existsSync('/bin/sh'))('an adapter that needs a second to exit', 
     expect(written()).toEqual(guards());
   });
 
-  test.each([
+  long.test.each([
     ['SIGTERM', 'fuzz -j 1', WORKS, 2],
     ['SIGINT', 'fuzz -j 1', WORKS, 2],
     ['SIGTERM', 'suite -j 1', NEVER_ANSWERS, 1],
     ['SIGINT', 'suite -j 1', NEVER_ANSWERS, 1],
   ] as const)('has done so after %s to the group of `%s`', async (signal, line, program, count) => {
-    tier('long');
     const { child, ended, guards, written } = started(line, program);
     await until(() => guards().length >= count);
     child.kill(signal);

@@ -4,13 +4,10 @@ import { expect, test } from 'vitest';
 import { bugLines } from '../../apps/cli/fuzz/reports/bug-text.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { openingOf, PLAIN } from '../../sim/view/index.ts';
-import { tier } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { useYoungRaft, youngRaft } from './young-raft.ts';
-
-tier('slow');
 
 function command(line: string, text: string) {
   withoutThreads();

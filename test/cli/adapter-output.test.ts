@@ -10,10 +10,8 @@ import { crashWordsIn } from '../../apps/system/adapter/standard-error.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { full } from '../setup/tier.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
-
-tier('slow');
 
 const LOG = 'a line of the log\n'.repeat(200_000);
 const PANIC = `panic: no entry 7\n${'a frame\n'.repeat(300)}`;
@@ -128,8 +126,7 @@ test.each(['--calls-out', '--stderr-out'])(
   },
 );
 
-test('run gives up on an adapter that loops', async () => {
-  tier('full');
+full.test('run gives up on an adapter that loops', async () => {
   const { out, err, status } = await project('', 'loop').run(
     '--adapter-timeout',
     '0.05',
@@ -146,8 +143,7 @@ test('run gives up on an adapter that loops', async () => {
   `);
 });
 
-test('so does a campaign', async () => {
-  tier('full');
+full.test('so does a campaign', async () => {
   const { folder, adapter } = project('', 'loop');
   const setup = { ...localSetup(undefined, true), loadModules };
   const { out, err, status } = await campaign(

@@ -9,7 +9,7 @@ import { CORE } from '../../sim/index.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
 import { executeTest } from '../../apps/system/execute.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { engineWith, failureOf, folderWith, hostIn, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 
@@ -50,8 +50,7 @@ test('a report names the implementation, and groups what was skipped', async () 
   expect(out).toMatchSnapshot();
 });
 
-test('reports for programs name the implementation and what was skipped', async () => {
-  tier('slow');
+slow.test('reports for programs name the implementation and what was skipped', async () => {
   const json = await tested(['run', 'a.raft', 'b.raft', '--json']);
   const [first, , skipped] = json.out.split('\n').map((line) => JSON.parse(line || '{}') as object);
   expect(first).toMatchObject({ type: 'implementation', name: 'still raft', version: '1.2' });
@@ -76,16 +75,14 @@ test('a run in which everything was skipped does not pass', async () => {
   `);
 });
 
-test('an implementation that ends is a finding with its last output', async () => {
-  tier('slow');
+slow.test('an implementation that ends is a finding with its last output', async () => {
   const { out, status } = await tested(['run', 'a.raft'], `${COMMAND} 1.2 4`);
   expect(status).toBe(1);
   expect(out).toContain('violated  quiet');
   expect(out).toMatchSnapshot();
 });
 
-test('an adapter that does not work is a mistake in the command', async () => {
-  tier('slow');
+slow.test('an adapter that does not work is a mistake in the command', async () => {
   const folder = folderWith(FILES);
   const missing = await whitewater(folder, ['run', '--adapter', './none --fast']);
   expect(missing).toMatchObject({ status: 2, out: '' });
@@ -102,8 +99,7 @@ test('an adapter that does not work is a mistake in the command', async () => {
   `);
 });
 
-test('a ticket records the implementation, and another one causes a warning', async () => {
-  tier('slow');
+slow.test('a ticket records the implementation, and another one causes a warning', async () => {
   const ticket = '0.5.0:clients:1:ticks=5:on=still-raft-1.1';
   const refused = await whitewater(folderWith({}), ['replay', `${ticket}:0000`]);
   expect(refused.err).toMatchInlineSnapshot(`
@@ -120,8 +116,7 @@ test('a ticket records the implementation, and another one causes a warning', as
   `);
 });
 
-test('a test whose adapter was ended by Ctrl-C is no finding', async () => {
-  tier('slow');
+slow.test('a test whose adapter was ended by Ctrl-C is no finding', async () => {
   const controller = new AbortController();
   const [found] = parseFile('a.raft', QUIET).tests;
   if (found === undefined) throw new Error('there is no test');
@@ -139,8 +134,7 @@ test('a test whose adapter was ended by Ctrl-C is no finding', async () => {
   expect({ verdict, failure }).toEqual({ verdict: 'interrupted', failure: undefined });
 });
 
-test('programs can start adapters, too', () => {
-  tier('slow');
+slow.test('programs can start adapters, too', () => {
   const folder = folderWith(FILES);
   const adapter = [process.execPath, `${folder}/adapter.mjs`, '1.2'];
   expect(runFile(`${folder}/a.raft`, { folder, adapter }).passed).toBe(true);
@@ -165,11 +159,10 @@ test('a command is quoted as usual, and nothing in it is expanded', () => {
   );
 });
 
-test.each([
+slow.test.each([
   [['run', 'd.raft'], 'd.raft:3: check 0.term is 9'],
   [['replay', '1.1', '--nodes', '1', '--ticks', '3'], '.plan.raft:'],
 ])('%j names a failure before it searches for the cause', async (words, place) => {
-  tier('slow');
   const host = hostIn(
     folderWith({ ...FILES, 'd.raft': 'cluster of 1\ntick 3\ncheck 0.term is 9' }),
   );

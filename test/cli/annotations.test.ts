@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 
@@ -37,8 +37,7 @@ test('a file outside the repository is named in the text', async () => {
   expect(annotation).toMatch(/^::error title=[^:]*::lib\.raft:3%0A/);
 });
 
-test('there is none elsewhere, for a pass, or for a known finding', async () => {
-  tier('slow');
+slow.test('there is none elsewhere, for a pass, or for a known finding', async () => {
   expect(await annotations('run a,b.raft', null)).toEqual([]);
   expect(await annotations('run good.raft')).toEqual([]);
   const root = folderWith(FILES);
@@ -46,11 +45,14 @@ test('there is none elsewhere, for a pass, or for a known finding', async () => 
   expect(await annotations('run a,b.raft --known known.json', '.', root)).toEqual([]);
 });
 
-test('a campaign of the real command annotates a saved scenario that still fails', async () => {
-  const folder = folderWith({ 'out/old.raft': FILES['raft/a,b.raft'] });
-  const env = { GITHUB_ACTIONS: 'true', GITHUB_WORKSPACE: folder };
-  const words = 'fuzz --runs 1 --ticks 10 --jobs 1 --out out'.split(' ');
-  const { err, status } = await runProcess(folder, words, env);
-  expect(status).toBe(1);
-  expect(err).toMatch(/^::error file=out\/old\.raft,line=3,/m);
-});
+slow.test(
+  'a campaign of the real command annotates a saved scenario that still fails',
+  async () => {
+    const folder = folderWith({ 'out/old.raft': FILES['raft/a,b.raft'] });
+    const env = { GITHUB_ACTIONS: 'true', GITHUB_WORKSPACE: folder };
+    const words = 'fuzz --runs 1 --ticks 10 --jobs 1 --out out'.split(' ');
+    const { err, status } = await runProcess(folder, words, env);
+    expect(status).toBe(1);
+    expect(err).toMatch(/^::error file=out\/old\.raft,line=3,/m);
+  },
+);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit } from './built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
 import { hostIn, until, whitewater } from './surroundings.ts';
@@ -24,8 +24,7 @@ async function builtBefore(): Promise<string> {
 beforeEach(() => useOddLibrary('no-entry'));
 
 describe('a command builds', () => {
-  test('once after the first time, and says so only if a source has changed', async () => {
-    tier('slow');
+  slow.test('once after the first time, and says so only if a source has changed', async () => {
     const folder = builtProject({ sources: ['src', '!src/*.md'] });
     await run(folder);
     for (const file of ['notes.md', 'node_modules/a.txt', '.raft.txt.swp'])
@@ -35,8 +34,7 @@ describe('a command builds', () => {
     expect([(await run(folder)).err, buildsIn(folder)]).toEqual(['building: node build.mjs\n', 4]);
   });
 
-  test('after it has touched the sources whose dates could hide a change', async () => {
-    tier('slow');
+  slow.test('after it has touched the sources whose dates could hide a change', async () => {
     const folder = builtProject();
     const source = join(folder, 'src/raft.txt');
     const isTouched = async (): Promise<boolean> => {
@@ -56,8 +54,7 @@ describe('a command builds', () => {
     expect(await isTouched(), 'a damaged record').toBe(true);
   });
 
-  test('and warns while the product of a removed source is left', async () => {
-    tier('slow');
+  slow.test('and warns while the product of a removed source is left', async () => {
     const folder = builtProject({ sources: ['src'] });
     for (const file of ['src/index.ts', 'src/log/index.ts', 'out/index.js', 'out/log/index.js'])
       edit(folder, file, '');
@@ -69,10 +66,9 @@ describe('a command builds', () => {
     expect(await leftovers()).toBeNull();
   });
 
-  test.each(['stashed', 'generated'])(
+  slow.test.each(['stashed', 'generated'])(
     'twice, and then once, if a source is %s meanwhile',
     async (text) => {
-      tier('slow');
       const folder = await builtBefore();
       edit(folder, 'src/raft.txt', text);
       const { status, err } = await run(folder);
@@ -85,8 +81,7 @@ describe('a command builds', () => {
     },
   );
 
-  test('every time without `sources`', async () => {
-    tier('slow');
+  slow.test('every time without `sources`', async () => {
     const folder = builtProject({ sources: undefined });
     await run(folder);
     await run(folder);
@@ -99,8 +94,7 @@ describe('a command builds', () => {
     expect(ended.err).toBe('building: node build.mjs\n');
   });
 
-  test('and passes on simgo’s note about the version of Go', async () => {
-    tier('slow');
+  slow.test('and passes on simgo’s note about the version of Go', async () => {
     const folder = builtProject();
     edit(folder, 'src/raft.txt', 'noted');
     expect((await run(folder)).err).toBe('building: node build.mjs\nsimgo: note: another Go\n');
@@ -115,8 +109,7 @@ describe('a command builds', () => {
     expect(buildsIn(folder)).toBe(0);
   });
 
-  test('for other commands too, if they were started before the build', async () => {
-    tier('slow');
+  slow.test('for other commands too, if they were started before the build', async () => {
     const folder = builtProject();
     const startedMs = Date.now() - 1;
     const start = () => runCommandLine(RUN, { ...hostIn(folder), startedMs });
@@ -132,8 +125,7 @@ describe('a command builds', () => {
     expect((await run(folder)).status).toBe(0);
   });
 
-  test('again after an edit during the build, which make would take for older', async () => {
-    tier('slow');
+  slow.test('again after an edit during the build, which make would take for older', async () => {
     const folder = await builtBefore();
     edit(folder, 'src/raft.txt', 'edited meanwhile');
     expect((await run(folder)).status).toBe(0);
@@ -144,20 +136,22 @@ describe('a command builds', () => {
     expect(statSync(join(folder, 'src/raft.txt')).mtimeMs).toBeGreaterThan(1_000);
   });
 
-  test('again after an interruption, even for the sources of the last good build', async () => {
-    tier('slow');
-    const folder = await builtBefore();
-    edit(folder, 'src/raft.txt', 'endless');
-    const host = hostIn(folder);
-    const status = runCommandLine(RUN, host);
-    await until(() => buildsIn(folder) === 1);
-    host.interrupt();
-    expect([await status, host.out.text()]).toEqual([130, '']);
-    expect(existsSync(join(folder, 'whitewater-out/.build/lock'))).toBe(false);
-    edit(folder, 'src/raft.txt', 'good');
-    await run(folder);
-    expect(buildsIn(folder)).toBe(2);
-  });
+  slow.test(
+    'again after an interruption, even for the sources of the last good build',
+    async () => {
+      const folder = await builtBefore();
+      edit(folder, 'src/raft.txt', 'endless');
+      const host = hostIn(folder);
+      const status = runCommandLine(RUN, host);
+      await until(() => buildsIn(folder) === 1);
+      host.interrupt();
+      expect([await status, host.out.text()]).toEqual([130, '']);
+      expect(existsSync(join(folder, 'whitewater-out/.build/lock'))).toBe(false);
+      edit(folder, 'src/raft.txt', 'good');
+      await run(folder);
+      expect(buildsIn(folder)).toBe(2);
+    },
+  );
 });
 
 test('an edit during a command gets a warning', async () => {
@@ -172,12 +166,11 @@ test('an edit during a command gets a warning', async () => {
   `);
 });
 
-test.each([
+slow.test.each([
   ['run a.raft', 'src/raft.txt'],
   ['run a.raft --adapter ./build.mjs', 'build.mjs'],
   ['replay 1.0 --ticks 5 --no-cause', 'src/raft.txt'],
 ])('the JSON of `%s` says that %s has changed meanwhile', async (line, file) => {
-  tier('slow');
   const folder = builtProject({ build: undefined });
   vi.spyOn(ADAPTERS, 'open').mockImplementation(async () => {
     edit(folder, file, 'new');
@@ -200,8 +193,7 @@ describe('a failed build', () => {
     expect(vi.spyOn(ADAPTERS, 'open')).not.toHaveBeenCalled();
   });
 
-  test('shows the compiler’s output each time, and never starts the old program', async () => {
-    tier('slow');
+  slow.test('shows the compiler’s output each time, and never starts the old program', async () => {
     const folder = builtProject();
     await run(folder);
     edit(folder, 'src/raft.txt', 'wrong');

@@ -1,5 +1,5 @@
 // Bundles the command from the current sources, as it would be installed, and runs it as a process.
-// A test that does so is in the tier `slow`.
+// A test that does so belongs in the tier `slow`, unless the command works only as a process.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,6 @@ import { buildCommand } from '../../tools/build/index.ts';
 import { playgroundHtml, viewerHtml } from '../../apps/web/build/shell.ts';
 import { TEST_V8_FLAGS } from '../../tools/build/v8-flags.ts';
 import { reaches } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
 import type { Ended } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
 
@@ -76,7 +75,6 @@ export function startWriting(
   words: readonly string[],
   output: number,
 ): { readonly ended: Promise<Ended> } {
-  tier('slow');
   const child = spawn(process.execPath, [...TEST_V8_FLAGS, main(), ...words], {
     cwd: folder,
     env: environment(),
@@ -98,13 +96,7 @@ export function asNobody(folder: string, words: readonly string[]): Promise<Ende
 }
 
 /** Starts the command with some arguments. */
-export function start(...given: Parameters<typeof startInAnyTier>): Started {
-  tier('slow');
-  return startInAnyTier(...given);
-}
-
-/** Starts a command that `npm test` can try only as a process. */
-export function startInAnyTier(
+export function start(
   folder: string,
   words: readonly string[],
   env: NodeJS.ProcessEnv = {},

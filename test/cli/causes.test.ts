@@ -1,11 +1,9 @@
 // Failures with one cause are reported once, and a cause of many leads the report.
 
 import { expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
-
-tier('slow');
 
 const TOP_LINES = 12;
 const RUN = ['run', '--adapter', 'odd'];
@@ -69,11 +67,13 @@ test('a missing declaration is named if the tests pass with it, and only that on
   });
 });
 
-test('a wrong declaration is not blamed for failures that remain with the right one', async () => {
-  tier('long');
-  useOddLibrary('no-entry');
-  const folder = testsWith('check 0.term is 7\n');
-  const { commonCause } = objectsOf(await whitewater(folder, [...RUN, '--json'])).at(-1) ?? {};
-  expect(commonCause).toMatchObject({ count: 3, command: 'whitewater check-adapter odd' });
-  expect(commonCause).not.toHaveProperty('hello');
-});
+long.test(
+  'a wrong declaration is not blamed for failures that remain with the right one',
+  async () => {
+    useOddLibrary('no-entry');
+    const folder = testsWith('check 0.term is 7\n');
+    const { commonCause } = objectsOf(await whitewater(folder, [...RUN, '--json'])).at(-1) ?? {};
+    expect(commonCause).toMatchObject({ count: 3, command: 'whitewater check-adapter odd' });
+    expect(commonCause).not.toHaveProperty('hello');
+  },
+);

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { folderWith, whitewater } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
-import { tier } from '../setup/tier.ts';
+import { full } from '../setup/tier.ts';
 
 const ADAPTER = new URL('../../adapters/javascript/', import.meta.url).href;
 
@@ -23,7 +23,6 @@ const EAGER =
   'if (answer.write) { answer.messages = answer.messagesAfterWrite ?? []; delete answer.messagesAfterWrite; }';
 
 test('a failed conversation says what was required and answered, and what to type next', async () => {
-  tier('slow');
   const command = adapterWith(EAGER);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
@@ -34,7 +33,6 @@ test('a failed conversation says what was required and answered, and what to typ
 });
 
 test('in JSON, a failed conversation has all its calls', async () => {
-  tier('slow');
   const words = ['check-adapter', adapterWith(EAGER), '--grep', 'a vote', '--json'];
   const { out } = await whitewater('.', words);
   const [about, vote, , summary] = out
@@ -57,7 +55,6 @@ test('in JSON, a failed conversation has all its calls', async () => {
 });
 
 test('an adapter that ends is the last conversation, with its last output', async () => {
-  tier('slow');
   const command = adapterWith(
     `if (call.call === 'propose') { console.error('no such table'); process.exit(3); }`,
   );
@@ -66,15 +63,13 @@ test('an adapter that ends is the last conversation, with its last output', asyn
   expect(out).toMatchSnapshot();
 });
 
-test('a correct adapter passes, and the checks notice the planted fault', async () => {
-  tier('full');
+full.test('a correct adapter passes, and the checks notice the planted fault', async () => {
   const { status, out } = await whitewater('.', ['check-adapter', adapterWith('')]);
   expect(status).toBe(0);
   expect(out).toMatchSnapshot();
 });
 
-test('an adapter that hides a lost log fails the last check', async () => {
-  tier('full');
+full.test('an adapter that hides a lost log fails the last check', async () => {
   const remember = `
     if (call.call === 'start') (globalThis.ids ??= {})[call.node] = call.id;
     for (const { node = call.node, write } of answer.outputs ?? [answer]) {
@@ -98,7 +93,6 @@ test('an adapter that hides a lost log fails the last check', async () => {
 });
 
 test('an error that fails every check is shown once', async () => {
-  tier('slow');
   const command = adapterWith('', `if (call.call === 'start') return { adapterError: 'no disk' }`);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
@@ -110,7 +104,6 @@ test('an error that fails every check is shown once', async () => {
 });
 
 test('a run that fails without the planted fault is reported', async () => {
-  tier('slow');
   const command = adapterWith(`if (call.call === 'start' && call.term > 0) answer.status.term = 0`);
   const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'planted']);
   expect(status).toBe(1);
@@ -134,7 +127,6 @@ test('a run that fails without the planted fault is reported', async () => {
 });
 
 test('a conversation that does not exist', async () => {
-  tier('slow');
   const { status, err } = await whitewater('.', ['check-adapter', adapterWith(''), '-g', 'xyz']);
   expect(status).toBe(2);
   expect(err).toMatchInlineSnapshot(`
@@ -145,7 +137,6 @@ test('a conversation that does not exist', async () => {
 });
 
 test('a contract that is not followed fails, with what to declare', async () => {
-  tier('slow');
   const command = adapterWith(`if (call.call === 'hello') delete answer.contract`);
   const { status, out } = await whitewater('.', ['check-adapter', command, '-g', 'contract.']);
   expect(status).toBe(1);
@@ -154,7 +145,6 @@ test('a contract that is not followed fails, with what to declare', async () => 
 });
 
 test('an adapter that refuses to start passes nothing', async () => {
-  tier('slow');
   const command = adapterWith('', `if (call.call === 'start') return { refused: 'no' }`);
   const { status, out } = await whitewater('.', ['check-adapter', command]);
   expect(status).toBe(1);
@@ -182,7 +172,6 @@ async function firstDifference(command: string): Promise<string> {
 }
 
 test('a real clock: a leader whose lease runs out in real time', async () => {
-  tier('slow');
   const lease = `
     if (answer.committed) (globalThis.renewed ??= {})[call.node] ??= Date.now();
     for (const { node, messages = [] } of answer.outputs ?? [])
@@ -194,7 +183,6 @@ test('a real clock: a leader whose lease runs out in real time', async () => {
 });
 
 test('a real thread: one that counts while the node waits for a call', async () => {
-  tier('slow');
   const thread = `
     if (call.call === 'hello') {
       globalThis.work = new Int32Array(new SharedArrayBuffer(4));
@@ -212,7 +200,6 @@ test('a real thread: one that counts while the node waits for a call', async () 
 });
 
 test('shared state: a variable that each start sets, and all nodes read', async () => {
-  tier('slow');
   const shared = `
     if (call.call === 'start') globalThis.self = call.id;
     for (const { messagesAfterWrite = [] } of answer.outputs ?? [])

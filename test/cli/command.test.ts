@@ -5,7 +5,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { runProcess, start } from './built-command.ts';
 import { type Ended, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';
@@ -130,7 +130,7 @@ test.each(['run', 'fuzz', 'replay'])('the help of %s has common flags first', as
 });
 
 describe('repeating a run', () => {
-  test('the same seed gives the same hash, also on two threads', async () => {
+  slow.test('the same seed gives the same hash, also on two threads', async () => {
     const folder = folderWith({ 'good.raft': GOOD, 'lib/x.raft': 'define go\n  tick 1\nend\n' });
     writeFileSync(join(folder, 'uses.raft'), 'use "lib/x.raft"\ncluster of 3\ngo\n');
     const line = ({ out }: Ended): string | undefined => out.split('\n')[0];
@@ -164,37 +164,45 @@ describe('repeating a run', () => {
     expect(again.out).toMatch(/#0 +tick +\d+/);
   });
 
-  test('the second command below a failure opens the prompt before the failed statement', async () => {
-    const folder = folderWith({ 'bad.raft': GOOD + BAD });
-    const { out } = await whitewater(folder, ['run', 'bad.raft']);
-    const typed = /^ +\w+ +whitewater (run .* --repl-on-failure)$/m.exec(out)?.[1] ?? '';
-    expect(typed).toBe('run bad.raft:5 --seed 1 --repl-on-failure');
-    const lines = 'undo\nshow log 0\ncheck 0.state is leader\nsave mine.raft\nquit\ntikc\n';
-    const prompt = await runProcess(folder, typed.split(' '), {}, lines);
-    expect(prompt.status).toBe(1);
-    expect(prompt.out).toMatchSnapshot();
-    const hash = /saved.*hash ([0-9a-f]{16})/s.exec(prompt.out)?.[1];
-    const saved = await whitewater(folder, ['run', 'mine.raft']);
-    expect(saved.out).toContain(hash);
-    expect(saved.status).toBe(0);
-  });
-
-  test.each(['12345678901234567890', '007', '-1', '"a $b"', 'Été', 'random', 'randon', '"-w"'])(
-    'the command below a failure works for any seed in the file: %s',
-    async (seed) => {
-      tier('slow');
-      const folder = folderWith({
-        'a.raft': `seed ${seed}\n${BAD.split('\n').slice(1).join('\n')}`,
-      });
-      const { out } = await whitewater(folder, ['run', 'a.raft']);
-      const typed = /^ +\w+ +whitewater (run .*) --trace$/m.exec(out)?.[1] ?? '';
-      const words = typed.split(/ (?=--|a\.raft)/).flatMap((word) => word.split(/(?<=--seed) /));
-      const bare = words.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
-      const again = await whitewater(folder, bare);
-      expect(again.out.split('0 passed')[0]).toBe(out.split('0 passed')[0]);
-      expect(again.err).toBe('');
+  slow.test(
+    'the second command below a failure opens the prompt before the failed statement',
+    async () => {
+      const folder = folderWith({ 'bad.raft': GOOD + BAD });
+      const { out } = await whitewater(folder, ['run', 'bad.raft']);
+      const typed = /^ +\w+ +whitewater (run .* --repl-on-failure)$/m.exec(out)?.[1] ?? '';
+      expect(typed).toBe('run bad.raft:5 --seed 1 --repl-on-failure');
+      const lines = 'undo\nshow log 0\ncheck 0.state is leader\nsave mine.raft\nquit\ntikc\n';
+      const prompt = await runProcess(folder, typed.split(' '), {}, lines);
+      expect(prompt.status).toBe(1);
+      expect(prompt.out).toMatchSnapshot();
+      const hash = /saved.*hash ([0-9a-f]{16})/s.exec(prompt.out)?.[1];
+      const saved = await whitewater(folder, ['run', 'mine.raft']);
+      expect(saved.out).toContain(hash);
+      expect(saved.status).toBe(0);
     },
   );
+
+  slow.test.each([
+    '12345678901234567890',
+    '007',
+    '-1',
+    '"a $b"',
+    'Été',
+    'random',
+    'randon',
+    '"-w"',
+  ])('the command below a failure works for any seed in the file: %s', async (seed) => {
+    const folder = folderWith({
+      'a.raft': `seed ${seed}\n${BAD.split('\n').slice(1).join('\n')}`,
+    });
+    const { out } = await whitewater(folder, ['run', 'a.raft']);
+    const typed = /^ +\w+ +whitewater (run .*) --trace$/m.exec(out)?.[1] ?? '';
+    const words = typed.split(/ (?=--|a\.raft)/).flatMap((word) => word.split(/(?<=--seed) /));
+    const bare = words.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+    const again = await whitewater(folder, bare);
+    expect(again.out.split('0 passed')[0]).toBe(out.split('0 passed')[0]);
+    expect(again.err).toBe('');
+  });
 
   test('a seed has the same effect in a `seed` line and on the command line', async () => {
     const text = 'cluster of 3\ntick 50\n';
@@ -222,9 +230,8 @@ describe('repeating a run', () => {
   });
 });
 
-describe('reports for programs', () => {
+slow.describe('reports for programs', () => {
   test.each(['json', 'junit', 'tap'])('%s is well-formed for every kind of file', async (name) => {
-    tier('slow');
     const folder = folderWith({ 'a.raft': GOOD, 'b.raft': BAD, 'c.raft': 'clutser of 3\n' });
     const { status, out } = await whitewater(folder, ['run', '--reporter', name]);
     expect(status).toBe(2);
@@ -243,7 +250,7 @@ describe('reports for programs', () => {
 });
 
 describe('signals and pipes', () => {
-  test('Ctrl-C ends a long test at once with 130, and prints the results so far', async () => {
+  slow.test('Ctrl-C ends a long test at once with 130, and prints the results so far', async () => {
     needsUnix('signals');
     const folder = folderWith({ 'a.raft': GOOD, 'b.raft': LONG, 'c.raft': GOOD });
     const { child, ended, says } = start(folder, ['run']);
@@ -321,7 +328,7 @@ describe('check and fmt', () => {
   });
 });
 
-describe('colour', () => {
+slow.describe('colour', () => {
   test('is off in a pipe, unless FORCE_COLOR is set without --no-color', async () => {
     const folder = folderWith({ 'a.raft': GOOD });
     const words = ['run', 'a.raft'];
@@ -345,21 +352,24 @@ async function completed(folder: string, words: readonly string[]): Promise<stri
 }
 
 describe('watching and completing', () => {
-  test('--watch runs again when a file or one that it uses changes, and Ctrl-C ends it', async () => {
-    needsUnix('signals');
-    const folder = folderWith({
-      'a.raft': 'use "lib/x.raft"\ncluster of 1\ngo\n',
-      'lib/x.raft': 'define go\n  tick 1\nend\n',
-    });
-    const { child, ended, says } = start(folder, ['run', 'a.raft', '--watch']);
-    await says(/Ctrl-C/);
-    writeFileSync(join(folder, 'lib/x.raft'), 'define go\n  check 0.state is candidate\nend\n');
-    await says(/✗[\s\S]*── \d\d:\d\d:\d\d {2}lib\/x\.raft .*─+\n[\s\S]*Ctrl-C/);
-    writeFileSync(join(folder, 'a.raft'), GOOD);
-    await says(/✗[\s\S]*✓[\s\S]*Ctrl-C/);
-    child.kill('SIGINT');
-    expect((await ended).status).toBe(130);
-  });
+  slow.test(
+    '--watch runs again when a file or one that it uses changes, and Ctrl-C ends it',
+    async () => {
+      needsUnix('signals');
+      const folder = folderWith({
+        'a.raft': 'use "lib/x.raft"\ncluster of 1\ngo\n',
+        'lib/x.raft': 'define go\n  tick 1\nend\n',
+      });
+      const { child, ended, says } = start(folder, ['run', 'a.raft', '--watch']);
+      await says(/Ctrl-C/);
+      writeFileSync(join(folder, 'lib/x.raft'), 'define go\n  check 0.state is candidate\nend\n');
+      await says(/✗[\s\S]*── \d\d:\d\d:\d\d {2}lib\/x\.raft .*─+\n[\s\S]*Ctrl-C/);
+      writeFileSync(join(folder, 'a.raft'), GOOD);
+      await says(/✗[\s\S]*✓[\s\S]*Ctrl-C/);
+      child.kill('SIGINT');
+      expect((await ended).status).toBe(130);
+    },
+  );
 
   test.each(['bash', 'zsh', 'fish', 'powershell'])('there is a script for %s', async (shell) => {
     expect(await completed(folderWith({}), [shell])).toMatch(/whitewater complete '?--'?/);

@@ -8,7 +8,7 @@ import { packageVersion } from '../../apps/system/version.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { linesWith } from '../excerpts.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const ELECTION =
   'test "an election"\ncluster of 2\nset 0.leaderTimeout to 0\ntick until one leader\n';
@@ -46,23 +46,27 @@ describe('whitewater diagram', () => {
     `);
   });
 
-  test('suggests a window only if that helps, because nodes always have a column', async () => {
-    tier('slow');
-    const asking = Array.from({ length: 8 }, (_, client) => `client ${client} sends a\n`).join('');
-    const words = ['a.raft', '--format', 'mermaid'];
-    const crowded = await draw({ 'a.raft': `cluster of 38\n${asking}tick 5\n` }, words);
-    expect(crowded.err).toMatchInlineSnapshot(`
+  slow.test(
+    'suggests a window only if that helps, because nodes always have a column',
+    async () => {
+      const asking = Array.from({ length: 8 }, (_, client) => `client ${client} sends a\n`).join(
+        '',
+      );
+      const words = ['a.raft', '--format', 'mermaid'];
+      const crowded = await draw({ 'a.raft': `cluster of 38\n${asking}tick 5\n` }, words);
+      expect(crowded.err).toMatchInlineSnapshot(`
       "whitewater: the diagram has 47 columns; mermaid can show 40
       hint: the 38 nodes fit: a window, such as --around failure, leaves out clients that do nothing in it; text shows any number: --format text
       "
     `);
-    const large = await draw({ 'a.raft': `cluster of 50\n${asking}tick 5\n` }, words);
-    expect(large.err).toMatchInlineSnapshot(`
+      const large = await draw({ 'a.raft': `cluster of 50\n${asking}tick 5\n` }, words);
+      expect(large.err).toMatchInlineSnapshot(`
       "whitewater: the diagram has 59 columns; mermaid can show 40
       hint: text shows any number: --format text
       "
     `);
-  });
+    },
+  );
 
   test.each([
     ['a.svg', /^<svg xmlns/],
@@ -169,10 +173,9 @@ describe('whitewater diagram', () => {
     expect(readdirSync(folder)).toHaveLength(3);
   });
 
-  test.each(sampleOf(['mermaid', 'svg', 'plantuml'], 1))(
+  slow.test.each(sampleOf(['mermaid', 'svg', 'plantuml'], 1))(
     '%s suggests a part of a long run that fits',
     async (format) => {
-      tier('slow');
       const words = ['long.raft', '--heartbeats', '--format', format];
       const { status, out, err } = await draw({ 'long.raft': LONG }, words);
       expect({ status, out }).toEqual({ status: 2, out: '' });
@@ -215,8 +218,7 @@ describe('whitewater diagram', () => {
     expect(out.replace(/\s+/g, ' ')).toMatch(/vote-request/);
   });
 
-  test('a closed pipe ends the command, and leaves no incomplete file', async () => {
-    tier('slow');
+  slow.test('a closed pipe ends the command, and leaves no incomplete file', async () => {
     const stopped = hostIn(folderWith({ 'long.raft': LONG }));
     const ready = (): Promise<void> => {
       stopped.interrupt();

@@ -10,7 +10,7 @@ import { carriedRun } from '../../apps/system/page/carry.ts';
 import { runTest } from '../../dsl/index.ts';
 import { RandomRun, readTicket, ticketOf } from '../../fuzz/index.ts';
 import { replayOf } from '../../sim/view/index.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -36,8 +36,7 @@ test.each([
   expect([status, err]).toEqual([2, expect.stringContaining(advice)]);
 });
 
-test('a weaker finding warns, and the command of the summary makes it fail', async () => {
-  tier('slow');
+slow.test('a weaker finding warns, and the command of the summary makes it fail', async () => {
   useOddLibrary('hides-vote', NEW);
   const { ww } = commandsIn({ 'a.raft': ELECTION, 'b.raft': ELECTION });
   const summary = objectsOf(await ww('run --adapter odd --json')).at(-1);
@@ -115,8 +114,7 @@ test('a replay id records both, and means convention without them', () => {
   });
 });
 
-test('what fuzz saves and prints fails again without the option', async () => {
-  tier('slow');
+slow.test('what fuzz saves and prints fails again without the option', async () => {
   useOddLibrary('hides-vote', NEW);
   withoutThreads();
   const { ww } = commandsIn({});
@@ -132,8 +130,7 @@ test('what fuzz saves and prints fails again without the option', async () => {
     expect((await ww(`${words} --adapter odd --no-cause`)).status, words).toBe(1);
 });
 
-test('shards add up their warnings, and merge refuses a mix', async () => {
-  tier('long');
+long.test('shards add up their warnings, and merge refuses a mix', async () => {
   useOddLibrary('hides-vote', NEW);
   withoutThreads();
   const { ww } = commandsIn({});
@@ -176,8 +173,7 @@ test('a page computes its run from a text that has the options as lines', async 
   });
 });
 
-test('with outcome, runs and shrinking go on past a broken act rule', async () => {
-  tier('long');
+long.test('with outcome, runs and shrinking go on past a broken act rule', async () => {
   withoutThreads();
   const { ww } = commandsIn({});
   const bug = `--bug ${resolve('fixtures/bugs/read-quorum-off-by-one')} --no-cause --json`;

@@ -3,7 +3,7 @@
 import { chmodSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { asNobody } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
@@ -28,7 +28,7 @@ describe('unreadable or misleading files', () => {
     expect(out).toMatchSnapshot();
   });
 
-  test('a file without read permission is refused', async () => {
+  slow.test('a file without read permission is refused', async () => {
     needsUnix('permissions');
     const folder = folderWith({ 'secret.raft': GOOD });
     chmodSync(folder, 0o755);
@@ -72,7 +72,7 @@ describe('unreadable or misleading files', () => {
     },
   );
 
-  test.each([
+  slow.test.each([
     ['as an argument', ['closed']],
     ['in a search', ['.']],
     ['in a glob', ['**/*.raft']],
@@ -105,8 +105,7 @@ describe('unreadable or misleading files', () => {
 });
 
 describe('which tests run', () => {
-  test('ignored files in a folder run only if they are named explicitly', async () => {
-    tier('slow');
+  slow.test('ignored files in a folder run only if they are named explicitly', async () => {
     const folder = folderWith({
       'a.raft': GOOD,
       'bugs/b.raft': BAD,

@@ -6,6 +6,7 @@ import { inert } from '../../apps/system/inert.ts';
 import { start } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
+import { slow } from '../setup/tier.ts';
 
 const COMMANDS = [
   '::error::X',
@@ -56,7 +57,7 @@ describe('the filter', () => {
   });
 });
 
-describe('the command', () => {
+slow.describe('the command', () => {
   const FOREIGN = `said\n${COMMANDS.join('\n')}\nand\r${COMMANDS.join('\r')}\n`;
   const NAME = '::error::X ##[error]X';
   const SCENARIO = `test "${NAME}"\ncluster of 1\ntick 40\nclient "${NAME}"\ntick 3\nshow log 0\ncheck 0.term is 99\n`;

@@ -1,7 +1,7 @@
 // JUnit reports have every element and attribute that a release has written.
 
 import { expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';
 
@@ -53,8 +53,7 @@ test('a report has totals, and each test its file, line, time and output', async
   `);
 });
 
-test('the totals of the suite are those of its tests', async () => {
-  tier('slow');
+slow.test('the totals of the suite are those of its tests', async () => {
   const xml = readXml(await report('suite commit --grep figure-8'));
   expect(xml.count('testcase')).toBeGreaterThan(0);
   expect(xml.first('testsuites')).toMatchObject({ tests: String(xml.count('testcase')) });

@@ -10,7 +10,7 @@ import { collectFiles } from '../../apps/system/files/collect.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 const engine = await loadEngine();
@@ -48,13 +48,12 @@ const isCommand = (line: string): boolean => line.includes('whitewater ');
 describe.each(sampleOf([20, 30, 40, 60, 80], 2))('a terminal of %i columns', (columns) => {
   const terminal = { terminal: true, columns };
 
-  test.each<[Partial<RunOptions>]>([
+  slow.test.each<[Partial<RunOptions>]>([
     [{}],
     [{ request: 'c1.1' }],
     [{ request: 'c9.9' }],
     [{ trace: true }],
   ])('shows everything of a run with %j, and no line is wider', async (typed) => {
-    tier('slow');
     const out = await run(terminal, typed);
     for (const line of out.split('\n')) {
       if (!isCommand(line)) expect([...line].length, line).toBeLessThanOrEqual(columns);

@@ -7,7 +7,7 @@ import { decoded } from '../../apps/system/files/read.ts';
 import { readTrace } from '../../apps/web/data/index.ts';
 import { fuzz, newProgress, released, VERSION } from '../stored/samples.ts';
 import { folderWith, whitewater } from './surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 
 const GOOD = 'test "größer 🌊"\ncluster of 1\n';
 const little = (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le');
@@ -37,8 +37,7 @@ describe.each(ENCODINGS)('in %s', (_, encode) => {
   });
 });
 
-test('a campaign goes on from a progress file in UTF-16', async () => {
-  tier('long');
+long.test('a campaign goes on from a progress file in UTF-16', async () => {
   const { name, text } = await newProgress();
   expect((await fuzz(folderWith({ [name]: little(text) }), { runs: 32 })).status).toBe(0);
 });

@@ -7,6 +7,7 @@ import { start, startWriting } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { readXml } from './xml.ts';
 import { sampleOf } from '../setup/sweep.ts';
+import { slow } from '../setup/tier.ts';
 
 const GOOD = 'test "good"\ncluster of 1\ntick 5\n';
 const LONG = 'test "long"\ncluster of 3\ntick 9000000\n';
@@ -29,7 +30,7 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
     },
   );
 
-  test.each(sampleOf([[['run', '--trace']], [['--help']]], 1))(
+  slow.test.each(sampleOf([[['run', '--trace']], [['--help']]], 1))(
     'for standard output gives status 2 with %s',
     async (words) => {
       const folder = folderWith({ 'a.raft': GOOD });
@@ -44,7 +45,7 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
   );
 });
 
-describe('a closed pipe', () => {
+slow.describe('a closed pipe', () => {
   test.each(sampleOf([[['run', '--trace']], [['check', '.']], [['run', '--help']]], 1))(
     'ends %s silently with status 130',
     async (words) => {

@@ -10,7 +10,7 @@ import { runFiles } from '../../apps/cli/run/run.ts';
 import { loadEngine } from '../../apps/system/engine-loader.ts';
 import { collectFiles } from '../../apps/system/files/collect.ts';
 import { SITUATIONS } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 import { merge, shards } from './shards/sharded.ts';
 import { folderWith, hostIn } from './surroundings.ts';
 
@@ -87,8 +87,7 @@ test.each([
   expect(coverageIn(html)).toContain(words);
 });
 
-test('a merge without the implementation has bugs and plots', async () => {
-  tier('long');
+long.test('a merge without the implementation has bugs and plots', async () => {
   const folder = folderWith({});
   const bug = resolve('fixtures/bugs/quorum-too-small');
   const names = await shards(folder, 2, { runs: 3, ticks: '60', shrink: false, bug, cause: false });

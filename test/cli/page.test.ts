@@ -10,8 +10,8 @@ import { serve } from '../../apps/system/page/server.ts';
 import { replayOf } from '../../sim/view/index.ts';
 import { decodeLink } from '../../apps/web/data/index.ts';
 import { runIn } from '../web/carried.ts';
-import { tier } from '../setup/tier.ts';
-import { runProcess, startInAnyTier } from './built-command.ts';
+import { slow } from '../setup/tier.ts';
+import { runProcess, start } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { needsUnix } from '../setup/unix.ts';
 
@@ -24,7 +24,7 @@ const FILES = {
 test('`view` writes the first failing test, with what it uses', async () => {
   const folder = folderWith(FILES);
   const words = ['view', 'my.raft', '-s', '7', '-o', 'a/b.html'];
-  const { status } = await startInAnyTier(folder, words, { BROWSER: 'no-such-browser' }).ended;
+  const { status } = await start(folder, words, { BROWSER: 'no-such-browser' }).ended;
   expect(status).toBe(0);
   expect(readFileSync(join(folder, 'a/b.html'), 'utf8')).not.toContain('<img');
   expect(await runIn(folder, 'a/b.html')).toMatchObject({
@@ -38,7 +38,7 @@ test('`view` writes the first failing test, with what it uses', async () => {
   });
 });
 
-test('`run --html` writes a page for each failure, and names it in the report', async () => {
+slow.test('`run --html` writes a page for each failure, and names it in the report', async () => {
   const folder = folderWith(FILES);
   const { status, out } = await runProcess(folder, ['run', 'my.raft', '--html', 'pages']);
   const pages = readdirSync(join(folder, 'pages')).filter((name) => name !== 'index.html');
@@ -46,7 +46,7 @@ test('`run --html` writes a page for each failure, and names it in the report', 
   for (const page of pages) expect(out).toContain(`view      ${join('pages', page)}\n`);
 });
 
-test('the `view` command of a strict report shows the same failure', async () => {
+slow.test('the `view` command of a strict report shows the same failure', async () => {
   const folder = folderWith({ 'my.raft': 'cluster of 3\nheal\neventually one leader\n' });
   const { out } = await whitewater(folder, ['run', 'my.raft', '--strict']);
   const words = /view +whitewater (.*)/.exec(out)![1].split(' ');
@@ -54,8 +54,7 @@ test('the `view` command of a strict report shows the same failure', async () =>
   expect((await runIn(folder, 'a.html')).recorded?.result.failure?.span.line).toBe(2);
 });
 
-test('the page of a planted bug carries the events', async () => {
-  tier('slow');
+slow.test('the page of a planted bug carries the events', async () => {
   const tested = { bug: 'fixtures/bugs/vote-not-persisted' };
   const engine = await loadEngine(tested);
   const text = 'cluster of 3\ntick until one leader\nadd 5\n';
@@ -89,7 +88,7 @@ test.each([
 
 test('`play` prints a link to the test, and ends on Ctrl-C', async () => {
   needsUnix('signals');
-  const { child, says, ended } = startInAnyTier(folderWith(FILES), [
+  const { child, says, ended } = start(folderWith(FILES), [
     'play',
     'my.raft:3',
     '--port',

@@ -7,9 +7,7 @@ import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { runProcess } from './built-command.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { type Ended, folderWith, whitewater } from './surroundings.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
+import { long } from '../setup/tier.ts';
 
 const TICK = { call: 'tick' as const, nodes: [0], count: 1 };
 const NEVER = 1e9;
@@ -63,8 +61,7 @@ describe.each(['with', 'without'])('%s mkfifo', (way) => {
   });
 });
 
-test('the threads of a campaign make the same runs without mkfifo', async () => {
-  tier('long');
+long.test('the threads of a campaign make the same runs without mkfifo', async () => {
   const adapter = `"${process.execPath}" "${join(process.cwd(), 'adapters/javascript/main.mjs')}"`;
   const words = [
     ...'fuzz --runs 1 --ticks 10 --nodes 2 --jobs 1 --json --adapter'.split(' '),

@@ -8,7 +8,7 @@ import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
 import { editionFor } from '../../apps/system/project-search.ts';
 import { ticketOf } from '../../fuzz/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -67,8 +67,7 @@ describe('the edition', () => {
     expect(editionFor(tested, resolve('a.raft'), ONE_FOLLOWER)).toBe('0.9');
   });
 
-  test('is that of a fuzz session and of `replay SEED`, but not of a replay id', async () => {
-    tier('slow');
+  slow.test('is that of a fuzz session and of `replay SEED`, but not of a replay id', async () => {
     const folder = project('0.6');
     const shape = '--ticks 20 --built-in --json';
     const last = async (at: string, line: string) => objectsOf(await typed(at, line)).at(-1);

@@ -8,7 +8,7 @@ import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { sealed } from '../../apps/system/files/seal.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
 import { ticketOf } from '../../fuzz/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -82,13 +82,12 @@ test('each value has its line', () => {
 });
 
 describe('the Raft that runs', () => {
-  test.each([
+  slow.test.each([
     'run vote.raft --no-cause',
     'suite commit/figure-8.raft --no-cause',
     'replay 1.0 --ticks 20 --no-cause',
     'explore --nodes 1 --scope "1 lines" --no-cause',
   ])('is the project’s for `%s`, unless --built-in is given', async (line) => {
-    tier('slow');
     useOddLibrary('hides-vote', ODD);
     const folder = project();
     expect(await raftOf(folder, line)).toBe('odd 1');
@@ -160,19 +159,24 @@ describe('printed commands', () => {
   });
 });
 
-test('`merge` takes the project’s Raft, and names the flag for shards of the built-in one', async () => {
-  tier('slow');
-  useOddLibrary('no-entry', ODD);
-  const folder = project();
-  withoutThreads();
-  const shard = 'fuzz -n 2 -j 1 --ticks 20 --built-in --out parts --shard'.split(' ');
-  const { out } = await whitewater(folder, [...shard, '1/2']);
-  expect(out).toContain(' merge parts OTHER_FOLDERS --built-in\n');
-  expect((await whitewater(folder, ['merge', 'parts'])).err).toMatch(/ fuzz .* --built-in\n/);
-  await whitewater(folder, [...shard, '2/2']);
-  expect((await whitewater(folder, ['merge', 'parts'])).err).toContain('had: --built-in\n');
-  expect(await ran(folder, 'merge parts --built-in')).toMatchObject({ raft: BUILT_IN, status: 0 });
-});
+slow.test(
+  '`merge` takes the project’s Raft, and names the flag for shards of the built-in one',
+  async () => {
+    useOddLibrary('no-entry', ODD);
+    const folder = project();
+    withoutThreads();
+    const shard = 'fuzz -n 2 -j 1 --ticks 20 --built-in --out parts --shard'.split(' ');
+    const { out } = await whitewater(folder, [...shard, '1/2']);
+    expect(out).toContain(' merge parts OTHER_FOLDERS --built-in\n');
+    expect((await whitewater(folder, ['merge', 'parts'])).err).toMatch(/ fuzz .* --built-in\n/);
+    await whitewater(folder, [...shard, '2/2']);
+    expect((await whitewater(folder, ['merge', 'parts'])).err).toContain('had: --built-in\n');
+    expect(await ran(folder, 'merge parts --built-in')).toMatchObject({
+      raft: BUILT_IN,
+      status: 0,
+    });
+  },
+);
 
 test('`fuzz` does not call the saved failure of another library fixed', async () => {
   withoutThreads();
@@ -184,8 +188,7 @@ test('`fuzz` does not call the saved failure of another library fixed', async ()
   );
 });
 
-test('the list of known bugs is created, used and overridden', async () => {
-  tier('slow');
+slow.test('the list of known bugs is created, used and overridden', async () => {
   useOddLibrary('hides-vote', ODD);
   const folder = project('{\n  "adapter": "./odd",\n  "known": "known.json"\n}');
   const missing = await whitewater(folder, ['run', 'vote.raft']);

@@ -8,7 +8,7 @@ import { code, escaped, fenced } from '../../apps/cli/report/markdown-text.ts';
 import { summaryPage } from '../../apps/cli/report/summary-page.ts';
 import { TapReporter } from '../../apps/cli/report/tap.ts';
 import { inert } from '../../apps/system/inert.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 
 describe('Markdown', () => {
@@ -77,11 +77,10 @@ test('TAP has no control character, and its values keep their meaning', () => {
   expect(parse(block.slice(1, -2).join('\n'))).toMatchObject({ message: text });
 });
 
-test.each([
+slow.test.each([
   ...['text', 'json', 'junit', 'tap', 'markdown'].map((name) => `--reporter ${name} --output`),
   '--trace-out',
 ])('the file of %s has no command to a CI system', async (options) => {
-  tier('slow');
   const scenario =
     'cluster of 1\nelect 0\nclient 1 writes x = "##[error]boom"\ntick 9\ncheck stateMachine.x is 2\n';
   const folder = folderWith({ 'a.raft': scenario });

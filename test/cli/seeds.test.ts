@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { folderWith, whitewater } from './surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 /** Some seeds have no leader to crash. The last line fails if the crash is skipped. */
@@ -23,27 +23,28 @@ describe('run --seeds', () => {
     `);
   });
 
-  it('stops at the first failure, and saves a smaller test that fails in the same way', async () => {
-    tier('long');
-    const folder = folderWith({ 'a.raft': HASTY });
-    const { status, out } = await whitewater(folder, ['run', '--seeds', '1..999', '--json']);
-    const { seeds, shrunk } = JSON.parse(out.split('\n')[0]) as TestOutcome;
-    expect(status).toBe(1);
-    expect(shrunk?.after).toBeLessThan(6);
-    expect((await whitewater(folder, ['run', '--seeds', `1..${seeds?.passed ?? 0}`])).status).toBe(
-      0,
-    );
-    expect((await whitewater(folder, ['run', '--seed', `${seeds?.last ?? 0}`])).status).toBe(1);
-    expect(
-      linesWith((await whitewater(folder, ['run', shrunk?.file ?? ''])).out, '✗').replace(
-        shrunk?.file ?? '',
-        '<file>',
-      ),
-    ).toMatchInlineSnapshot(`"✗ Statement failed: crash leader"`);
-  });
+  long.it(
+    'stops at the first failure, and saves a smaller test that fails in the same way',
+    async () => {
+      const folder = folderWith({ 'a.raft': HASTY });
+      const { status, out } = await whitewater(folder, ['run', '--seeds', '1..999', '--json']);
+      const { seeds, shrunk } = JSON.parse(out.split('\n')[0]) as TestOutcome;
+      expect(status).toBe(1);
+      expect(shrunk?.after).toBeLessThan(6);
+      expect(
+        (await whitewater(folder, ['run', '--seeds', `1..${seeds?.passed ?? 0}`])).status,
+      ).toBe(0);
+      expect((await whitewater(folder, ['run', '--seed', `${seeds?.last ?? 0}`])).status).toBe(1);
+      expect(
+        linesWith((await whitewater(folder, ['run', shrunk?.file ?? ''])).out, '✗').replace(
+          shrunk?.file ?? '',
+          '<file>',
+        ),
+      ).toMatchInlineSnapshot(`"✗ Statement failed: crash leader"`);
+    },
+  );
 
-  it('prints the shrunk test if it cannot be saved', async () => {
-    tier('slow');
+  slow.it('prints the shrunk test if it cannot be saved', async () => {
     const folder = folderWith({
       'a.raft': 'cluster of 1\nno convergence\ncrash leader',
       'whitewater-out': '',

@@ -3,10 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { tier } from '../setup/tier.ts';
 import { folderWith, hostIn } from './surroundings.ts';
-
-tier('long');
 
 const EXAMPLE = new URL('../../adapters/javascript/server/', import.meta.url);
 const SHORT = 'commit/commit-does-not-wait-for-the-slowest.raft';

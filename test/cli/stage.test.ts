@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { runProcess } from './built-command.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf } from './odd-library.ts';
@@ -38,12 +38,11 @@ test('an unknown stage gets its place and a suggestion', async () => {
   }
 });
 
-test.each([
+slow.test.each([
   ['elections', {}, ELECTION],
   ['elections', {}, 'cluster of 3\nclient a\neventually all has applied a within 100\n'],
   ['replication', { replicates: true }, RESTART],
 ])('a failure suggests the stage %s, with a command that passes', async (stage, youth, text) => {
-  tier('slow');
   useYoungRaft(youth);
   const { ww, summaryOf } = projectAt(undefined, { 'a.raft': text, 'b.raft': ELECTION });
   const command = `whitewater run . --stage ${stage}`;
@@ -54,8 +53,7 @@ test.each([
   expect(await summaryOf(command)).toMatchObject({ status: 0, stage });
 });
 
-test('a black box that takes no writes is told what the first stage needs', async () => {
-  tier('slow');
+slow.test('a black box that takes no writes is told what the first stage needs', async () => {
   useYoungRaft({ declares: { reports: [] } });
   const { summaryOf } = projectAt(undefined, { 'a.raft': 'cluster of 1\n' });
   expect((await summaryOf('run')).suggestedStage).toMatchObject({
@@ -64,8 +62,7 @@ test('a black box that takes no writes is told what the first stage needs', asyn
   });
 });
 
-test('no stage is suggested if another run has applied a write', async () => {
-  tier('slow');
+slow.test('no stage is suggested if another run has applied a write', async () => {
   useYoungRaft({ replicates: true, bug: 'no-writes-among-three' });
   const files = { 'a.raft': 'cluster of 3\n', 'b.raft': 'cluster of 1\n' };
   const outcome = async (line: string) => {
@@ -88,8 +85,7 @@ test('a wrong test or a bug suggests no stage', async () => {
   expect([summary.status, summary.suggestedStage]).toEqual([1, undefined]);
 });
 
-test('every summary names the stage, and what it leaves out', async () => {
-  tier('slow');
+slow.test('every summary names the stage, and what it leaves out', async () => {
   useYoungRaft();
   const { ww, summaryOf } = projectAt('elections');
   for (const line of ['run', 'run --reporter tap', 'run --reporter markdown', `${FUZZ} --runs 2`]) {
@@ -106,7 +102,7 @@ test('every summary names the stage, and what it leaves out', async () => {
   });
 });
 
-test('the HTML report names the stage', async () => {
+slow.test('the HTML report names the stage', async () => {
   // In this process, `--html` would download the viewer's libraries and build it.
   const adapter = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
   const project = JSON.stringify({ adapter, stage: 'elections' });
@@ -124,8 +120,7 @@ test('a `stage` line is named too, and is skipped at an earlier stage', async ()
   expect((await ww('run --stage elections')).out).toContain('needs the stage `replication`');
 });
 
-test('a saved failure and a replay id keep their stage', async () => {
-  tier('slow');
+slow.test('a saved failure and a replay id keep their stage', async () => {
   useYoungRaft({ replicates: true, bug: 'commits-alone' });
   const { folder, ww, summaryOf } = projectAt('elections');
   const found = objectsOf(await ww(`${FUZZ} --runs 30 --bail --stage replication --json`));
@@ -148,18 +143,19 @@ test('a saved failure and a replay id keep their stage', async () => {
   expect(await summaryOf(`${FUZZ} --runs 1`)).toMatchObject({ status: 0 });
 });
 
-test('a failure that was found without a stage does not fail the suggested session', async () => {
-  tier('slow');
-  useYoungRaft();
-  const { folder, summaryOf } = projectAt();
-  const { suggestedStage } = await summaryOf(`${FUZZ} --runs 1`);
-  expect(readdirSync(join(folder, 'whitewater-out'))).not.toEqual([]);
-  const { command } = suggestedStage as { command: string };
-  expect(await summaryOf(command)).toMatchObject({ status: 0, stage: 'elections' });
-});
+slow.test(
+  'a failure that was found without a stage does not fail the suggested session',
+  async () => {
+    useYoungRaft();
+    const { folder, summaryOf } = projectAt();
+    const { suggestedStage } = await summaryOf(`${FUZZ} --runs 1`);
+    expect(readdirSync(join(folder, 'whitewater-out'))).not.toEqual([]);
+    const { command } = suggestedStage as { command: string };
+    expect(await summaryOf(command)).toMatchObject({ status: 0, stage: 'elections' });
+  },
+);
 
-test('a stage neither changes a list of known bugs nor calls one fixed', async () => {
-  tier('slow');
+slow.test('a stage neither changes a list of known bugs nor calls one fixed', async () => {
   useYoungRaft({ replicates: true });
   const { folder, ww, summaryOf } = projectAt(undefined, { 'a.raft': RESTART });
   await ww('run a.raft --no-cause --known known.json --update-known');
@@ -170,8 +166,7 @@ test('a stage neither changes a list of known bugs nor calls one fixed', async (
   expect(readFileSync(join(folder, 'known.json'), 'utf8')).toBe(listed);
 });
 
-test('shards keep their stage, and merge only with the same', async () => {
-  tier('slow');
+slow.test('shards keep their stage, and merge only with the same', async () => {
   useYoungRaft({ replicates: true });
   const { ww, summaryOf } = projectAt('elections');
   const session = `${FUZZ} --runs 4 --stage replication`;

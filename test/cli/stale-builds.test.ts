@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync } from 'node:f
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { builtProject, edit } from './built-project.ts';
 import { useOddLibrary } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -13,7 +13,7 @@ const run = (folder: string) => whitewater(folder, ['run', 'a.raft']);
 
 beforeEach(() => useOddLibrary('no-entry'));
 
-describe('a source that is generated from an unlisted file', () => {
+slow.describe('a source that is generated from an unlisted file', () => {
   const MAKE = `
 import fs from 'node:fs';
 const dateOf = (file) => fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
@@ -24,7 +24,6 @@ make('raft.in', 'src/raft.txt');
 make('src/raft.txt', 'raft.o');
 `;
   async function built(): Promise<string> {
-    tier('slow');
     const folder = builtProject();
     edit(folder, 'build.mjs', MAKE);
     for (const file of ['raft.in', 'src/log.txt', 'src/unused.txt']) edit(folder, file, 'good');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { THREADS } from '../../apps/cli/fuzz/threads/workers.ts';
 import { runCommandLine } from '../../apps/cli/program.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { type Before, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
 
@@ -33,22 +33,19 @@ async function withBoth(words: readonly string[]) {
   return two;
 }
 
-test.each([[[]], [['--seeds', '3..5']], [['--strict']]])('passes with %j', async (options) => {
-  tier('slow');
+slow.test.each([[[]], [['--seeds', '3..5']], [['--strict']]])('passes with %j', async (options) => {
   const tasks = spyOnWorkers();
   const { status } = await withBoth([...FILES, '--json', ...options]);
   expect([status, tasks.length > 1]).toEqual([0, true]);
 });
 
-test('failures with their causes', async () => {
-  tier('slow');
+slow.test('failures with their causes', async () => {
   spyOnWorkers();
   const { status, out } = await withBoth([FILES[0], ...BUG, '--json']);
   expect([status, out.includes('"cause":')]).toEqual([1, true]);
 });
 
-test('a list is written, and verified by the threads', async () => {
-  tier('slow');
+slow.test('a list is written, and verified by the threads', async () => {
   const tasks = spyOnWorkers();
   const folder = folderWith({ 'own.raft': 'cluster of 1\ncheck 0.term is 9\n' });
   const known = [...BUG, '--known', 'k.json'];

@@ -3,14 +3,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { suiteLines } from '../../apps/cli/report/suite.ts';
 import { PLAIN } from '../../sim/view/index.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 import { lastLines, linesWith } from '../excerpts.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 
 const [{ text: DESIGNS }] = buildSync({
   entryPoints: ['tools/designs/adapter.ts'],
@@ -38,7 +38,7 @@ const objectsIn = (out: string) =>
     .split('\n')
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 
-test('an installed package has the suite', async () => {
+slow.test('an installed package has the suite', async () => {
   const { status, out } = await runProcess(folderWith({}), ['suite', 'requirements']);
   expect(out).toMatch(/^topic +passed +failed +skipped\nrequirements +3 +- +-$/m);
   expect(status).toBe(0);
@@ -51,8 +51,7 @@ test('it takes the options of run', async () => {
   expect(own?.filter((option) => !option.endsWith('--jobs'))).toEqual(await optionsOf('run'));
 });
 
-test('it leaves out the tests of the core', async () => {
-  tier('slow');
+slow.test('it leaves out the tests of the core', async () => {
   const { out } = await whitewater(folderWith({}), ['suite', 'commit', '--json']);
   const names = objectsIn(out).map(({ scenario }) => scenario);
   expect(names).toContain('commit/figure-8.raft');
@@ -66,26 +65,26 @@ test('it takes one test, as a report names it', async () => {
   expect(rest).toHaveLength(1);
 });
 
-test('it names what would unlock skipped tests, and a state that was not reached', async () => {
-  tier('slow');
-  const { status, out } = await library('required-calls').suite('commit', 'requirements');
-  expect(out).toMatchSnapshot();
-  expect(status).toBe(0);
-});
+slow.test(
+  'it names what would unlock skipped tests, and a state that was not reached',
+  async () => {
+    const { status, out } = await library('required-calls').suite('commit', 'requirements');
+    expect(out).toMatchSnapshot();
+    expect(status).toBe(0);
+  },
+);
 
-test('the headline in Markdown counts missed aims', async () => {
-  tier('slow');
+slow.test('the headline in Markdown counts missed aims', async () => {
   const { out } = await library('required-calls').suite('commit', '--reporter', 'markdown');
   expect(out.split('\n')[0]).toMatch(/passed \(\d+ with a missed aim\)/);
 });
 
-test.each([
+long.test.each([
   ['reconfiguration/removed-leader-counts-without-itself.raft', 'change', 'remove itself'],
   ['transfer/target-lags.raft', 'transfer', 'a follower that is behind'],
   // Its target has the whole log.
   ['transfer/two-nodes.raft', 'transfer', undefined],
 ])('%s is skipped only if Raft allows the refusal', async (scenario, call, reason) => {
-  tier('long');
   const refusing = DESIGNS.replace(
     /if \(role\w*\.transfer !== null\) return "leadership/,
     `if (request.call === "${call}") return "no"; $&`,
@@ -95,8 +94,7 @@ test.each([
   else expect(result.skipped).toMatchObject({ reason: expect.stringContaining(reason) as unknown });
 });
 
-test('it says what is fixed even if all chosen tests are skipped', async () => {
-  tier('slow');
+slow.test('it says what is fixed even if all chosen tests are skipped', async () => {
   const { folder, suite } = library('required-calls');
   const alone = ['requirements/alone.raft', '--known', 'known.json'];
   await suite(...alone, '--update-known');
@@ -109,9 +107,8 @@ test('it says what is fixed even if all chosen tests are skipped', async () => {
   expect(status).toBe(2);
 });
 
-describe('a defect', () => {
+slow.describe('a defect', () => {
   test('has its topic, its section and its level', async () => {
-    tier('slow');
     const { status, out } = await withBug().suite(...FIGURE_8);
     expect(out).toMatch(/^ {2}source +paper 5\.4\.2, Figure 8$/m);
     expect(lastLines(out, 4)).toMatchInlineSnapshot(`
@@ -132,16 +129,15 @@ describe('a defect', () => {
         ['markdown', /```text\ntopic +passed/],
       ],
       1,
+      'long',
     ),
   )('is in the report for %s', async (reporter, pattern) => {
-    tier('slow');
     const { status, out } = await withBug().suite(...FIGURE_8, '--reporter', reporter);
     expect(out).toMatch(pattern);
     expect(status).toBe(1);
   });
 
-  test('can be known, wherever the package is', async () => {
-    tier('long');
+  long.test('can be known, wherever the package is', async () => {
     const { folder, suite } = withBug();
     await suite(...FIGURE_8, '--known', 'known.json', '--update-known');
     expect(readFileSync(join(folder, 'known.json'), 'utf8')).toContain(

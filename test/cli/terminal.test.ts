@@ -2,13 +2,13 @@
 
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { runCommandLine } from '../../apps/cli/program.ts';
 import type { Output } from '../../apps/system/host.ts';
 import { campaign } from './fuzz/local-workers.ts';
 import { type CapturedHost, folderWith, hostIn } from './surroundings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { full, slow } from '../setup/tier.ts';
 
 const NAME = 'a leader that nobody hears steps down before another one commits';
 const FORGED = '\\n✓forged\\n0 errors\\t.';
@@ -112,17 +112,15 @@ async function expectSameInColour(say: Say): Promise<void> {
   }
 }
 
-describe('colour does not change the text, and names cannot add lines', () => {
+slow.describe('colour does not change the text, and names cannot add lines', () => {
   test.each(sampleOf(COMMANDS, 11).map((words) => [words.join(' '), words] as const))(
     '%s',
     (_line, words) => {
-      tier('slow');
       return expectSameInColour((host) => runCommandLine(words, host));
     },
   );
 
-  test('fuzz', () => {
-    tier('full');
+  full.test('fuzz', () => {
     return expectSameInColour((host) =>
       campaign(host, { runs: 4, ticks: '60', bug: BUG, shrink: false }),
     );

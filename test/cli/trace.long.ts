@@ -1,11 +1,8 @@
 // A long trace needs little memory, because its events are written as they occur.
 
 import { expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
 import { runProcess } from './built-command.ts';
 import { folderWith } from './surroundings.ts';
-
-tier('full');
 
 test('a trace of 50 MB is printed with a heap of 100 MB', async () => {
   const folder = folderWith({ 'a.raft': 'cluster of 5\ntick 100000\n' });

@@ -12,7 +12,7 @@ import { collectFiles } from '../../apps/system/files/collect.ts';
 import { start } from './built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until, whitewater } from './surroundings.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
 
 async function run(
@@ -42,8 +42,7 @@ const FAILS = 'test "fails"\ncluster of 5\ntick 2000\ncheck 0.state is candidate
 const led = (out: string): string => /✗[\s\S]*reproduce/.exec(out)?.[0] ?? '';
 
 describe('a trace', () => {
-  test('is written completely, before the line of its test', async () => {
-    tier('slow');
+  slow.test('is written completely, before the line of its test', async () => {
     const { status, out } = await run(hostIn(folderWith({ 'a.raft': LONG })), { trace: true });
     expect(status).toBe(0);
     const lines = out.split('\n');
@@ -55,8 +54,7 @@ describe('a trace', () => {
     });
   });
 
-  test('in JSON has an object on each line, before the object of its test', async () => {
-    tier('slow');
+  slow.test('in JSON has an object on each line, before the object of its test', async () => {
     const files = {
       'a.raft': `${FAILS.replace('2000', String(sweep(2000, 200)))}${LONG.replace('2000', '20')}`,
     };
@@ -80,8 +78,7 @@ describe('a trace', () => {
     expect(numbers.map(({ i }) => i)).toEqual(numbers.map((_, i) => i));
   });
 
-  test('does not change the report of a failure', async () => {
-    tier('slow');
+  slow.test('does not change the report of a failure', async () => {
     const plain = await run(hostIn(folderWith({ 'a.raft': FAILS })), {});
     const traced = await run(hostIn(folderWith({ 'a.raft': FAILS })), { trace: true });
     expect(led(plain.out)).toContain('\n  tick ');
@@ -89,8 +86,7 @@ describe('a trace', () => {
     expect(traced.out).toContain(plain.out.slice(0, plain.out.indexOf('(1 file')));
   });
 
-  test('does not change what `show` prints about the first events', async () => {
-    tier('slow');
+  slow.test('does not change what `show` prints about the first events', async () => {
     const text = `cluster of 5\nclient 1 writes x = 5\n${'tick 300\n'.repeat(2)}show request c1.1\n`;
     const shown = async (typed: Partial<RunOptions>): Promise<string> => {
       const { out } = await run(hostIn(folderWith({ 'a.raft': text })), { ...typed, json: true });
@@ -263,7 +259,7 @@ describe('a traced run', () => {
   });
 });
 
-test('a traced run ends at once with 130 on Ctrl-C', async () => {
+slow.test('a traced run ends at once with 130 on Ctrl-C', async () => {
   needsUnix('signals');
   const folder = folderWith({ 'a.raft': LONG.replace('2000', '400000') });
   const { child, ended, says } = start(folder, ['run', '--trace']);

@@ -8,7 +8,7 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { withSlashes } from '../../apps/system/files/port.ts';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { buildsIn, builtProject, edit, PROJECT } from './built-project.ts';
 import { objectsOf, useOddLibrary } from './odd-library.ts';
 import { folderWith, hostIn, until, whitewater } from './surroundings.ts';
@@ -39,22 +39,24 @@ function watching(folder: string, ...words: string[]) {
 
 const adapters = (): unknown[] => vi.spyOn(ADAPTERS, 'open').mock.calls.map(([one]) => one.adapter);
 
-test('it builds and starts the adapter again for an edited, a new and a deleted source', async () => {
-  tier('slow');
-  const folder = builtProject();
-  const { next } = watching(folder, 'run');
-  await next();
-  edit(folder, 'src/raft.txt', 'new');
-  expect(await next()).toMatch(/src\/raft.txt changed[^]*building[^]*1 passed/);
-  edit(folder, 'src/more/log.txt', '');
-  expect(await next()).toContain('src/more/log.txt changed');
-  rmSync(join(folder, 'src/more'), { recursive: true });
-  expect(await next()).toContain('src/more/log.txt changed');
-  edit(folder, 'a.raft', passing('a'));
-  expect(await next()).toContain('a.raft changed');
-  // The first build and the one after the deletion each run the tool twice.
-  expect([buildsIn(folder), adapters().length]).toEqual([7, 5]);
-});
+slow.test(
+  'it builds and starts the adapter again for an edited, a new and a deleted source',
+  async () => {
+    const folder = builtProject();
+    const { next } = watching(folder, 'run');
+    await next();
+    edit(folder, 'src/raft.txt', 'new');
+    expect(await next()).toMatch(/src\/raft.txt changed[^]*building[^]*1 passed/);
+    edit(folder, 'src/more/log.txt', '');
+    expect(await next()).toContain('src/more/log.txt changed');
+    rmSync(join(folder, 'src/more'), { recursive: true });
+    expect(await next()).toContain('src/more/log.txt changed');
+    edit(folder, 'a.raft', passing('a'));
+    expect(await next()).toContain('a.raft changed');
+    // The first build and the one after the deletion each run the tool twice.
+    expect([buildsIn(folder), adapters().length]).toEqual([7, 5]);
+  },
+);
 
 test('it follows a library outside the folder, and names one that it cannot follow', async () => {
   const folder = builtProject({ build: undefined });
@@ -67,8 +69,7 @@ test('it follows a library outside the folder, and names one that it cannot foll
   expect(await next()).toContain(`${path}/raft.c changed`);
 });
 
-test('it follows a folder of tests that is deleted and comes back', async () => {
-  tier('slow');
+slow.test('it follows a folder of tests that is deleted and comes back', async () => {
   const folder = folderWith({ 'tests/a.raft': passing('a'), 'other/a.raft': passing('a') });
   const { next } = watching(folder, 'run', 'tests', '--no-cause');
   await next();
@@ -96,8 +97,7 @@ test('it ends with the reason if the system has no watchers left', async () => {
   expect([status, err]).toEqual([2, expect.stringContaining('max_user_watches')]);
 });
 
-test('it waits after a failed build, also the first', async () => {
-  tier('slow');
+slow.test('it waits after a failed build, also the first', async () => {
   const folder = builtProject();
   edit(folder, 'src/raft.txt', 'wrong');
   const { next } = watching(
@@ -116,8 +116,7 @@ test('it waits after a failed build, also the first', async () => {
   expect(adapters()).toHaveLength(1);
 });
 
-test('it follows the project file, and never falls back to the built-in Raft', async () => {
-  tier('slow');
+slow.test('it follows the project file, and never falls back to the built-in Raft', async () => {
   const folder = builtProject({ build: undefined });
   const { next } = watching(folder, 'run');
   await next();
@@ -158,8 +157,7 @@ test('the last failures run first, until they pass', async () => {
   expect(await order()).toEqual(['b2', 'a1', 'a2', 'b1']);
 });
 
-test('every verdict comes before the search for causes, which an edit cancels', async () => {
-  tier('slow');
+slow.test('every verdict comes before the search for causes, which an edit cancels', async () => {
   // Each of these lines is a suspect, so the search needs thousands of turns of the event loop.
   const suspects = 'crash 0\nrestart 0\ntick 50\n'.repeat(30);
   const folder = builtProject({ build: undefined });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { copyNode, type Node, ROLE_KINDS } from '../../core/index.ts';
 import { stormOfMembers } from '../sim/member-storm.ts';
 import { runStorm } from '../sim/storm.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { plainState } from './driver.ts';
 
 /** Nodes from random runs, in every role, with all kinds of logs, votes, snapshots and timers. */
@@ -13,8 +13,7 @@ function randomNodes(seed: number, ticks: number): Node[] {
 }
 
 describe('a copy of a node', () => {
-  it('is equal in every field, whatever the role', () => {
-    tier('slow');
+  slow.it('is equal in every field, whatever the role', () => {
     const roles = new Set<string>();
     const anyRun = [
       fc.integer({ min: 0, max: 100_000 }),

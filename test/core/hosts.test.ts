@@ -8,7 +8,7 @@ import {
   plantedSources,
   plantInCore,
 } from '../../tools/detection/planting/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { driven } from './driver.ts';
 import { HOST_PROPERTIES } from './host-properties.ts';
 
@@ -62,14 +62,12 @@ it('each planted bug fits the sources, and has a test', () => {
     expect(() => plantedSources(loadBug(`${FOLDER}/${id}`), findSourceRoot())).not.toThrow();
 });
 
-it.each(Object.entries(BY_PROPERTY))('%s breaks its property', async (id, claim) => {
-  tier('slow');
+slow.it.each(Object.entries(BY_PROPERTY))('%s breaks its property', async (id, claim) => {
   const planted = await plantInCore(loadBug(`${FOLDER}/${id}`));
   expect(() => HOST_PROPERTIES[claim](planted)).toThrow(/^expected/);
 });
 
-it.each(Object.entries(BY_SCENARIO))('%s fails its scenario', async (id, file) => {
-  tier('slow');
+slow.it.each(Object.entries(BY_SCENARIO))('%s fails its scenario', async (id, file) => {
   const planted = await plantBug(loadBug(`${FOLDER}/${id}`));
   const { tests } = planted.parseFile(file, readFileSync(file, 'utf8'), { read: () => undefined });
   expect(tests.map((test) => planted.runTest(test).verdict)).toContain('failed');

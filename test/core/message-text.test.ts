@@ -5,9 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { type Message, MESSAGE_KINDS, messageText, readMessage } from '../../core/index.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 /** Messages of every kind, as scenarios send them, a few hundred of each at most. */
 const messages = messagesOf(
@@ -29,7 +26,8 @@ function messagesOf(files: readonly string[]): readonly Message[] {
       if (message === null || !isCoreMessage(message)) continue;
       const known = byKind.get(message.kind) ?? [];
       const isLong = message.kind === 'append-request' && message.entries.length >= 2;
-      if (known.length < sweep(200, 20) || isLong) byKind.set(message.kind, [...known, message]);
+      if (known.length < sweep(200, 20, 'long') || isLong)
+        byKind.set(message.kind, [...known, message]);
     }
   }
   return [...byKind.values()].flat();

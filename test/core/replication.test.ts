@@ -2,10 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { run } from '../dsl/helpers.ts';
-import { tier } from '../setup/tier.ts';
 
 it('overtaken acknowledgements do not multiply the requests of a leader', () => {
-  tier('slow');
   const lines = [
     'cluster of 2 with batch 1, window 100, electionTimeout 200..400, heartbeat 50',
     'campaign 0',

@@ -10,13 +10,12 @@ import { BUGS, type DesignBug } from './bugs.ts';
 import { planted } from './planted.ts';
 import { runText } from './run-text.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 /** The first run finds the bug until the generator changes. */
 const RUNS_MAX = 200;
 
-test.each(sampleOf(BUGS, 2))('$design, if it $mistake, breaks $rule', async (bug) => {
-  tier('slow');
+slow.test.each(sampleOf(BUGS, 2))('$design, if it $mistake, breaks $rule', async (bug) => {
   const faulty = await planted(bug);
   const shows = attemptsAt(bug).find((run) => run(faulty).failure?.finding?.rule === bug.rule);
   expect(shows, 'a run that breaks the rule').toBeDefined();

@@ -6,7 +6,7 @@ import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/
 import { createAdapter, type Switch } from '../../tools/designs/raft/index.ts';
 import { runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
-import { tier } from '../setup/tier.ts';
+import { full, slow } from '../setup/tier.ts';
 import { edited } from './planted.ts';
 import { runText } from './run-text.ts';
 
@@ -66,28 +66,30 @@ function polls(target: number, hops: number, when: Call['call']): Habit {
   };
 }
 
-test('votes that may come after the deadline of an RPC excuse a stall, but only if a fast disk ends it', async () => {
-  tier('slow');
-  const endWith = async (ticks: number, deadline: number) => {
-    const create = await edited('blocking+rpc', [
-      ['switches.ts', 'RPC_TIMEOUT = 2', 'RPC_TIMEOUT = 1'],
-      [
-        'election.ts',
-        'if (vote.refused',
-        `if (node.now - node.timerStartedAt > ${deadline} || vote.refused`,
-      ],
+slow.test(
+  'votes that may come after the deadline of an RPC excuse a stall, but only if a fast disk ends it',
+  async () => {
+    const endWith = async (ticks: number, deadline: number) => {
+      const create = await edited('blocking+rpc', [
+        ['switches.ts', 'RPC_TIMEOUT = 2', 'RPC_TIMEOUT = 1'],
+        [
+          'election.ts',
+          'if (vote.refused',
+          `if (node.now - node.timerStartedAt > ${deadline} || vote.refused`,
+        ],
+      ]);
+      const text = `cluster of 2 with preVote off\nset disk.latency to ${ticks}..${ticks}`;
+      const raft = new Adapter(() => connectionTo(create));
+      const { verdict, gaps = [] } = runTest(parseFile('a.raft', text).tests[0], { raft });
+      return [verdict, gaps.some(({ code }) => code === 'convergence/slow-messages')];
+    };
+    expect([await endWith(2, 5), await endWith(2, 0), await endWith(0, 0)]).toEqual([
+      ['passed', true],
+      ['stalled', false],
+      ['stalled', false],
     ]);
-    const text = `cluster of 2 with preVote off\nset disk.latency to ${ticks}..${ticks}`;
-    const raft = new Adapter(() => connectionTo(create));
-    const { verdict, gaps = [] } = runTest(parseFile('a.raft', text).tests[0], { raft });
-    return [verdict, gaps.some(({ code }) => code === 'convergence/slow-messages')];
-  };
-  expect([await endWith(2, 5), await endWith(2, 0), await endWith(0, 0)]).toEqual([
-    ['passed', true],
-    ['stalled', false],
-    ['stalled', false],
-  ]);
-});
+  },
+);
 
 describe('`time out`', () => {
   test('goes on past messages that ask for no vote', () => {
@@ -122,15 +124,13 @@ describe('`settle`', () => {
     ]);
   });
 
-  test('does the same if the leader answers the polls', () => {
-    tier('full');
+  full.test('does the same if the leader answers the polls', () => {
     const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
     const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
     expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('gave up')]);
   });
 
-  test('does not blame nodes for the requests of clients', () => {
-    tier('full');
+  full.test('does not blame nodes for the requests of clients', () => {
     const lines = `edition 0.6; ${LED}; repeat 2000 times; client 1 sends a; end; settle`;
     const { verdict, failure } = run(lines, usual, [], { trace: false });
     expect([verdict, failure?.property, failure?.statement]).toEqual([
@@ -172,8 +172,7 @@ describe('a request without an answer', () => {
     ]);
   });
 
-  test('is an outcome after the recovery', () => {
-    tier('slow');
+  slow.test('is an outcome after the recovery', () => {
     const { finding, evidence } = run(READ, keepsRead, [], { failOn: 'outcome' }).failure ?? {};
     expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'outcome']);
   });
@@ -194,8 +193,7 @@ describe('a node that stops', () => {
     expect(endOf(run(lines, stopsAtSecondEntry, ['tells-removed']))).toBe('passed');
   });
 
-  test('counts as rejecting clients after its removal, but a crashed node does not', () => {
-    tier('slow');
+  slow.test('counts as rejecting clients after its removal, but a crashed node does not', () => {
     const asks = 'expect error not-leader: client 1 sends a to 2 without redirects';
     const endAfter = (lines: string) =>
       endOf(
@@ -241,28 +239,29 @@ test('a removed leader that its host has stopped starts with the commit index th
 const RESTORES_MEMBERS = `if (entry.kind === 'configuration') entry.members ??= JSON.parse(entry.data);
   const { index, members } = entry, data = '[]';`;
 
-describe('a removed leader that forgets its commit index, and is the first to time out', () => {
-  const edits = [
-    ['node.ts', 'Math.min(start.commit, this.log.last.index)', '0'],
-    ['node.ts', '(most - least + 1));', '(most - least + 1)) + 2 * this.id * least;'],
-    // Only the data of a configuration entry survives a restart, so the members are stored there.
-    ['requests.ts', 'JSON.stringify(retired)', 'JSON.stringify(members)'],
-    ['log.ts', 'const { index, members, data } = entry;', RESTORES_MEMBERS],
-  ] as const;
-  const outcomeIn = async (edition: string) =>
-    runText(
-      await edited('keeps-leading+members-on-apply', edits),
-      `edition ${edition}\ncluster of 2\nelect 0\nremove 0\ntick 100`,
-    );
+slow.describe(
+  'a removed leader that forgets its commit index, and is the first to time out',
+  () => {
+    const edits = [
+      ['node.ts', 'Math.min(start.commit, this.log.last.index)', '0'],
+      ['node.ts', '(most - least + 1));', '(most - least + 1)) + 2 * this.id * least;'],
+      // Only the data of a configuration entry survives a restart, so the members are stored there.
+      ['requests.ts', 'JSON.stringify(retired)', 'JSON.stringify(members)'],
+      ['log.ts', 'const { index, members, data } = entry;', RESTORES_MEMBERS],
+    ] as const;
+    const outcomeIn = async (edition: string) =>
+      runText(
+        await edited('keeps-leading+members-on-apply', edits),
+        `edition ${edition}\ncluster of 2\nelect 0\nremove 0\ntick 100`,
+      );
 
-  test('is left to lead until the successor knows of the removal', async () => {
-    tier('slow');
-    expect((await outcomeIn('0.9')).verdict).toBe('passed');
-  });
+    test('is left to lead until the successor knows of the removal', async () => {
+      expect((await outcomeIn('0.9')).verdict).toBe('passed');
+    });
 
-  test('stalls in an older edition, and the report names the host', async () => {
-    tier('slow');
-    const { failure } = await outcomeIn('0.8');
-    expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'stopped-again', nodes: [0] });
-  });
-});
+    test('stalls in an older edition, and the report names the host', async () => {
+      const { failure } = await outcomeIn('0.8');
+      expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'stopped-again', nodes: [0] });
+    });
+  },
+);

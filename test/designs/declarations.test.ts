@@ -1,6 +1,6 @@
 // `check-adapter` fails an adapter that declares what it does not do, and says what to declare.
 
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   type Call,
   connectionTo,
@@ -11,7 +11,7 @@ import { HelloAnswerSchema } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answering } from '../protocol/mistakes.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 type Value = string | number | boolean | undefined;
 
@@ -56,9 +56,8 @@ test('every field that can be declared is tested', () => {
   expect(Object.keys(TRUTHS).sort()).toEqual(fields.sort());
 });
 
-describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
+slow.describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
   test.each(sampleOf(Object.entries(truths), 1))('of %s is %s', (design, truth) => {
-    tier('slow');
     const advice =
       truth === undefined
         ? `leave out \`${name}\``
@@ -75,13 +74,12 @@ describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
   });
 });
 
-test.each([
+slow.test.each([
   ['rpc', 'contract.rpcTimeout', 1, 2],
   ['rpc', 'contract.rpcTimeout', 10, 2],
   ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 10, 5],
   ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 2, 5],
 ])('%s cannot declare %s as %i', (design, name, value, truth) => {
-  tier('slow');
   expect(declaring(design, name, value).advice).toContain(`declare \`${name}: ${truth}\``);
 });
 
@@ -111,8 +109,7 @@ test.each([
   expect(result.answered).toMatchSnapshot();
 });
 
-test('the order of keys means nothing', () => {
-  tier('slow');
+slow.test('the order of keys means nothing', () => {
   let answers = 0;
   const reversed = <T extends object>(value: T): T =>
     Object.fromEntries(Object.entries(value).reverse()) as T;
@@ -124,8 +121,7 @@ test('the order of keys means nothing', () => {
   expect(results.filter(({ outcome }) => outcome !== 'passed')).toEqual([]);
 });
 
-test('an adapter for version 1 gets only the calls and fields of that version', () => {
-  tier('slow');
+slow.test('an adapter for version 1 gets only the calls and fields of that version', () => {
   const create = greeting('paper', (hello) => ({ ...hello, protocol: 1 }));
   const results = [...checkConformance(connectionTo(create))];
   const calls = results.flatMap(({ exchanges }) => exchanges.map(({ call }) => call));

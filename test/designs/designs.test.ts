@@ -5,10 +5,9 @@ import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
 import { runText } from './run-text.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
-test.each(sampleOf(DESIGNS, 1))('%s passes check-adapter and a random run', (design) => {
-  tier('slow');
+slow.test.each(sampleOf(DESIGNS, 1))('%s passes check-adapter and a random run', (design) => {
   const create = () => createDesign(design);
   expect(failedConformanceChecks(create)).toEqual([]);
   const { verdict, failure } = randomRun(create, `${design}-0`, { ticks: 150 }).result;

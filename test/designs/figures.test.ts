@@ -6,17 +6,16 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { loadBug, plantBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { planted } from './planted.ts';
 
 const figures = suiteTests(/figure-[78](-e)?\.raft/);
 const [figure8] = suiteTests(/figure-8\.raft/);
 const bug = loadBug('fixtures/bugs/commit-old-term-by-count');
 
-test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'])(
+slow.test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'])(
   'the figures pass on %s',
   (design) => {
-    tier('slow');
     const results = runSuite(() => createDesign(design), figures);
     expect(results.map((result) => failureLine(result) ?? result.verdict)).toEqual(
       Array(3).fill('passed'),
@@ -24,12 +23,14 @@ test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'
   },
 );
 
-test('a commit of an older term fails Figure 8 in the core, and behind an adapter', async () => {
-  tier('slow');
-  const direct = (await plantBug(bug)).runTest(figure8);
-  const behind = runTest(figure8, { raft: coreAdapter(await plantInCore(bug)) });
-  for (const { failure } of [direct, behind]) expect(failure?.message).toMatch(/commit|false/);
-});
+slow.test(
+  'a commit of an older term fails Figure 8 in the core, and behind an adapter',
+  async () => {
+    const direct = (await plantBug(bug)).runTest(figure8);
+    const behind = runTest(figure8, { raft: coreAdapter(await plantInCore(bug)) });
+    for (const { failure } of [direct, behind]) expect(failure?.message).toMatch(/commit|false/);
+  },
+);
 
 test('and in a design with only the required calls', async () => {
   const create = await planted({
@@ -39,11 +40,10 @@ test('and in a design with only the required calls', async () => {
   expect(runSuite(create, [figure8])[0].failure?.message).toMatch(/commit|false/);
 });
 
-test.each([
+slow.test.each([
   ['required-calls', true],
   ['required-calls+no-no-op', false],
 ])('the report says if %s does not reach the state of Figure 8', (design, isMissed) => {
-  tier('slow');
   const [{ verdict, gaps = [] }] = runSuite(() => createDesign(design), [figure8]);
   expect(verdict).toBe('passed');
   expect(gaps.some(({ text }) => text.startsWith('Figure 8 (c) was not reached'))).toBe(isMissed);

@@ -9,7 +9,7 @@ import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/inde
 import type { Switch } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks, randomRun } from '../../tools/designs/trial.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import {
   changing,
   type Habit,
@@ -105,8 +105,7 @@ describe('a stored configuration', () => {
     expect(endWith(changing((output) => delete output.storedMembers))).toMatch(/without the/);
   });
 
-  test('may be one that no node was seen to apply, if it is committed', () => {
-    tier('slow');
+  slow.test('may be one that no node was seen to apply, if it is committed', () => {
     const startsWithLast: Habit = (inner) => (call) => {
       const output = inner(call);
       const last = call.call === 'start' && call.entries.findLast(({ kind }) => kind);
@@ -175,8 +174,7 @@ describe('a disk thread', () => {
     expect(endOf(WAITING, [hasDiskThread, forgets])).toMatch(/are not on its disk$/);
   });
 
-  test('a crash may come between a snapshot and the reset of the log', () => {
-    tier('slow');
+  slow.test('a crash may come between a snapshot and the reset of the log', () => {
     const starts: string[] = [];
     const watch: Habit = (inner, { snapshot, entries }) => {
       if (snapshot) starts.push(`${snapshot.term} ${entries.at(-1)?.term ?? 0}`);
@@ -214,18 +212,17 @@ describe('a disk thread', () => {
     expect(endOf(lines, [hasDiskThread, forgets, storesFirst])).toMatch(/log on its disk ends at/);
   });
 
-  test('passes `check-adapter`', () => {
-    tier('slow');
+  slow.test('passes `check-adapter`', () => {
     expect(failedConformanceChecks(() => libraryWith([hasDiskThread]))).toEqual([]);
   });
 
-  test.each(
-    Array.from({ length: sweep(sweep(40, 10, 'full'), 2, 'long') }, (_, seed) => `${seed}`),
-  )('passes run %s', (seed) => {
-    tier('slow');
-    const create = () => libraryWith([repeatsMembers, hasDiskThread]);
-    expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
-  });
+  slow.test.each(Array.from({ length: sweep(sweep(40, 10), 2, 'long') }, (_, seed) => `${seed}`))(
+    'passes run %s',
+    (seed) => {
+      const create = () => libraryWith([repeatsMembers, hasDiskThread]);
+      expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
+    },
+  );
 
   test('needs version 4 of the protocol', () => {
     expect(endOf(WAITING, [hasDiskThread], [], { protocol: 3 })).toMatch(
@@ -241,8 +238,7 @@ describe('a leader that lets a new node catch up first', () => {
     expect(endOf(lines, [invitesFirst], ['tells-removed'])).toBe('passed');
   });
 
-  test('passes the test in which a new node crashes', () => {
-    tier('slow');
+  slow.test('passes the test in which a new node crashes', () => {
     const text = readFileSync('scenarios/reconfiguration/add-two-remove-two.raft', 'utf8');
     expect(endOf(text, [invitesFirst])).toBe('passed');
   });

@@ -11,7 +11,7 @@ import { Shrinker } from '../../fuzz/index.ts';
 import { CannotContinue, faults, Unsupported, World } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { runCase } from '../checks/case.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { changing, type Habit, libraryWith } from './habits.ts';
 
 const LED = 'cluster of 3; elect 0; tick 5';
@@ -161,8 +161,7 @@ test('nor can a program that drives a world by itself, or a copy of that', () =>
   }
 });
 
-test('shrinking goes on past smaller tests that cannot continue, and keeps none', () => {
-  tier('slow');
+slow.test('shrinking goes on past smaller tests that cannot continue, and keeps none', () => {
   let refusals = 0;
   const counts = changing(({ refused }) => void (refusals += Number(refused === REASON)));
   // The adapter refuses to restart a node with a term above 0, and n1 has never heard of one.

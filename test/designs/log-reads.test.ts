@@ -6,7 +6,7 @@ import { createRandomPort } from '../../fuzz/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const WRITTEN = 'cluster of 3; elect 0; client 1 writes x = 5; tick until client 1 is answered';
 
@@ -49,10 +49,9 @@ test.each([
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
 
-test.each(['paper', 'like-hashicorp'])(
+slow.test.each(['paper', 'like-hashicorp'])(
   'random runs of %s read only from edition 0.9 on',
   (design) => {
-    tier('slow');
     const text = 'cluster of 3\nrun random 200 ticks with reads, writes, crashes, snapshots';
     const hasRead = (edition: EditionName): boolean => {
       const faults = new Set<string>();

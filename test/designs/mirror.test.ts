@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '../checks/case.ts';
 import { atTick, bootstraps, stopping } from '../checks/exemptions/protocol.ts';
 import { runTrial, type Trial } from '../checks/exemptions/trial.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { changing, type Habit, libraryWith } from './habits.ts';
 
 /**
@@ -14,11 +14,10 @@ async function endOf(trial: Trial): Promise<string> {
   return [...new Set((await runTrial(trial)).map(outcomeOf))].join();
 }
 
-describe('a wiped seed node', () => {
+slow.describe('a wiped seed node', () => {
   const edits = [bootstraps(0)];
 
   test('must join the old cluster', async () => {
-    tier('slow');
     const lines =
       'cluster of 3; elect 1; client 1 writes x = 1; tick until client 1 is answered; wipe 0; restart 0; add 0; tick 60; ' +
       'client 2 reads x from 0 expecting 1';
@@ -29,7 +28,6 @@ describe('a wiped seed node', () => {
   test.each(['first-entry', 'first-entry+sole-voter'])(
     'must not found its first cluster again, with %s',
     async (design) => {
-      tier('slow');
       const lines =
         'cluster of 1; tick 40; add 1; tick 20; add 2; tick 20; wipe 0; tick until one leader; tick 5; ' +
         'cut {1 2} -> 0; add 0; tick 80; client 1 sends a to 0; tick 5';
@@ -38,8 +36,7 @@ describe('a wiped seed node', () => {
   );
 });
 
-test('a removed node must not stop once it is being added again', async () => {
-  tier('slow');
+slow.test('a removed node must not stop once it is being added again', async () => {
   const removed =
     'no convergence; cluster of 3 with checkQuorum off; elect 0; tick 5; remove 2; tick 10';
   const library = stopping(2, () => atTick(40));
@@ -71,8 +68,7 @@ describe('a snapshot', () => {
   });
 });
 
-test('a key that the check has no model of hides no stale read of another key', async () => {
-  tier('slow');
+slow.test('a key that the check has no model of hides no stale read of another key', async () => {
   const readsAtOnce = changing((output, call) => {
     if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
   });

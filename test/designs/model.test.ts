@@ -6,7 +6,7 @@ import type { FaultModel, TraceEvent } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/designs/raft/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const TCP: FaultModel = { excludes: ['reordering', 'duplication', 'mixed-options'] };
 
@@ -81,8 +81,7 @@ test('the suite does not skip a test for messages that only the final recovery r
   expect([verdict, countOutOfTurn(trace)]).toEqual(['passed', 0]);
 });
 
-test('a test is not shrunk out of the model', () => {
-  tier('slow');
+slow.test('a test is not shrunk out of the model', () => {
   const sizeAfter = (model: FaultModel) => {
     const text = 'cluster of 3\ncheck 0.term is 9\n';
     const shrinker = new Shrinker(language, text, { raft: libraryWith(model), budgetRuns: 15 });
@@ -103,8 +102,7 @@ test('random clusters have a listed size and equal options', () => {
   expect(texts).not.toMatch(/^set \d/m);
 });
 
-test('random runs stay within the model, say so, and replay', () => {
-  tier('slow');
+slow.test('random runs stay within the model, say so, and replay', () => {
   const raft = libraryWith(TCP);
   for (let seed = 1; seed <= sweep(60, 2); seed++) {
     const overrides = { ticks: 60, nodes: 3 };
@@ -132,16 +130,20 @@ test.each([
   expect([verdictWith({ excludes: [fault] }), verdictWith(TCP)]).toEqual(['skipped', 'passed']);
 });
 
-test('with only network faults left, random runs name no others, and end without a write', () => {
-  tier('slow');
-  const raft = libraryWith({ excludes: ['disk-faults', 'timing-faults', 'crashes', 'clients'] });
-  for (let seed = 0; seed < 4; seed += 1) {
-    const spec = { seed: `${seed}`, overrides: { ticks: 25, nodes: 3 }, edition: '0.7' } as const;
-    const random = new RandomRun({ ...spec, profile: 'everything' }, { raft, trace: true });
-    while (!random.advance(1000)) continue;
-    const { verdict, trace = [] } = random.result();
-    expect(random.planText()).not.toMatch(/^(disk|crash|pause|clock|client)|^set .*latency/m);
-    const asks = trace.map(({ message }) => message?.kind === 'client-request' && message.ask.kind);
-    expect([verdict, asks.includes('command')]).toEqual(['passed', false]);
-  }
-});
+slow.test(
+  'with only network faults left, random runs name no others, and end without a write',
+  () => {
+    const raft = libraryWith({ excludes: ['disk-faults', 'timing-faults', 'crashes', 'clients'] });
+    for (let seed = 0; seed < 4; seed += 1) {
+      const spec = { seed: `${seed}`, overrides: { ticks: 25, nodes: 3 }, edition: '0.7' } as const;
+      const random = new RandomRun({ ...spec, profile: 'everything' }, { raft, trace: true });
+      while (!random.advance(1000)) continue;
+      const { verdict, trace = [] } = random.result();
+      expect(random.planText()).not.toMatch(/^(disk|crash|pause|clock|client)|^set .*latency/m);
+      const asks = trace.map(
+        ({ message }) => message?.kind === 'client-request' && message.ask.kind,
+      );
+      expect([verdict, asks.includes('command')]).toEqual(['passed', false]);
+    }
+  },
+);

@@ -7,11 +7,8 @@ import { before, commitsUnless } from '../checks/exemptions/progress/edits.ts';
 import { readBehindBacklog } from '../checks/exemptions/progress/log-reads.ts';
 import { runTrial } from '../checks/exemptions/trial.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
 import type { Edit } from './planted.ts';
 import { SENDS_ON_HEARTBEATS } from './slow-leader.ts';
-
-tier('slow');
 
 const writes = (count: number): string =>
   `repeat ${count} times; client 1 writes x = 1; end; tick until 1.commitIndex > ${count} within 5000`;
@@ -21,7 +18,7 @@ const behindBy = (count: number): string =>
 const onHeartbeat = (code: string): Edit => before('replication.ts', 'leader.heartbeatAt =', code);
 const NO_OP = "node.appendNew({ kind: 'no-op' });";
 
-describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1'], 'full'))(
+describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
   'in edition %s',
   (edition) => {
     async function outcome(design: string, lines: string, ...edits: Edit[]): Promise<string> {

@@ -7,10 +7,7 @@ import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
 import { edited } from './planted.ts';
-
-tier('slow');
 
 /** Each requirement, and the test of it that needs no more than changes of one voter. */
 const REQUIRED = {
@@ -48,7 +45,7 @@ function offering(create: () => Answerer, can: HelloAnswer['can']): () => Answer
 const ALL = [...Object.values(REQUIRED), DEADLOCK];
 /** `required-calls` cannot change members. */
 const CHANGING = DESIGNS.filter((design) => design !== 'required-calls');
-const MANY = sampleOf(CHANGING, Math.ceil(CHANGING.length / 4), 'full');
+const MANY = sampleOf(CHANGING, Math.ceil(CHANGING.length / 4));
 
 test.each(sweep(MANY, ['like-microraft'], 'long'))('they pass on %s', (design) => {
   expectToPass(() => createDesign(design), ALL);

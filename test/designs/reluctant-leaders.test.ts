@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { failedConformanceChecks } from '../../tools/designs/trial.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { planted } from './planted.ts';
 import { runText } from './run-text.ts';
 
@@ -44,10 +44,12 @@ function waitsForContact(): Answerer {
   };
 }
 
-test('`check-adapter` lets a leader refuse commands until it has heard from its followers', () => {
-  tier('slow');
-  expect(failedConformanceChecks(waitsForContact)).toEqual([]);
-});
+slow.test(
+  '`check-adapter` lets a leader refuse commands until it has heard from its followers',
+  () => {
+    expect(failedConformanceChecks(waitsForContact)).toEqual([]);
+  },
+);
 
 test('a target that is ordered to campaign before it has the log may decline', async () => {
   const hasty = await planted({

@@ -10,7 +10,7 @@ const all = suiteTests();
 
 test.each(DESIGNS)('%s', (design) => {
   const share = all.filter((_, at) => DESIGNS[at % DESIGNS.length] === design);
-  const tests = sweep(all, share, 'full');
+  const tests = sweep(all, share);
   const results = runSuite(() => createDesign(design), tests);
   expect(results.flatMap((result) => failureLine(result) ?? [])).toEqual([]);
   const passed = results.filter(({ verdict }) => verdict === 'passed');

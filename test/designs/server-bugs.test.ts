@@ -7,10 +7,7 @@ import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { outcomeOf } from '../checks/case.ts';
 import { type Habit, server } from '../checks/servers.ts';
-import { tier } from '../setup/tier.ts';
 import { type Edit, edited } from './planted.ts';
-
-tier('slow');
 
 function findings(create: () => Answerer, file: string): string[] {
   return runSuite(create, suiteTests(new RegExp(file)).map(inSuite))

@@ -3,11 +3,8 @@
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
-import { tier } from '../setup/tier.ts';
 import { SENDS_ON_HEARTBEATS } from './slow-leader.ts';
 import { edited } from './planted.ts';
-
-tier('slow');
 
 test.each([
   ['one-by-one', 'stale-entry-behind-a-batch'],

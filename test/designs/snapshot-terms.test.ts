@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { runTest } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { suiteTests } from '../../tools/designs/suite.ts';
-import { tier } from '../setup/tier.ts';
 import { edited } from './planted.ts';
 
 const tests = suiteTests(/terms-of-both-messages|repeated-requests-restart-the-timer/);
@@ -35,7 +34,6 @@ test.each([
     name: 'a snapshot of an earlier term',
   },
 ])('the suite fails by an act if $mistake', async ({ edits, name }) => {
-  tier('slow');
   const create = await edited(
     'hobby',
     edits.map(([find, replacement]) => ['inputs.ts', find, replacement]),

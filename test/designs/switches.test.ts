@@ -7,7 +7,7 @@ import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import type { Message } from '../../tools/designs/raft/messages.ts';
 import type { Status } from '../../tools/designs/raft/outbox.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { runText } from './run-text.ts';
 
 /** An answer of a node, with its call, all its messages, and the status before and after it. */
@@ -91,8 +91,7 @@ const LACKS: Readonly<Record<string, string>> = {
   'no-timers': 'set 1.leaderTimeout to 0',
 };
 
-test.each(Object.entries(SIGNS))('%s shows its behaviour', (design, [text, isSign]) => {
-  tier('slow');
+slow.test.each(Object.entries(SIGNS))('%s shows its behaviour', (design, [text, isSign]) => {
   expect(stepsOf(design, text).some(isSign)).toBe(true);
   expect(stepsOf('paper', text).some(isSign)).toBe(false);
 });

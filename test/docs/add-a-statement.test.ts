@@ -19,9 +19,6 @@ import { parseFile } from '../../dsl/index.ts';
 import type * as Protocol from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { blocksOf } from '../../tools/docs/pages.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const copy = mkdtempSync(join(tmpdir(), 'whitewater-'));
 for (const folder of ['core', 'sim', 'dsl'])

@@ -2,7 +2,7 @@
 // nodes that n0 leads; one with the word `error` is refused and one with `fails` fails, both in the words of
 // the next `text` block; one with a file's name is a file for the blocks and commands of its page. A line
 // `…` in what is shown stands for lines that are left out. test/install runs the blocks with the word `installed`
-// or `clone`, and readme.long.ts those with the word `adapters`.
+// or `clone`, and readme.long.test.ts those with the word `adapters`.
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import { createRandomPort } from '../../fuzz/index.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
-import { tier } from '../setup/tier.ts';
+import { fast, long, slow } from '../setup/tier.ts';
 import { assertShown, commandsOf } from './transcripts.ts';
 
 const WITHIN =
@@ -123,8 +123,8 @@ for (const page of withExamples) {
         assertShown(blocks[at + 1]?.text ?? '', text);
       });
     } else if (block.language === 'raft' && !isFailing(block, blocks)) {
-      test(`${place} holds`, () => {
-        if (/^explore /m.test(block.text)) tier('slow');
+      const tier = /^explore /m.test(block.text) ? slow : fast;
+      tier.test(`${place} holds`, () => {
         expect(diagnosticsOf(page, block)).toBe('');
         for (const each of parsed(page, block).tests) {
           const { verdict, failure, golden } = runTest(each, { random: createRandomPort() });
@@ -139,8 +139,8 @@ for (const page of withExamples) {
       block.language === 'console' &&
       !['installed', 'clone', 'adapters'].includes(block.word)
     ) {
-      test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {
-        if (hasSweep) tier('long');
+      const tier = hasSweep ? long : fast;
+      tier.test.each(commandsOf(block.text))(`${place}: $command`, async (typed) => {
         if (isNpmLine(typed.command)) return;
         expect(typed.command).toMatch(/^whitewater /);
         const line = typed.command.replace(/^whitewater /, '');

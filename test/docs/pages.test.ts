@@ -7,19 +7,20 @@ import * as glossary from '../../tools/docs/glossary.ts';
 import { codeIn, numberedGuides, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
 import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
-import { tier } from '../setup/tier.ts';
+import { fast, slow } from '../setup/tier.ts';
 
-test.each(GENERATED)('%s is up to date; otherwise run `npm run docs`', async (page) => {
-  if (page.startsWith('docs/reference/')) tier('slow');
-  expect(read(page)).toBe(await generated(page));
-});
+for (const page of GENERATED) {
+  const tier = page.startsWith('docs/reference/') ? slow : fast;
+  tier.test(`${page} is up to date; otherwise run \`npm run docs\``, async () => {
+    expect(read(page)).toBe(await generated(page));
+  });
+}
 
 test.each(PICTURES)('$name is up to date; otherwise run `npm run docs`', async (picture) => {
   expect(readFileSync(`docs/pictures/${picture.name}`, 'utf8')).toBe(await drawn(picture.command));
 });
 
-test('protocol.schema.json is up to date; otherwise run `npm run docs`', async () => {
-  tier('slow');
+slow.test('protocol.schema.json is up to date; otherwise run `npm run docs`', async () => {
   expect(readFileSync('docs/protocol.schema.json', 'utf8')).toBe(await protocolSchema());
 });
 

@@ -4,10 +4,7 @@ import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, it } from 'vitest';
 import { createRandomPort } from '../../fuzz/generate/generator.ts';
-import { tier } from '../setup/tier.ts';
 import { runAll } from './helpers.ts';
-
-tier('slow');
 
 /** These restart a node while the dropped entries are still on their way to it. */
 const RACING = ['a sleeper learns members from a snapshot', 'crash upon installing a snapshot'];

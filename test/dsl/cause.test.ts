@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   type Cause,
   type CauseOptions,
@@ -16,7 +16,7 @@ import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { BUGS, cleanTwin, scenarioOf } from '../bugs/planted.ts';
 import { parse, run } from './helpers.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const CAUSES = join(import.meta.dirname, '../../fixtures/causes');
 const ELECTED = 'cluster of 3\ncampaign 0\nsettle\n';
@@ -28,12 +28,11 @@ function causeOf(failing: string | TestCase, options: CauseOptions = {}): Cause 
   return cause;
 }
 
-describe.each(readdirSync(CAUSES))('%s', (file) => {
+slow.describe.each(readdirSync(CAUSES))('%s', (file) => {
   const texts = readFileSync(join(CAUSES, file), 'utf8')
     .split(/^(?=test )/m)
     .slice(1);
   test.each(sampleOf(texts, 1).map((text) => [text.split('\n')[0], text]))('%s', (_name, text) => {
-    tier('slow');
     const lines = text.split('\n');
     const marked = lines.flatMap((line, at) => (line.endsWith('# cause') ? at + 1 : []));
     const cause = causeOf(text);
@@ -67,8 +66,7 @@ test('the steps lead from the line to the failure, and repeated events are count
   expect(divergence?.passing).toMatch(/n0/);
 });
 
-test('a leader of an old term is named as such', () => {
-  tier('slow');
+slow.test('a leader of an old term is named as such', () => {
   const text = `cluster of 3 with checkQuorum off, preVote off\ncampaign 0\nsettle\nisolate 0
     tick until 1.state is leader or 2.state is leader\ncrash leader\nheal\nclient foo\ntick 2\ncheck 0 has committed foo`;
   expect(causeOf(text).sentence).toMatchInlineSnapshot(
@@ -83,8 +81,7 @@ test('a refusal names its own line, and the operation that was in the way', () =
   expect(causeOf(`${ELECTED}transfer leadership to 0`).lines).toEqual([]);
 });
 
-test('a search that runs out of budget says what it has not tried, and blames no line', () => {
-  tier('slow');
+slow.test('a search that runs out of budget says what it has not tried, and blames no line', () => {
   const text = `${ELECTED}duplicate 5%\nclient a\nclient b\neventually leader.term is 9`;
   const cause = causeOf(text, { budget: 4_000 });
   expect(cause.sentence).toMatchInlineSnapshot(
@@ -114,7 +111,7 @@ test('of a random run, the statements that matter are named', () => {
   expect(plan.join()).toContain('crash');
 });
 
-describe('with a planted bug', () => {
+slow.describe('with a planted bug', () => {
   const plantedCause = async (id: string): Promise<Cause | undefined> => {
     const engine = await plantBug(loadBug(join(BUGS, id)));
     const [item] = parse(cleanTwin(scenarioOf(id))).tests;
@@ -123,7 +120,6 @@ describe('with a planted bug', () => {
   };
 
   test('the first wrong decision is named', async () => {
-    tier('slow');
     const divergence = (await plantedCause('up-to-date-uses-wrong-term'))?.reference?.divergence;
     expect(divergence?.failing).toMatchInlineSnapshot(`"n0 votes for n2 in term 2"`);
     expect(divergence?.passing).toMatchInlineSnapshot(
@@ -132,7 +128,6 @@ describe('with a planted bug', () => {
   });
 
   test('the steps to a wrong answer end with that answer', async () => {
-    tier('slow');
     const cause = await plantedCause('uncommitted-visible');
     expect(cause?.steps.at(-1)?.text).toMatchInlineSnapshot(
       `"n0 answers c2.1: the value is 1 as of entry 1"`,

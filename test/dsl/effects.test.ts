@@ -8,7 +8,7 @@ import { runScenario, type ScenarioOptions } from '../../index.ts';
 import { faults } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse } from './helpers.ts';
 
 const LED = 'cluster of 3; elect 0; client a; tick until all has applied a';
@@ -26,7 +26,7 @@ function run(edition: string, lines: string, options: ScenarioOptions = {}) {
 const notesOn = (line: string, { notes }: ReturnType<typeof run>) =>
   notes.filter((note) => note.includes(`: \`${line}\` `));
 
-test.each([
+slow.test.each([
   ['isolate 2', 'heal; cut 0 -> 2; tick 9', 'tick 9'],
   ['partition 2', 'heal', 'tick 9'],
   ['cut 1 -> 2', 'cut 0 -> 2; tick 5', 'campaign 1; settle'],
@@ -57,7 +57,6 @@ test.each([
   ['corrupt 1 vote', WRITE, 'crash 1; restart 1'],
   ['disk 1 loses 1 entry', 'tick 9', 'crash 1; restart 1'],
 ])('`%s` gets a note before `%s`, but not before `%s`', (fault, idle, effective) => {
-  tier('slow');
   for (const edition of ['0.8', '0.9']) {
     const result = run(edition, `${fault}; ${idle}`);
     expect(notesOn(fault, result)).toEqual([expect.stringContaining('never took effect')]);
@@ -67,8 +66,7 @@ test.each([
   }
 });
 
-test('an idle fault fails a strict run only from edition 0.9 on', () => {
-  tier('slow');
+slow.test('an idle fault fails a strict run only from edition 0.9 on', () => {
   const torn = 'crash 1 with torn tail';
   const verdict = (edition: string, lines: string) => run(edition, lines, { strict: true }).verdict;
   expect(notesOn(torn, run('0.8', torn))).toHaveLength(1);
@@ -90,7 +88,7 @@ test('the compiler asks a fault for its effect', () => {
 
 const JOIN = 'add 3; tick 20; transfer leadership to 3; tick 20';
 
-test.each([
+slow.test.each([
   ['isolate 2', JOIN, 'add 3; tick 5'],
   ['isolate 2', `${JOIN}; client b; tick 9; check 2 has not b`, `tick 5; heal; ${JOIN}`],
   ['partition 2', JOIN, 'add 3; heal 3; tick 20; transfer leadership to 3; tick 20'],
@@ -99,7 +97,6 @@ test.each([
   ['disk all slow 1', JOIN, `${WRITE}; disk all works; ${JOIN}`],
   ['disk 1 fails next snapshot load', 'compact 1; crash 1; restart 1', 'crash 1; restart 1'],
 ])('an older edition says that `%s` does less before `%s`', (fault, matters, harmless) => {
-  tier('slow');
   const notes = (edition: string, lines: string) =>
     notesOn(fault, run(edition, `${fault}; ${lines}`)).filter((note) => note.includes('edition'));
   expect(notes('0.8', matters)).toHaveLength(1);
@@ -115,8 +112,7 @@ test.each([
   expect(run(edition, `set snapshot.keep to ${keep}; compact 0`).notes).toEqual(notes);
 });
 
-test('a load says that it overwrites a key of the test', () => {
-  tier('slow');
+slow.test('a load says that it overwrites a key of the test', () => {
   const load = 'keep 3 clients busy';
   const using = (key: string) =>
     run('0.9', `${load}; client 1 writes ${key} = 5; tick 20; client 1 reads ${key} expecting 5`);
@@ -143,8 +139,7 @@ describe('a storage error at a start', () => {
     return { adapter: new Adapter(() => connectionTo(create)) };
   }
 
-  test.each([BEFORE, STOPPED])('fires once after `%s`', (lines) => {
-    tier('slow');
+  slow.test.each([BEFORE, STOPPED])('fires once after `%s`', (lines) => {
     const raised = [{ access: 'load' }];
     const stops = [{ stopped: 'no snapshot' }, { stopped: 'no snapshot', raised }];
     for (const options of [{}, ...stops.map((failed) => behind(['start-errors'], failed))])

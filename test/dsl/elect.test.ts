@@ -6,7 +6,7 @@ import { createCluster, runScenario } from '../../index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const SEEDS = Array.from({ length: Number(process.env.ELECT_SEEDS ?? 1) }, (_, at) => `${at + 1}`);
 const testOf = (lines: string) => parseFile('a', lines.replaceAll('; ', '\n')).tests[0];
@@ -22,10 +22,9 @@ const TURNS =
   'elect 1; check 1.state is leader; client a; tick 2; elect 0; check 0.state is leader; ' +
   'crash 2; client b; tick until 0 has committed b; restart 2; elect 2; tick 40; check 2.state is leader';
 
-test.each([...sampleOf(DESIGNS, 4), 'no-timers+always-pre-vote+always-check-quorum'])(
+slow.test.each([...sampleOf(DESIGNS, 4), 'no-timers+always-pre-vote+always-check-quorum'])(
   'each node is elected in turn: %s',
   (design) => {
-    tier('slow');
     for (const seed of SEEDS) {
       const { verdict, failure } = run(`cluster of 3; ${TURNS}`, design, seed);
       expect([verdict, failure?.message], `seed ${seed}`).toEqual(['passed', undefined]);

@@ -1,10 +1,7 @@
 // Ten thousand texts: half of them are random characters, and half are damaged files.
 
 import { expect, it } from 'vitest';
-import { tier } from '../setup/tier.ts';
 import { exercise, mutation, noise } from './garbage.ts';
-
-tier('full');
 
 const TEXTS = 5_000;
 

@@ -1,21 +1,19 @@
 // Random characters and damaged files crash neither the parser nor the interpreter, and large input
-// is refused early. `garbage.long.ts` tries thousands of texts.
+// is refused early. `garbage.full.test.ts` tries thousands of texts.
 
 import { describe, expect, it } from 'vitest';
 import { parseFile } from '../../dsl/index.ts';
 import { exercise, mutation, noise } from './garbage.ts';
 import { NO_FILES } from './helpers.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { full, slow } from '../setup/tier.ts';
 
-describe('garbage', () => {
+slow.describe('garbage', () => {
   it('made of random characters is refused with a message', () => {
-    tier('slow');
     for (let seed = 0; seed < 20; seed += 1) exercise(noise(seed), `noise ${seed}`);
   });
 
   it('made of damaged files is refused or runs', () => {
-    tier('slow');
     let ran = 0;
     for (let seed = 0; seed < 20; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
     expect(ran).toBeGreaterThan(3);
@@ -32,8 +30,7 @@ describe('huge input', () => {
     );
   });
 
-  it('on one line is read or refused without deep recursion', () => {
-    tier('full');
+  full.it('on one line is read or refused without deep recursion', () => {
     expect(within(`cluster of 3\nclient ${'x-'.repeat(1_000_000)}`)[0]).toMatchInlineSnapshot(
       `"line 2 has 2,000,007 characters; at most 100,000 are read"`,
     );
@@ -47,8 +44,7 @@ describe('huge input', () => {
     expect(within(`cluster of 3\ncheck ${'one leader and '.repeat(6_000)}no leader`)).toEqual([]);
   });
 
-  it('with many errors is not read to the end', () => {
-    tier('full');
+  full.it('with many errors is not read to the end', () => {
     const messages = within('what is this {\n'.repeat(sweep(600_000, 6_000)));
     expect(messages).toHaveLength(201);
     expect(messages.at(-1)).toMatchInlineSnapshot(
@@ -56,8 +52,7 @@ describe('huge input', () => {
     );
   });
 
-  it('with many blocks, definitions and tests is read in time', () => {
-    tier('slow');
+  slow.it('with many blocks, definitions and tests is read in time', () => {
     const many = sweep(20_000, 1_000);
     expect(within(`cluster of 3\n${'repeat 1 times\n'.repeat(5 * many)}`)[0]).toContain('no `end`');
     expect(within('define a\nend\ncluster of 1\n'.repeat(many))).toEqual([]);

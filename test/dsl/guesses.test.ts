@@ -5,9 +5,6 @@ import { expect, it } from 'vitest';
 import { fateOfLine, GUESSED_LINES } from './guessed-lines.ts';
 import { fateOf } from './guesses.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const FOLDER = 'fixtures/guesses';
 
@@ -15,9 +12,9 @@ it.each(
   sampleOf(
     readdirSync(FOLDER).filter((name) => name.startsWith('round')),
     1,
+    'long',
   ),
 )('%s', async (round) => {
-  tier('slow');
   const fates = readdirSync(`${FOLDER}/${round}`)
     .filter((name) => name.endsWith('.raft'))
     .map((name) => `${name}: ${fateOf(readFileSync(`${FOLDER}/${round}/${name}`, 'utf8'))}\n`);

@@ -8,7 +8,7 @@ import { checkConformance } from '../../sim/protocol/conformance/index.ts';
 import { canLeave } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { NO_FILES, run } from './helpers.ts';
 
 const LED = 'cluster of 3\nelect 0\nclient a\ntick until all has applied a\n';
@@ -191,8 +191,7 @@ describe('settings', () => {
     ).toThrowErrorMatchingSnapshot();
   });
 
-  test('vary in random runs of edition 0.6 only, and are in their recordings', () => {
-    tier('slow');
+  slow.test('vary in random runs of edition 0.6 only, and are in their recordings', () => {
     const { raft } = twisted({ settings });
     const runsOf = (edition: '0.5' | '0.6') =>
       ['1', '2', '3', '4', '5', '6'].map((seed) => {
@@ -207,8 +206,7 @@ describe('settings', () => {
     for (const { text, hash } of varied) expect(run(text, { raft }).hash).toBe(hash);
   });
 
-  test('keep their usual value in random runs if they are scripted', () => {
-    tier('slow');
+  slow.test('keep their usual value in random runs if they are scripted', () => {
     const { raft, calls } = twisted({ settings: [{ ...settings[1], scripted: true }] });
     for (const seed of ['1', '2', '3', '4', '5', '6']) {
       const spec = { seed, profile: 'clients', overrides: { ticks: 5 }, edition: '0.6' } as const;
@@ -219,8 +217,7 @@ describe('settings', () => {
   });
 });
 
-test('a random run goes on after a `configure` that is refused', () => {
-  tier('slow');
+slow.test('a random run goes on after a `configure` that is refused', () => {
   const { raft, calls } = twisted({}, (call, answer) =>
     call.call === 'configure' ? { refused: 'not now' } : answer(call),
   );

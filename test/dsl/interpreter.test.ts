@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { runTest, TestRun } from '../../dsl/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse, run, runAll, runWithBrokenTimers } from './helpers.ts';
 
 const ELECTED = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
@@ -329,8 +329,7 @@ describe('a test run', () => {
     expect(whole.verdict).toBe('passed');
   });
 
-  it('continues in the same way from a copy made anywhere', () => {
-    tier('slow');
+  slow.it('continues in the same way from a copy made anywhere', () => {
     const test = parse(text).tests[0];
     const whole = runTest(test);
     for (const ticks of [1, 4, 11, 26, 38]) {

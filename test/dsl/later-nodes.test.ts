@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { TestRun } from '../../dsl/index.ts';
 import { linkKey, type World } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse, problems, run } from './helpers.ts';
 
 const text = (edition: string, lines: string): string =>
@@ -22,7 +22,7 @@ function worldAfter(edition: string, lines: string): World {
 
 const JOIN = 'attach 3 to 0; attach 4 to 0';
 
-test.each<[string, string, (world: World) => boolean]>([
+slow.test.each<[string, string, (world: World) => boolean]>([
   ['isolate 2 for 9', 'heal 2', ({ network }) => network.isCut(4, 2)],
   ['isolate all for 9', 'heal all', ({ network }) => network.isCut(3, 4)],
   ['partition 2 for 9', 'partition 1', ({ network }) => network.isCut(2, 4)],
@@ -56,7 +56,6 @@ test.each<[string, string, (world: World) => boolean]>([
   ['pause apply on all for 9', 'resume apply on all', ({ nodes }) => nodes[4].applier.isSlow],
   ['apply on all lags 2 for 9', 'resume apply on all', ({ nodes }) => nodes[4].applier.isSlow],
 ])('`%s` covers a later node until it ends, or until `%s`', (fault, repair, isCovered) => {
-  tier('slow');
   const after = (lines: string, edition = '0.9') => isCovered(worldAfter(edition, lines));
   expect(after(`${fault}; ${JOIN}; tick 3`)).toBe(true);
   expect(after(`check 4.state is absent; ${fault}; ${JOIN}; tick 3`)).toBe(true);

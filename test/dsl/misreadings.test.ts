@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { createCluster, runScenario } from '../../index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse, problems } from './helpers.ts';
 import { filled } from './wording-families.ts';
 import { fixed } from './wordings.ts';
@@ -11,7 +11,7 @@ const REJECTED = 'allow error not-leader: client 1 writes x = 2 to 1 without red
 const OF_ANOTHER = REJECTED.replace('client 1', 'client 2');
 const SECOND = 'elect 1; tick 5; transfer leadership to 2; _; check 2.state is leader';
 
-it.each([
+slow.it.each([
   ['never leader changes', '_; step down 0; elect 0', false],
   ['always leader is unchanged', '_; crash 0 1; tick 9', false],
   ['never a new leader is elected', '_; step down 0; elect 0', false],
@@ -37,7 +37,6 @@ it.each([
   ['check 0.preVote is not true', '_', false],
   ['check 2 is follower for 9 ticks', 'after 5 ticks: crash 2; after 5 ticks: restart 2; _', false],
 ])('`%s` in `%s`', (words, scenario, isTrue) => {
-  tier('slow');
   const old = runScenario(filled(scenario, words, '0.9').text);
   expect(old.tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'failed' : 'passed']);
   expect(old.report).toContain('this line is read as');

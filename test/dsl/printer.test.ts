@@ -7,7 +7,7 @@ import { tree } from './helpers.ts';
 import { RUNNING_LINES } from './helpers.ts';
 import { program } from './programs.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const shape = (text: string): unknown =>
   JSON.parse(
@@ -52,8 +52,7 @@ describe('the printer', () => {
     expect(shape(printed(line))).toEqual(shape(line));
   });
 
-  it('writes programs with the same meaning', () => {
-    tier('slow');
+  slow.it('writes programs with the same meaning', () => {
     fc.assert(
       fc.property(program, (text) => {
         expect(shape(printed(text))).toEqual(shape(text));

@@ -11,7 +11,7 @@ import { vocabulary } from '../../dsl/syntax/tokens.ts';
 import { EDITION_NAMES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse } from './helpers.ts';
 
 const AWKWARD = ['\n', '\r', '\t', ' ', '\u2028', '\u0085', '\ufffd', '"', '\\', '#', '$', '//'];
@@ -38,8 +38,7 @@ const value = fc.oneof(
 );
 
 describe('a recorded run', () => {
-  test('parses, and repeats the run, whatever its message, names and values', () => {
-    tier('slow');
+  slow.test('parses, and repeats the run, whatever its message, names and values', () => {
     const edition = fc.constantFrom(...EDITION_NAMES);
     const seed = text.filter((one) => one !== '');
     const parts = fc.record({ edition, message, name: text, seed, key: value, value });

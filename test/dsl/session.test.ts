@@ -11,7 +11,7 @@ import {
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const ELECT = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader';
 
@@ -70,8 +70,7 @@ describe('a session', () => {
     expectSaved(session);
   });
 
-  test('has the same hash as a file, however the text is divided', () => {
-    tier('slow');
+  slow.test('has the same hash as a file, however the text is divided', () => {
     const more = 'client foo bar\ntick 7\ncrash leader\nrun random 60 ticks\ntick 30';
     const whole = sessionWith(`${ELECT}\n${more}`);
     const piecewise = sessionWith(ELECT, {});
@@ -176,8 +175,7 @@ describe('undo', () => {
     expect(session.text).toBe(ELECT);
   });
 
-  test('can undo statements older than its copies, and those of earlier tests', () => {
-    tier('slow');
+  slow.test('can undo statements older than its copies, and those of earlier tests', () => {
     const lines = Array.from({ length: 90 }, (_, at) => (at % 9 === 4 ? 'client foo' : 'tick 3'));
     const session = sessionWith(`${ELECT}\n${lines.join('\n')}`);
     expect(undo(session, 85)).toHaveLength(85);
@@ -337,8 +335,7 @@ test('the end of a test is checked on a copy', () => {
   expect(session.status).toEqual(status);
 });
 
-test('whatever is typed, fails or is undone, the saved scenario has the same hash', () => {
-  tier('slow');
+slow.test('whatever is typed, fails or is undone, the saved scenario has the same hash', () => {
   const lines = [
     'tick 7',
     'client 1 writes x = 5',

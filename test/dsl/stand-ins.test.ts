@@ -12,7 +12,7 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { read } from '../../tools/docs/pages.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { partialAnswerer } from '../protocol/partial-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { run as runText } from './helpers.ts';
 
 type Library = () => (call: Call) => unknown;
@@ -123,7 +123,7 @@ const CASES: Case[] = [
 
 const OF_STAND_IN = /^line \d+: `.*?` (?:(?:may )?depends? on|counts|got `|was rejected with)/;
 
-test.each(
+slow.test.each(
   CASES.map(([row, library, before, line, note, near, edition]) => ({
     row,
     library,
@@ -134,7 +134,6 @@ test.each(
     edition,
   })),
 )('$row: $line', ({ library, before, line, note, near, edition }) => {
-  tier('slow');
   const notesOf = (last: string): readonly string[] => {
     const { verdict, failure, skipped, notes } = run(`${before}; ${last}`, library, edition);
     expect(verdict, failure?.message ?? skipped?.reason).toBe('passed');

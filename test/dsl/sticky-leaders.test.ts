@@ -5,9 +5,6 @@ import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import type { ExcludableFault } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { edited } from '../designs/planted.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const TAKEOVER = 'elect 0; tick 5; crash 2; elect 1';
 /** It has stickiness without check-quorum, so silence does not end a leader's term. */

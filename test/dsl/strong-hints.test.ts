@@ -5,7 +5,7 @@ import { CORE } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { runCase } from '../checks/case.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse, run } from './helpers.ts';
 import { fixed } from './wordings.ts';
 
@@ -54,8 +54,7 @@ test('the skip for `learner-caught-up` names a condition that runs', () => {
   expect(waitingFor('3 follow leader').verdict).toBe('passed');
 });
 
-test('a follower whose pre-votes are rejected is no reason to accept any leader', () => {
-  tier('slow');
+slow.test('a follower whose pre-votes are rejected is no reason to accept any leader', () => {
   const rejecting = () => {
     const answer = answerer();
     return (call: Call): unknown =>

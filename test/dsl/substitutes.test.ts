@@ -5,7 +5,7 @@ import { runScenario, type ScenarioOptions } from '../../index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse } from './helpers.ts';
 
 const WRITTEN = 'elect 0; client 1 writes x = 1; tick until all has applied "x = 1"';
@@ -144,8 +144,7 @@ describe('a stale read', () => {
   const READ = 'client 1 reads x stale from 2';
   const MISSED = 'isolate 2; client 1 writes x = 2; tick until client 1 is answered';
 
-  test('leaves a dead node only before edition 1.0', () => {
-    tier('slow');
+  slow.test('leaves a dead node only before edition 1.0', () => {
     const lines = `crash 2; ${READ} expecting 1`;
     expect(run('1.0', lines).verdict).toBe('failed');
     expect(run('1.0', lines, { plan: true }).verdict).toBe('failed');

@@ -9,7 +9,7 @@ import {
   TestRun,
 } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { parse, run } from './helpers.ts';
 
 /** A test with a settled leader n0. Semicolons separate its lines. */
@@ -26,7 +26,7 @@ function effectsOf(lines: string): readonly string[] {
     .map(({ tick, node, text }) => `${tick} ${node} ${text}`);
 }
 
-describe('a timed statement has the effect of its long form', () => {
+slow.describe('a timed statement has the effect of its long form', () => {
   it.each([
     ['crash leader', 'restart 0'],
     ['crash 0 1 with torn tail', 'restart 0 1'],
@@ -47,7 +47,6 @@ describe('a timed statement has the effect of its long form', () => {
     ['disk 1 full', 'disk 1 works'],
     ['clock 0 runs 200%', 'clock 0 runs 100%'],
   ])('%s for 20', (fault, undo) => {
-    tier('slow');
     expect(effectsOf(`${fault} for 20`)).toEqual(effectsOf(`${fault}; tick 20; ${undo}`));
   });
 
@@ -74,7 +73,6 @@ describe('a timed statement has the effect of its long form', () => {
     ],
     ['every 10 ticks: pause 1 for 4; tick 16; calm', 'tick 10; pause 1 for 4'],
   ])('%s', (timed, long) => {
-    tier('slow');
     expect(effectsOf(timed)).toEqual(effectsOf(long));
   });
 });

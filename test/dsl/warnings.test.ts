@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { runScenario, type ScenarioOptions } from '../../index.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const LED = 'cluster of 3 with 1 learners; campaign 0; settle';
 
@@ -24,7 +24,7 @@ function marked(lines: string): [statement: string, lines: string] {
 
 const lineIn = (hint = ''): string => /write `(.*?)`/.exec(hint)?.[1] ?? '';
 
-describe('a refused operation', () => {
+slow.describe('a refused operation', () => {
   it.each(
     sampleOf(
       [
@@ -57,7 +57,6 @@ describe('a refused operation', () => {
       5,
     ),
   )('fails with %s, but not in a plan or with the line of its hint: %s', (refusal, text) => {
-    tier('slow');
     const [statement, lines] = marked(text);
     const { failure } = run(lines);
     expect(failure).toMatchObject({ statement, refusal });
@@ -78,7 +77,7 @@ it.each([
 });
 
 describe('a doubt', () => {
-  it.each(
+  slow.it.each(
     sampleOf(
       [
         ['unknown-outcome', '«add 4 through 0»; tick 1; crash 0; tick 50'],
@@ -114,7 +113,6 @@ describe('a doubt', () => {
       5,
     ),
   )('of kind %s is a note, and fails a strict run: %s', (kind, text) => {
-    tier('slow');
     const [statement, lines] = marked(text);
     const result = run(lines);
     expect(result).toMatchObject({ verdict: 'passed', doubts: [{ kind, statement }] });
@@ -127,7 +125,7 @@ describe('a doubt', () => {
     expect(run(text.replace(/«.*»/, better))).toMatchObject({ verdict: 'passed', notes: [] });
   });
 
-  it.each(
+  slow.it.each(
     sampleOf(
       [
         ['no-effect', '«cut 1 <-> 2»; tick 20'],
@@ -140,7 +138,6 @@ describe('a doubt', () => {
       2,
     ),
   )('of kind %s is found by reruns: %s', (kind, text) => {
-    tier('slow');
     const [statement, lines] = marked(text);
     expect(run(lines).doubts).toBeUndefined();
     expect(run(lines, { strict: true })).toMatchObject({

@@ -10,12 +10,9 @@ import type { Reading } from '../../dsl/syntax/wordings/matcher.ts';
 import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
 import { parse, problems } from './helpers.ts';
 import { FAMILIES, type Family, filled, scenariosOf } from './wording-families.ts';
 import { fixed } from './wordings.ts';
-
-tier('slow');
 
 /** Each file defines `greet` in its own way. */
 const FILES = { read: (path: string): string => `define greet\nclient 1 sends "${path}"\nend` };

@@ -8,7 +8,7 @@ import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
 import { parse, problems, run, RUNNING_LINES } from './helpers.ts';
 import { ABOVE, fixed, WORDINGS } from './wordings.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 function formatted(text: string): string {
   const result = formatSource('test.raft', text);
@@ -160,7 +160,7 @@ it('a granted vote is an event, and a refused one is not', () => {
   );
 });
 
-describe('any mix of words', () => {
+slow.describe('any mix of words', () => {
   const known = [...WORDINGS.map(({ line }) => line), ...RUNNING_LINES].map((one) =>
     one.split(' '),
   );
@@ -184,7 +184,6 @@ describe('any mix of words', () => {
   };
 
   it('is formatted with its meaning, once and for all, or gets fixes that can be read', () => {
-    tier('slow');
     fc.assert(
       fc.property(line, (one) => {
         const text = `${ABOVE}${one}\n`;

@@ -1,12 +1,12 @@
 // Attacks on one server of the example, and on its parts. None needs an election, so none depends on
-// the speed of the machine. `attacks.long.ts` attacks a whole cluster.
+// the speed of the machine. `attacks.long.test.ts` attacks a whole cluster.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Applied } from '../../core/client/index.ts';
 import * as core from '../../core/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import {
   DEEP,
   exchange,
@@ -76,8 +76,7 @@ describe.skipIf(IS_WINDOWS)('a server', () => {
     expect(await rest(first.end(`${STATUS}\n`))).toBe('');
   });
 
-  it('keeps its folder while it is paused, but not after it is killed', async () => {
-    tier('slow');
+  slow.it('keeps its folder while it is paused, but not after it is killed', async () => {
     server.child.kill('SIGSTOP');
     expect((await start(0, folder)).output).toContain(
       'n0 does not start: another process is using',

@@ -12,7 +12,7 @@ const id = (sequence: number) => ({ client: 2 ** 40, sequence });
 const OFTEN = { snapshotEvery: 3, snapshotKeep: 1 };
 
 it('under random faults, each command takes effect once, with its own result, and reads are fresh', () => {
-  const runs = sweep(300, 5, 'full');
+  const runs = sweep(300, 5);
   let acknowledged = 0;
   for (let seed = 1; seed <= runs; seed++) acknowledged += randomRun(seed);
   expect(acknowledged).toBeGreaterThan(10 * runs);

@@ -6,7 +6,7 @@ import { crc32 } from 'node:zlib';
 import { globSync } from 'tinyglobby';
 import { describe, expect, it } from 'vitest';
 import type { StateMachine, Store, StoredRecord } from '../../core/host/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
 import { load } from './attacks.ts';
 import { home, useExample } from './built-example.ts';
@@ -88,30 +88,33 @@ describe.each([
     expect((await (await written(records)).open()).slice(-records.length)).toEqual(records);
   });
 
-  it('is refused and left alone, with a flipped bit in any byte, or cut at any length', async () => {
-    tier('slow');
-    const files = await written(records);
-    const whole = readFileSync(files.log);
-    for (const bytes of [...flipsOf(whole), ...cutsOf(whole)]) {
-      writeFileSync(files.log, bytes);
-      await files.expectRefusal();
-    }
-  });
+  slow.it(
+    'is refused and left alone, with a flipped bit in any byte, or cut at any length',
+    async () => {
+      const files = await written(records);
+      const whole = readFileSync(files.log);
+      for (const bytes of [...flipsOf(whole), ...cutsOf(whole)]) {
+        writeFileSync(files.log, bytes);
+        await files.expectRefusal();
+      }
+    },
+  );
 
-  it('from before 1.1 is refused with a flipped bit in any byte, or a cut checkpoint', async () => {
-    tier('slow');
-    const files = await withoutMark(records);
-    const whole = readFileSync(files.log);
-    const end = records[0].kind === 'checkpoint' ? whole.indexOf(10) + 1 : 0;
-    for (const bytes of [...flipsOf(whole), ...cutsOf(whole).slice(1, end)]) {
-      writeFileSync(files.log, bytes);
-      await files.expectRefusal();
-    }
-  });
+  slow.it(
+    'from before 1.1 is refused with a flipped bit in any byte, or a cut checkpoint',
+    async () => {
+      const files = await withoutMark(records);
+      const whole = readFileSync(files.log);
+      const end = records[0].kind === 'checkpoint' ? whole.indexOf(10) + 1 : 0;
+      for (const bytes of [...flipsOf(whole), ...cutsOf(whole).slice(1, end)]) {
+        writeFileSync(files.log, bytes);
+        await files.expectRefusal();
+      }
+    },
+  );
 });
 
-it('with a damaged synced length, a node has all its records or is refused', async () => {
-  tier('slow');
+slow.it('with a damaged synced length, a node has all its records or is refused', async () => {
   const files = await written();
   const whole = readFileSync(files.mark);
   for (const bytes of [...flipsOf(whole), ...cutsOf(whole)]) {
@@ -122,10 +125,9 @@ it('with a damaged synced length, a node has all its records or is refused', asy
   }
 });
 
-it.each([written, withoutMark])(
+slow.it.each([written, withoutMark])(
   'an incomplete write is moved aside, wherever it ends (%#)',
   async (make) => {
-    tier('slow');
     const records = recordsAfter('abé');
     const whole = readFileSync((await make(records)).log);
     const line = whole.subarray(whole.indexOf(10) + 1);
@@ -180,13 +182,12 @@ it('an older copy of a log is refused, even if it is longer', async () => {
   await files.expectRefusal();
 });
 
-it.each(
+slow.it.each(
   globSync('fixtures/released/*/server-data', {
     onlyDirectories: true,
     expandDirectories: false,
   }).sort(),
 )('%s opens with its list and its sessions', async (source) => {
-  tier('slow');
   const { Machine } = await load<{ Machine: new () => StateMachine }>('machine.js');
   const files = new Files();
   cpSync(source, files.cluster, { recursive: true });

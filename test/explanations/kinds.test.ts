@@ -9,7 +9,7 @@ import type { RaftFactory } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { failed, judge } from './failing-runs.ts';
 
 /** The reasons for the failure of some lines, which the oracle must agree with. */
@@ -80,8 +80,7 @@ describe.each([
   });
 });
 
-test('a follower that lost what it had acknowledged does not just lag', () => {
-  tier('slow');
+slow.test('a follower that lost what it had acknowledged does not just lag', () => {
   const text = why(
     `cluster of 3 with unsafe rejoin; ${LED}; client a b c; tick until all has committed c; wipe 2; restart 2`,
   );
@@ -120,20 +119,21 @@ test('a trace has no hints, sizes or reasons that an adapter does not give', () 
   expect(mirrored).toMatch(/refused at \d[^]*snapshot up to 3@1[^]*steps down in term 1/);
 });
 
-test('the replay of a ticket has steps and a cause, in the lines of a file that it saves', async () => {
-  tier('slow');
-  const folder = folderWith({});
-  const ticket = ticketOf('0.5.0', { seed: '1.2', profile: 'network', overrides: { ticks: 40 } });
-  const { out } = await whitewater(folder, [
-    'replay',
-    ticket,
-    '--bug',
-    resolve('fixtures/bugs/ack-append-before-fsync'),
-  ]);
-  const [, file, statement, line] = /where +(\S+):\d+[^]*passes without `(.*?)` \(line (\d+)/.exec(
-    out,
-  )!;
-  expect(readFileSync(join(folder, file), 'utf8').split('\n')[Number(line) - 1]).toBe(statement);
-  expect(out.match(/^ {2}tick \d+ /gm)!.length).toBeGreaterThan(1);
-  expect(out).not.toContain('random run:');
-});
+slow.test(
+  'the replay of a ticket has steps and a cause, in the lines of a file that it saves',
+  async () => {
+    const folder = folderWith({});
+    const ticket = ticketOf('0.5.0', { seed: '1.2', profile: 'network', overrides: { ticks: 40 } });
+    const { out } = await whitewater(folder, [
+      'replay',
+      ticket,
+      '--bug',
+      resolve('fixtures/bugs/ack-append-before-fsync'),
+    ]);
+    const [, file, statement, line] =
+      /where +(\S+):\d+[^]*passes without `(.*?)` \(line (\d+)/.exec(out)!;
+    expect(readFileSync(join(folder, file), 'utf8').split('\n')[Number(line) - 1]).toBe(statement);
+    expect(out.match(/^ {2}tick \d+ /gm)!.length).toBeGreaterThan(1);
+    expect(out).not.toContain('random run:');
+  },
+);

@@ -5,14 +5,14 @@ import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { stepsTo } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { failed, failingText, judge, sentencesOf } from './failing-runs.ts';
 import { judgeReason, judgeStep, judgeViolation } from './oracle.ts';
 import { sweep } from '../setup/sweep.ts';
 
 const javascript = (): Adapter => new Adapter(() => connectionTo(createAdapter));
 
-test.each([
+slow.test.each([
   ['the core', sweep(40, 5), undefined],
   ['the JavaScript adapter', sweep(15, 2), javascript()],
   [
@@ -21,7 +21,6 @@ test.each([
     new Adapter(() => connectionTo(() => createDesign('blocking'))),
   ],
 ])('no sentence is false with %s', (_, runs, raft) => {
-  tier('slow');
   for (let number = 0; number < runs; number++) {
     const judged = judge(failed(failingText(number), raft));
     expect(

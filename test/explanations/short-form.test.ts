@@ -13,7 +13,7 @@ import { BUGS, cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
 import { parse } from '../dsl/helpers.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 
 function failureOf(lines: string, options: RunOptions = {}): Failure {
   const [item] = parse(lines.replaceAll('; ', '\n')).tests;
@@ -41,8 +41,7 @@ test('every rule has a headline of its own', () => {
   expect(new Set(headlines).size).toBe(RULES.length);
 });
 
-test('the headline of a condition has only the parts that fail', () => {
-  tier('slow');
+slow.test('the headline of a condition has only the parts that fail', () => {
   const failure = failureOf('cluster of 1; campaign 0; settle; check one leader and 0.term is 0');
   expect(shortFormOf(failure).headline).toBe('Unexpected: n0.term is 1');
 });
@@ -147,8 +146,7 @@ test.each([
   expect(signatureOf('p', now)).toBe(`p: ${numbered}`);
 });
 
-describe('with a planted bug', () => {
-  tier('long');
+long.describe('with a planted bug', () => {
   const planted = async (id: string, text: string, options?: RunOptions): Promise<Failure> =>
     runText(await plantBug(loadBug(join(BUGS, id))), text.replaceAll('; ', '\n'), options).failure!;
 

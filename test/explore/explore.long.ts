@@ -2,10 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
-import { tier } from '../setup/tier.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
-
-tier('full');
 
 describe.each(BUGS.found)('explore $scope', ({ cluster, scope, worlds, bugs }) => {
   it.each(bugs)('finds %s, by a scenario that passes without the bug', async (id) => {

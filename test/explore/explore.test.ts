@@ -8,7 +8,7 @@ import { folderWith, hostIn, until, whitewater } from '../cli/surroundings.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { bothWays, BUGS, explored, PLAIN } from './helpers.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { full, long, slow } from '../setup/tier.ts';
 
 const TWO_LEADERS = `${PLAIN}; never 0.state is leader and 1.state is leader; explore 2 terms, partitions`;
 
@@ -29,7 +29,7 @@ describe('a search', () => {
     expect(explored(text).search.states).toBe(states);
   });
 
-  it.each(
+  slow.it.each(
     sampleOf(
       [
         `${PLAIN}; explore 1 term, partitions`,
@@ -38,32 +38,29 @@ describe('a search', () => {
         'cluster of 3; tick until one leader; client foo; tick 9; crash 1; explore 1 campaign, 1 command',
       ],
       1,
+      'long',
     ),
   )('counts the same over the core and over whole worlds: %s', (text) => {
-    tier('slow');
     const [core, worlds] = bothWays(text);
     expect(worlds.over).toBe('whole worlds');
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
   });
 
-  it('counts the same in both ways if partitions cover the node that joins', () => {
-    tier('full');
+  full.it('counts the same in both ways if partitions cover the node that joins', () => {
     const [core, worlds] = bothWays(
       'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
     );
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted' });
   });
 
-  it('counts the same if it has to forget its calls', () => {
-    tier('long');
+  long.it('counts the same if it has to forget its calls', () => {
     const text = `${PLAIN}; explore 2 terms, partitions`;
     expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
       explored(text).search.states,
     );
   });
 
-  it('leaves the test as it was if nothing breaks', () => {
-    tier('slow');
+  slow.it('leaves the test as it was if nothing breaks', () => {
     const around = (line: string) =>
       explored(`cluster of 3; tick 20; client foo; ${line}; tick 9`).result;
     const { hash, notes } = around('explore 1 campaign, 1 crash');
@@ -73,8 +70,7 @@ describe('a search', () => {
     );
   });
 
-  it('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
-    tier('long');
+  long.it('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
     const engine = await plantBug(loadBug('fixtures/bugs/commit-old-term-by-count'));
     const text = `${PLAIN}, noOp off; explore 4 terms, 2 commands, partitions, 0 interruptions`;
     const { search, result, plan } = explored(text, {}, engine);
@@ -83,8 +79,7 @@ describe('a search', () => {
     expect(explored(`${text}, 5 lines`, {}, engine).search.status).toBe('exhausted');
   });
 
-  it('lets a partition strike while a line settles', () => {
-    tier('slow');
+  slow.it('lets a partition strike while a line settles', () => {
     const text = `${PLAIN}; never 0.commitIndex is 1 and 1.votedFor is 0 and 1.lastIndex is 0; explore 1 term, 1 partition`;
     expect(explored(text).search.finding).toEqual([
       'campaign 0',
@@ -124,8 +119,7 @@ describe('a search', () => {
     );
   });
 
-  it('works behind an adapter, which does not keep the nodes of every state', () => {
-    tier('slow');
+  slow.it('works behind an adapter, which does not keep the nodes of every state', () => {
     const raft = new Adapter(() => connectionTo(createAdapter));
     expect(explored(TWO_LEADERS, { raft }).search).toMatchObject({ status: 'found', depth: 3 });
     const { search, result } = explored(`${PLAIN}; explore 1 term, 1 command, 1 crash`, { raft });
@@ -155,8 +149,7 @@ describe('a search', () => {
 });
 
 describe('the command', () => {
-  it('saves a finding that `run` repeats', async () => {
-    tier('slow');
+  slow.it('saves a finding that `run` repeats', async () => {
     const folder = folderWith({ 'a.raft': TWO_LEADERS.replaceAll('; ', '\n') });
     const { status, out } = await whitewater(folder, ['explore', 'a.raft', '--json']);
     const found = JSON.parse(out) as { file: string; hash: string };
@@ -181,8 +174,7 @@ describe('the command', () => {
     expect((await whitewater(folder, ['run', '--strict', 'a.raft'])).status).toBe(0);
   });
 
-  it('says what it has covered at its memory limit', async () => {
-    tier('long');
+  long.it('says what it has covered at its memory limit', async () => {
     const { status, out } = await whitewater(folderWith({}), [
       'explore',
       '--memory',
@@ -196,8 +188,7 @@ describe('the command', () => {
     ]);
   });
 
-  it('says what it has covered when it is interrupted', async () => {
-    tier('slow');
+  slow.it('says what it has covered when it is interrupted', async () => {
     const host = hostIn(folderWith({}));
     const ending = runCommandLine(['explore', '--scope', '3 terms, 2 commands, partitions'], host);
     await until(() => host.out.text().includes('Searching'));

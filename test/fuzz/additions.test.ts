@@ -6,7 +6,7 @@ import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const CAN = ['shutdown', 'write-errors', 'read-errors', 'late-write-errors', 'snapshot-errors'];
 const GAINS = { can: CAN, settings: [{ name: 'kept', min: 1, max: 9, usual: 1 }] };
@@ -43,8 +43,7 @@ function plansOf(raft: Adapter, edition: EditionName): string[] {
   });
 }
 
-test('an earlier edition draws no added fault, and the named edition does', () => {
-  tier('slow');
+slow.test('an earlier edition draws no added fault, and the named edition does', () => {
   const [before, unlisted, listed] = [{}, GAINS, ADDED].map(adapterWith);
   const text = (edition: string) =>
     `edition ${edition}\ncluster of 3\nrun random 200 ticks with ${KINDS}\n`;
@@ -53,8 +52,7 @@ test('an earlier edition draws no added fault, and the named edition does', () =
   expect(hashOf(listed, text('0.9'))).toBe(hashOf(unlisted, text('0.9')));
 });
 
-test('an earlier edition draws no added setting, and the named edition does', () => {
-  tier('slow');
+slow.test('an earlier edition draws no added setting, and the named edition does', () => {
   expect(plansOf(adapterWith(GAINS), '0.7').join()).toContain('setting kept');
   expect(plansOf(adapterWith(ADDED), '0.7')).toEqual(plansOf(adapterWith({}), '0.7'));
   expect(plansOf(adapterWith(ADDED), '0.9').join()).toContain('setting kept');

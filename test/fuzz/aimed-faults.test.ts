@@ -5,7 +5,7 @@ import { parseFile, printStatements, runTest, TestRun } from '../../dsl/index.ts
 import { createRandomPort } from '../../fuzz/index.ts';
 import { HOST_EVENT_KINDS, type Packet } from '../../sim/index.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 function testOf(...lines: string[]) {
   const { tests, diagnostics } = parseFile('aimed.raft', lines.join('\n'), NO_FILES);
@@ -60,11 +60,10 @@ describe('the events that the host sees', () => {
   });
 });
 
-describe('aimed faults', () => {
+slow.describe('aimed faults', () => {
   const SEEDS = [1, 2, 3, 4];
 
   it('are recorded as `when` lines that repeat the run', () => {
-    tier('slow');
     const events = SEEDS.flatMap((seed) => {
       const run = start('aimed-faults, crossed-operations', 400, seed);
       const lines = finish(run);
@@ -76,7 +75,6 @@ describe('aimed faults', () => {
   });
 
   it('go on alike in a copy that is made during a wait', () => {
-    tier('slow');
     const run = start('aimed-faults', 300, 1);
     const copies = [30, 7, 31, 13].map((ticks) => (run.advance(ticks), run.copy()));
     const lines = finish(run);
@@ -84,9 +82,8 @@ describe('aimed faults', () => {
   });
 });
 
-describe('overdue messages', () => {
+slow.describe('overdue messages', () => {
   it('arrive more than two timeouts after later ones on their link', () => {
-    tier('slow');
     const run = start('overdue-messages', 1_500, 1);
     const { world } = run.scope;
     const arrivals: { packet: Packet; tick: number }[] = [];

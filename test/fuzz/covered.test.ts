@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, recordingText, type TestCase, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { SITUATIONS } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 
 const TEXT = 'seed 4\ncluster of 3\nrun random until covered\n';
 
@@ -22,8 +22,7 @@ function run(text: string, record = false): TestRun {
   return running;
 }
 
-test('continues while new situations occur, and becomes a plan with the same hash', () => {
-  tier('long');
+long.test('continues while new situations occur, and becomes a plan with the same hash', () => {
   const first = run(TEXT, true);
   const result = first.result();
   expect(result.verdict).toBe('passed');

@@ -7,9 +7,6 @@ import { TUNINGS } from '../../fuzz/generate/tuning.ts';
 import { RandomRun } from '../../fuzz/index.ts';
 import { type EditionName, followsInvalidRequest, type World } from '../../sim/index.ts';
 import { parse } from '../dsl/helpers.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 function worldAfter(lines: string): World {
   const run = new TestRun(parse(lines.replaceAll('; ', '\n')).tests[0], { open: true });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { editedScenarios, type Neighbour, relatedRuns, SurveyRun } from '../../fuzz/index.ts';
 import { CORE } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const SCENARIO = 'cluster of 3\nelect 0\ncrash 2\nremove 1\ntick 8\nrestart 2\ntick 5\n';
 
@@ -18,23 +18,24 @@ function first(count: number, sequence: typeof editedScenarios, about = CORE.abo
   return all.map(({ text }) => text);
 }
 
-test('the edits of a scenario all differ, are the same each time, and include each kind of sibling', () => {
-  tier('slow');
-  const texts = first(120, editedScenarios);
-  expect(new Set(texts).size).toBe(120);
-  expect(first(20, editedScenarios)).toEqual(texts.slice(0, 20));
-  const wanted = [
-    'crash 2\ndemote 1\ntick 8\n',
-    'isolate 2\nremove 1\ntick 8\nrestart 2\nheal 2\n',
-    'remove 1\ntick 32\n',
-    'cluster of 2 with 1 learner\nelect 0\npromote 2\n',
-    'cluster of 4\nelect 0\ncrash {2 3}\nremove 1\n',
-  ];
-  expect(wanted.filter((lines) => !texts.some((text) => text.includes(lines)))).toEqual([]);
-});
+slow.test(
+  'the edits of a scenario all differ, are the same each time, and include each kind of sibling',
+  () => {
+    const texts = first(120, editedScenarios);
+    expect(new Set(texts).size).toBe(120);
+    expect(first(20, editedScenarios)).toEqual(texts.slice(0, 20));
+    const wanted = [
+      'crash 2\ndemote 1\ntick 8\n',
+      'isolate 2\nremove 1\ntick 8\nrestart 2\nheal 2\n',
+      'remove 1\ntick 32\n',
+      'cluster of 2 with 1 learner\nelect 0\npromote 2\n',
+      'cluster of 4\nelect 0\ncrash {2 3}\nremove 1\n',
+    ];
+    expect(wanted.filter((lines) => !texts.some((text) => text.includes(lines)))).toEqual([]);
+  },
+);
 
-test('no edit needs what the implementation lacks', () => {
-  tier('slow');
+slow.test('no edit needs what the implementation lacks', () => {
   const can = new Set([...CORE.about.can].filter((one) => one !== 'learners'));
   expect(first(60, editedScenarios, { ...CORE.about, can }).join()).not.toMatch(
     /demote|as learner/,

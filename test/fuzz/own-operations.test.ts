@@ -7,9 +7,6 @@ import { drawProfile } from '../../fuzz/generate/profile.ts';
 import { CORE, type EditionName, EDITIONS } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const KEEP = { name: 'keep', min: 2, max: 20 };
 const SCRIPTED = { name: 'scripted', scripted: true };

@@ -14,7 +14,7 @@ import { createRandomPort, RandomRun, type RunSpec, specText } from '../../fuzz/
 import type { RunOptions } from '../../dsl/index.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 function specOf(seed: string, more: Partial<RunSpec> = {}): RunSpec {
   return { seed, profile: 'everything', overrides: {}, ...more };
@@ -35,14 +35,16 @@ function resultOf(text: string, options: RunOptions = {}): TestResult {
 const SEEDS = Array.from({ length: 30 }, (_, number) => `plan.${number}`);
 
 describe('a random run', () => {
-  it.each(RANDOM_PROFILES)('with the profile %s becomes a plan with the same hash', (profile) => {
-    tier('slow');
-    for (const seed of SEEDS.slice(0, sweep(3, 1))) {
-      const { run, result } = finished(specOf(seed, { profile, overrides: { ticks: 120 } }));
-      const again = resultOf(run.planText(['a comment']));
-      expect([seed, again.hash, again.verdict]).toEqual([seed, result.hash, result.verdict]);
-    }
-  });
+  slow.it.each(RANDOM_PROFILES)(
+    'with the profile %s becomes a plan with the same hash',
+    (profile) => {
+      for (const seed of SEEDS.slice(0, sweep(3, 1))) {
+        const { run, result } = finished(specOf(seed, { profile, overrides: { ticks: 120 } }));
+        const again = resultOf(run.planText(['a comment']));
+        expect([seed, again.hash, again.verdict]).toEqual([seed, result.hash, result.verdict]);
+      }
+    },
+  );
 
   it('has the same hash with a trace, in steps of any size, and from a copy', () => {
     const overrides = { pace: 'stepwise' } as const;
@@ -148,8 +150,7 @@ describe('run random in a scenario', () => {
     expect(failure?.expected).toContain('createRandomPort()');
   });
 
-  it.each(RANDOM_FAULTS)('runs with %s alone', (name) => {
-    tier('slow');
+  slow.it.each(RANDOM_FAULTS)('runs with %s alone', (name) => {
     const text = `cluster of 3\nset snapshot.every to 4\nrun random ${sweep(150, 40)} ticks with ${name}`;
     const { tests } = parseFile('kind.raft', text, NO_FILES);
     const result = runTest(tests[0], { random: createRandomPort() });

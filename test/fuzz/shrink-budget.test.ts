@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import { allotWork, Shrinker } from '../../fuzz/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { stillAdapter } from './still-adapter.ts';
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -45,8 +45,7 @@ describe('the work of a session', () => {
 describe('the work of a bug', () => {
   const text = `cluster of 5\n${'tick 20\nclient foo\n'.repeat(20)}check 2.term is 9\n`;
 
-  it('ends the search, at the same step however it is advanced', () => {
-    tier('slow');
+  slow.it('ends the search, at the same step however it is advanced', () => {
     const [one, other] = [1, 50].map((runs) => {
       const shrinker = new Shrinker(dsl, text, { budgetWork: 20_000 });
       while (!shrinker.advance(runs)) continue;
@@ -58,8 +57,7 @@ describe('the work of a bug', () => {
     expect(best.length).toBeLessThan(text.length);
   });
 
-  it('makes one run, or confirms one, in a step', () => {
-    tier('slow');
+  slow.it('makes one run, or confirms one, in a step', () => {
     let starts = 0;
     class TestRun extends dsl.TestRun {
       constructor(...given: ConstructorParameters<typeof dsl.TestRun>) {
@@ -102,8 +100,7 @@ describe('the work of a run', () => {
     expect(meter.work).toBeLessThan(1_010);
   });
 
-  it('bounds the search for a cause, which says what it has left out', () => {
-    tier('slow');
+  slow.it('bounds the search for a cause, which says what it has left out', () => {
     const text = `cluster of 3\n${'isolate 1\ntick 30\nheal\n'.repeat(5)}check 0.term is 77\n`;
     const [test] = dsl.parseFile('test.raft', text).tests;
     const [bounded, whole] = [3_000, undefined].map(

@@ -13,9 +13,6 @@ import { answersTo, findProperty } from '../../sim/index.ts';
 import { Shrinker } from '../../fuzz/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const clean = await loadCleanEngine();
 const SEEDS = 60;

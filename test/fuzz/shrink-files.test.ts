@@ -6,7 +6,7 @@ import * as dsl from '../../dsl/index.ts';
 import { failedOn, Shrinker, type ShrinkOptions, type Shrunk } from '../../fuzz/index.ts';
 import { nameOf } from '../../sim/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { stillAdapter } from './still-adapter.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, at) => String(101 + at));
@@ -30,8 +30,7 @@ function failuresOf(text: string, options: dsl.RunOptions = {}): number {
 }
 
 describe('a shrunk file', () => {
-  it('parses in its own edition', () => {
-    tier('slow');
+  slow.it('parses in its own edition', () => {
     const { text } = shrunk(`edition 0.7
 cluster of 2
 elect 0
@@ -43,8 +42,7 @@ check 0.config is not {2}
     expect(dsl.runTest(testIn(text)).failure?.statement).toMatch(/^check 0\.config is not/);
   });
 
-  it('parses with any message, name and value, and keeps them', () => {
-    tier('slow');
+  slow.it('parses with any message, name and value, and keeps them', () => {
     const pieces = ['\n', '\r', '\r\n', '\u2028', '\0', '\x1b[0m', '#', '"', '\\', ' ', '\ud800'];
     const words = ['# Failed on x', 'seed 2', 'crash 0', '$a', '//', '> a', '\ufffd'.repeat(200)];
     const foreign = fc
@@ -104,10 +102,9 @@ describe('the same bug', () => {
     expect([statements, failure?.finding?.site]).toEqual([2, 'campaign']);
   });
 
-  it.each([{ function: 'early' }, { line: 2 }])(
+  slow.it.each([{ function: 'early' }, { line: 2 }])(
     'is not a panic with the same words at %j',
     (early) => {
-      tier('slow');
       const ticked = new Set<number>();
       const raft = stillAdapter((call) => {
         if (call.call === 'tick') for (const node of call.nodes) ticked.add(node);
@@ -124,9 +121,8 @@ describe('the same bug', () => {
   );
 });
 
-describe('luck', () => {
+slow.describe('luck', () => {
   it('in an election becomes a line', () => {
-    tier('slow');
     const text = 'cluster of 5\ntick 40\nnever 1.state is leader\ntick\n';
     expect(failuresOf(text)).toBeLessThan(10);
     const seed = SEEDS.find((one) => dsl.runTest(testIn(text), { seed: one }).failure) ?? '';
@@ -136,7 +132,6 @@ describe('luck', () => {
   });
 
   it('that no line can replace is tried again and again', () => {
-    tier('slow');
     const seeds = new Map<number, number>();
     const raft = stillAdapter((call) => {
       if (call.call === 'start') seeds.set(call.node, call.seed);

@@ -3,10 +3,8 @@
 import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import { Shrinker } from '../../fuzz/index.ts';
-import { tier } from '../setup/tier.ts';
 
 it('keeps the leader and the members of the last lines, under new numbers', () => {
-  tier('slow');
   const text = [
     'cluster of 4 with unsafe rejoin',
     'elect 3',

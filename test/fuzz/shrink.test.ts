@@ -11,7 +11,7 @@ import { simplerTexts } from '../../fuzz/shrink/simpler-texts.ts';
 import { answersTo, findProperty, type PropertyId } from '../../sim/index.ts';
 import { BUGS, scenarioOf } from '../bugs/planted.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { full, slow } from '../setup/tier.ts';
 import { linesWith } from '../excerpts.ts';
 
 const clean = { ...language, ...fuzz };
@@ -122,16 +122,14 @@ describe('a random run', async () => {
     }
   });
 
-  it('has the same result however its runs are divided', () => {
-    tier('full');
+  full.it('has the same result however its runs are divided', () => {
     const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: BUDGET });
     // Looking at the result so far changes nothing either.
     while (!other.advance(37)) expect(other.progress.statements).toBe(other.best.statements);
     expect(other.best).toEqual(best);
   });
 
-  it('has a result that fails at any time', () => {
-    tier('slow');
+  slow.it('has a result that fails at any time', () => {
     const shrinker = new Shrinker(engine, RANDOM_RUN, options);
     let statements = statementsOf(RANDOM_RUN).length;
     for (let round = 0; round < sweep(12, 4); round += 1) {
@@ -145,7 +143,7 @@ describe('a random run', async () => {
   });
 });
 
-describe('randomness', () => {
+full.describe('randomness', () => {
   const text = `plan
 seed 5
 cluster of 3 with batch 1, window 1
@@ -162,7 +160,6 @@ tick to 190
 `;
 
   it('is replaced by the one drop that matters', async () => {
-    tier('full');
     const { engine, property } = await planted('inflight-quota-leak');
     const { best } = shrunk(engine, text, {
       property,
@@ -194,10 +191,9 @@ describe('simpler texts of a line', () => {
 describe('a budget', () => {
   const text = 'cluster of 5\ntick 40\nclient foo\ntick 20\ncrash 3\ntick 20\ncheck 2.term is 9\n';
 
-  it.each([1, 7, 30])(
+  slow.it.each([1, 7, 30])(
     'of %i runs is not exceeded, and the result is marked as incomplete',
     (budgetRuns) => {
-      tier('slow');
       const shrinker = new Shrinker(language, text, { budgetRuns });
       while (!shrinker.advance(3)) continue;
       expect(shrinker.progress.runs).toBe(budgetRuns);
@@ -215,8 +211,7 @@ describe('a budget', () => {
   });
 
   // The shrinker is complete only after a sweep over thousands of random changes.
-  it('that is large enough leads to a complete result', () => {
-    tier('full');
+  full.it('that is large enough leads to a complete result', () => {
     const small = 'cluster of 2\ntick 40\ncheck 1.term is 9\n';
     const shrinker = new Shrinker(language, small, { budgetRuns: 5_000 });
     while (!shrinker.advance(100)) continue;
@@ -226,8 +221,7 @@ describe('a budget', () => {
 });
 
 describe('a failed check', () => {
-  it('stays the statement that fails', () => {
-    tier('full');
+  full.it('stays the statement that fails', () => {
     const text = `cluster of 5
 tick 40
 client 1 writes x = 5
@@ -245,8 +239,7 @@ tick 30
     );
   });
 
-  it('keeps its reason', () => {
-    tier('full');
+  full.it('keeps its reason', () => {
     const text = `cluster of 5
 set 0.leaderTimeout to 0
 tick until 0.state is leader
@@ -272,8 +265,7 @@ check one leader
 `);
   });
 
-  it('does not fail because nothing has been written yet', () => {
-    tier('full');
+  full.it('does not fail because nothing has been written yet', () => {
     const text = `cluster of 3
 tick 40
 client 1 writes x = 1
@@ -289,10 +281,9 @@ check 2.term is 50
     expect(best.text).toMatch(/^client \d writes x = /m);
   });
 
-  it.each(['tick until 0.term is 9 within 30', 'eventually 0.term is 9 within 30'])(
+  slow.it.each(['tick until 0.term is 9 within 30', 'eventually 0.term is 9 within 30'])(
     'keeps its words: %s',
     (wait) => {
-      tier('slow');
       const text = `cluster of 3\ntick 40\nclient 1 writes x = 1\n${wait}\n`;
       const { best } = shrunk(language, text, { budgetRuns: sweep(200, 50) });
       expect(statementsOf(best.text)).toContain(wait);
@@ -300,8 +291,7 @@ check 2.term is 50
     },
   );
 
-  it('keeps the seed if it needs one', () => {
-    tier('slow');
+  slow.it('keeps the seed if it needs one', () => {
     const text =
       'cluster of 5\ntick until 3.state is leader within 30\ntick 5\ncheck 3.term is 2\n';
     const fails = sweep(['1', '2', '3'], ['1']).map((seed) => {

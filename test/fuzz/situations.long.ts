@@ -4,10 +4,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { startAdapter } from '../../integrations/node/index.ts';
-import { tier } from '../setup/tier.ts';
 import { unreachedBy } from './situations.ts';
-
-tier('full');
 
 test.for([
   'node adapters/javascript/main.mjs',

@@ -5,9 +5,6 @@ import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';
 import { statementOf } from '../../fuzz/generate/statements.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const withoutSpans = (data: unknown) =>
   JSON.stringify(data, (key, value: unknown) => (key === 'span' ? undefined : value));

@@ -5,9 +5,6 @@ import { TestRun } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { parse } from '../dsl/helpers.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 function planOf(seed: number, edition: EditionName): string[] {
   const overrides = { ticks: 1, nodes: 3 };

@@ -5,7 +5,7 @@ import { parseFile, type RunOptions, runTest, TestRun } from '../../dsl/index.ts
 import { type Survey, SurveyRun, Variants } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const SHORT = 'edition 0.9\ncluster of 2\nelect 0\nclient a\neventually all has committed a\n';
 
@@ -84,11 +84,10 @@ test('without its assertions, a test runs as before, although they are false', (
   expect(text).not.toMatch(/check (?!.* recover alone)|never|expect|eventually/);
 });
 
-test.each([
+slow.test.each([
   ['between ticks', SHORT],
   ['inside `settle`', 'edition 0.9\ncluster of 2\ncampaign 0\nsettle\nclient a\nsettle\ntick 2\n'],
 ])('each fault hits its step %s, and the built-in Raft bears it', (_, text) => {
-  tier('slow');
   const signs: readonly (readonly [RegExp, RegExp])[] = [
     [/^`drop/, /a rule drops it/],
     [/^`duplicate/, /is duplicated|once more/],

@@ -1,4 +1,4 @@
 import { sweep } from '../setup/sweep.ts';
 import { testSmallHistories } from './small-histories.ts';
 
-testSmallHistories(sweep(50_000, 1_500, 'full'));
+testSmallHistories(sweep(50_000, 1_500));

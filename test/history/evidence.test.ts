@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkFrom, valueFound } from '../../sim/linearizability/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { storeHistory } from './store-histories.ts';
 import { hasOrder } from './twin.ts';
 
@@ -109,8 +109,7 @@ describe('--any-initial', () => {
     expect((await check('EDN', earlier, '--any-initial', '--initial', '1')).status).toBe(2);
   });
 
-  test('agrees with trying every order from every first value', () => {
-    tier('slow');
+  slow.test('agrees with trying every order from every first value', () => {
     const verdicts = Array.from({ length: 600 }, (_, seed) => {
       const whole = storeHistory(seed);
       const rest = whole.slice(2).map((one) => ({ ...one, versions: undefined }));

@@ -14,7 +14,7 @@ import {
   jsonLines,
   WORKLOADS,
 } from '../../tools/bench/history-generator.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { hasOrder } from './twin.ts';
 import { sweep } from '../setup/sweep.ts';
 
@@ -27,14 +27,13 @@ function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOpera
 const SEEDS = Array.from({ length: sweep(40, 2) }, (_, seed) => String(seed));
 
 describe('an atomic register is linearizable', () => {
-  test.each([
+  slow.test.each([
     ['as etcd', {}],
     ['with 20 processes', { processes: 20, operations: 400 }],
     ['with every third unknown', { unknownPercent: 33, processes: 8 }],
     ['with values that do not repeat', { values: 'unique', operations: 600, processes: 12 }],
     ['with two values', { values: 2, operations: 600 }],
   ] satisfies [string, Partial<HistoryShape>][])('%s', (_, over) => {
-    tier('slow');
     for (const seed of SEEDS) {
       const all = historyOf(seed, over);
       expect(checkHistory(all), `seed ${seed}`).toMatchObject({ verdict: 'linearizable' });
@@ -59,11 +58,10 @@ describe('an atomic register is linearizable', () => {
 });
 
 describe.each(Object.entries(WORKLOADS).slice(1))('a store with %s', (_, workload) => {
-  test.each([
+  slow.test.each([
     { operations: sweep(2000, 400), unknownPercent: 2 },
     { processes: 12, unknownPercent: 0 },
   ])('is accepted in few steps: %j', (over) => {
-    tier('slow');
     const all = historyOf('store', { ...workload, ...over });
     expect(checkHistory(all, 200 * all.length).verdict).toBe('linearizable');
   });

@@ -11,7 +11,7 @@ import { projectUse } from '../../integrations/vitest/project.ts';
 import { raftFile } from '../../integrations/vitest/runtime.ts';
 import { useOddLibrary } from '../cli/odd-library.ts';
 import { folderWith, until, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 /** Only the library fails it. */
 const VOTE = 'cluster of 3\nelect 0\n';
@@ -53,8 +53,7 @@ test('a failed build fails the test with its output, and starts no adapter', asy
   expect(vi.mocked(ADAPTERS).open.mock.calls).toEqual([]);
 });
 
-test('the files of a run share one build', async () => {
-  tier('slow');
+slow.test('the files of a run share one build', async () => {
   const build = `node -e "fs.appendFileSync('builds', '.')"`;
   const folder = project({ edition: '0.9', build }, 'cluster of 1\ntick 1\n');
   useOddLibrary('no-entry');
@@ -65,8 +64,7 @@ test('the files of a run share one build', async () => {
   expect(readFileSync(join(folder, 'builds'), 'utf8')).toBe('..');
 });
 
-test('a source that each build writes again is not watched', async () => {
-  tier('slow');
+slow.test('a source that each build writes again is not watched', async () => {
   const build = `node -e "fs.writeFileSync('made.js', '')"`;
   const folder = project({ edition: '0.9', build, sources: ['*.js'] }, 'cluster of 1\ntick 1\n');
   useOddLibrary('no-entry');

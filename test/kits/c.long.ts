@@ -168,7 +168,7 @@ describe.runIf(CAN_BUILD)('the kit for C', () => {
     );
   });
 
-  test.each(sampleOf(['segfault', 'exit', 'use-after-free'], 1, 'full'))(
+  test.each(sampleOf(['segfault', 'exit', 'use-after-free'], 1))(
     'a run that ends in %s shrinks',
     async (deed) => {
       const folder = folderWith({});

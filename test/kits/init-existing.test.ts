@@ -19,7 +19,7 @@ import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 // No tool is asked for its version.
 beforeEach(() => void vi.stubEnv('PATH', folderWith({})));
@@ -46,7 +46,7 @@ const PROJECTS: Readonly<Record<string, readonly [string, string, string]>> = {
   c: ['Makefile', 'raft.c', 'build/CMakeFiles/test.c'],
 };
 
-test.each(
+slow.test.each(
   Object.keys(LANGUAGES)
     .filter((name) => !LANGUAGES[name].lacks?.(process.platform))
     .flatMap((name) => [
@@ -56,7 +56,6 @@ test.each(
 )(
   'the project file for %s covers the code and no output, with the kit in "%s"',
   async (name, below) => {
-    tier('slow');
     const [manifest, source, output] = PROJECTS[name];
     const own = below === '' ? {} : { [manifest]: '{}', [source]: 'mine', 'README.md': 'mine' };
     const { folder, files } = await init(name, own);
@@ -99,10 +98,9 @@ test.each(Object.keys(LANGUAGES))('beside any code, %s adds one folder', async (
   expect(existsSync(`${below}-2`)).toBe(false);
 });
 
-test.each([{}, { 'package.json': '{}' }])(
+slow.test.each([{}, { 'package.json': '{}' }])(
   'tsc takes each package.json that exists: %j',
   async (own) => {
-    tier('slow');
     const { folder } = await init('ts', { ...own, 'raft.ts': '' });
     const words = [resolve('node_modules/typescript-7/bin/tsc'), '--showConfig'];
     const shown = execFileSync(process.execPath, words, {
@@ -163,11 +161,10 @@ test('a package without code gets the example itself, and keeps its README', asy
   ]);
 });
 
-test.each([
+slow.test.each([
   ['bin/adapter', ['build', 'sources', 'edition']],
   ['./another', ['edition']],
 ])('a project file for %s gains nothing by itself', async (adapter, keys) => {
-  tier('slow');
   const { additions } = await init('go', { [PROJECT_FILE]: JSON.stringify({ adapter }) });
   expect(additions.map(({ file }) => file)).toEqual([PROJECT_FILE]);
   expect(additions[0].lines.map((line) => line.split('"')[1])).toEqual(keys);

@@ -12,7 +12,7 @@ import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
 import { CAN_LINK } from '../platform.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
 import { oldProjects } from './old-projects.ts';
 
@@ -52,12 +52,11 @@ async function refusal(files: Files, ...words: string[]): Promise<string> {
   return err;
 }
 
-test.each(
+slow.test.each(
   OLD.filter(({ release, language }) => release !== '0.5.0' || /go|typescript/.test(language)),
 )(
   '$language of $release gets today’s kit, also with CRLF: $kind',
   async ({ language: name, kind, files }) => {
-    tier('slow');
     const before = changed(files, (text) => text.replaceAll('\n', '\r\n'));
     const folder = folderWith(before);
     expect(await update(folder)).toMatchObject({ status: 0, err: '' });
@@ -186,8 +185,7 @@ test('a kit that a formatter has changed is replaced once the named files are go
 });
 
 describe('the warning about a server kit', () => {
-  test.each(['go', 'python', 'typescript'])('is for %s of 1.0.0, even if edited', (name) => {
-    tier('slow');
+  slow.test.each(['go', 'python', 'typescript'])('is for %s of 1.0.0, even if edited', (name) => {
     const files = old(name, '1.0.0', 'server');
     for (const some of [files, changed(files, (text) => `${text}\n`)])
       expect(warningsIn(folderWith(some))).toMatch(/^warning: .*1\.0\.0.* init --update\n$/);
@@ -212,7 +210,7 @@ describe('the warning about a server kit', () => {
   );
 });
 
-describe('an interrupted update leaves the old kit whole', () => {
+slow.describe('an interrupted update leaves the old kit whole', () => {
   const files: Files = { ...old('go', '0.6.0'), 'protocol/mine.go': 'mine' };
 
   /** Does something before a call of `node:fs`, in a real process. */

@@ -11,7 +11,7 @@ import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 import { lastLines } from '../excerpts.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
 
 afterEach(() => vi.unstubAllEnvs());
@@ -82,15 +82,17 @@ test('without a language, it writes a first test that passes, and never replaces
   `);
 });
 
-test('the project for TypeScript has an adapter that passes its first test without a build', async () => {
-  tier('slow');
-  const folder = folderWith({});
-  expect((await whitewater(folder, ['init', 'TS', '.'])).status).toBe(0);
-  const adapter = ['--adapter', `node ${folder}/main.mjs`];
-  const { status, out } = await whitewater(folder, ['run', 'scenarios', ...adapter]);
-  expect(out).toMatchSnapshot();
-  expect(status).toBe(0);
-});
+slow.test(
+  'the project for TypeScript has an adapter that passes its first test without a build',
+  async () => {
+    const folder = folderWith({});
+    expect((await whitewater(folder, ['init', 'TS', '.'])).status).toBe(0);
+    const adapter = ['--adapter', `node ${folder}/main.mjs`];
+    const { status, out } = await whitewater(folder, ['run', 'scenarios', ...adapter]);
+    expect(out).toMatchSnapshot();
+    expect(status).toBe(0);
+  },
+);
 
 test('it says what to type next', async () => {
   install(GO);

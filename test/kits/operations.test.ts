@@ -5,9 +5,6 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import type { AdapterOutput } from '../../sim/protocol/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const KIT = new URL('../../adapters/javascript/kit/', import.meta.url).href;
 const ABOUT = '{ protocol: 5, reports: [] }';

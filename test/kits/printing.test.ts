@@ -8,10 +8,7 @@ import { expect, test } from 'vitest';
 import { debuggable, repetitionNotes } from '../../apps/system/adapter/debugger.ts';
 import { stacksOf } from '../../sim/view/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
 import { expectPrinting, templateWith } from './printing.ts';
-
-tier('slow');
 
 const HAS_PYTHON = spawnSync('python3', ['--version']).status === 0;
 const NODE = `"${process.execPath}"`;

@@ -3,9 +3,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { folderWith } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const KIT = new URL('../../adapters/javascript/kit/promises.mjs', import.meta.url).href;
 

@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { full } from '../setup/tier.ts';
 
 type Edits = Record<string, Record<string, string>>;
 
@@ -106,8 +106,7 @@ check 3.config is {1 2 3}
   expect(await run(project({ 'adapter.py': edits }, scenario))).toMatchObject({ status: 0 });
 });
 
-describe('with packages', () => {
-  tier('full');
+full.describe('with packages', () => {
   let python = '';
 
   beforeEach(() => {

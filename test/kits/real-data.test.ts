@@ -6,9 +6,6 @@ import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const KIT = new URL('../../adapters/javascript/kit/server.mjs', import.meta.url).href;
 const HEAD = `const fs = require('fs'), { resolve } = require('path');\n`;

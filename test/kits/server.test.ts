@@ -5,9 +5,6 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const KIT = new URL('../../adapters/javascript/kit/server.mjs', import.meta.url).href;
 

@@ -11,9 +11,7 @@ import { NEWEST_EDITION } from '../../sim/index.ts';
 import { Adapter, checkConformance } from '../../sim/protocol/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
+import { long } from '../setup/tier.ts';
 
 type Edit = readonly [before: string, after: string];
 
@@ -81,10 +79,9 @@ describe('a correct Raft', () => {
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
 
-  test('passes random runs', () => {
-    tier('long');
+  long.test('passes random runs', () => {
     const raft = queued();
-    for (let at = 1; at <= sweep(20, 4, 'full'); at++) {
+    for (let at = 1; at <= sweep(20, 4); at++) {
       const spec = { seed: `1.${at}`, overrides: {}, edition: NEWEST_EDITION };
       const random = new RandomRun({ ...spec, profile: 'everything' }, { raft });
       while (!random.advance(10_000)) continue;

@@ -7,10 +7,7 @@ import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { answerer } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
 import { exampleOf, reported } from './examples.ts';
-
-tier('slow');
 
 const core = await plantInCore(loadBug(join(BUGS, 'truncate-on-stale-append')));
 

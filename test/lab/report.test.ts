@@ -11,7 +11,7 @@ import { Wording } from '../../apps/cli/lab/wording.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { findRule, TOPIC_CODES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { type Change, CHANGES } from './changes.ts';
 import { layOut } from './course.ts';
 
@@ -80,8 +80,7 @@ test.each([
   expect(err).toContain(said);
 });
 
-test('every change applies to the fixture', () => {
-  tier('slow');
+slow.test('every change applies to the fixture', () => {
   const folder = folderWith({});
   for (const change of Object.keys(CHANGES) as Change[])
     expect(() => layOut(folder, '2021', [change]), change).not.toThrow();

@@ -10,7 +10,7 @@ import { statementsIn } from '../../apps/system/failures/statements.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { exampleOf, NO_SEARCH, reported } from './examples.ts';
 
 const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'truncate-on-stale-append'))));
@@ -67,8 +67,7 @@ test('what a finding does not use goes to the later ones', () => {
   expect(frugal).toBeGreaterThan(thorough);
 });
 
-test('a run of 300 lines becomes short, although many findings share the work', async () => {
-  tier('slow');
+slow.test('a run of 300 lines becomes short, although many findings share the work', async () => {
   const budget = new Budget(NO_SEARCH, [long, ...copies(23)]);
   const { scenario } = await reported(long, raft, budget);
   expect(statementsIn(scenario!.text)).toBeLessThanOrEqual(15);

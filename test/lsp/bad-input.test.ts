@@ -8,9 +8,7 @@ import { runProcess } from '../cli/built-command.ts';
 import { at, editorFor, marked } from './editor.ts';
 import { CAN_LINK } from '../platform.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
+import { long } from '../setup/tier.ts';
 
 const { client, folder, open, save } = editorFor();
 
@@ -19,7 +17,7 @@ const ENDLESS = 'cluster of 5\nrepeat 999999 times\n  tick 9999\nend\n';
 test('every beginning of a file gets an answer to every request', async () => {
   const text =
     'define a $n\n  crash $n # "x\nend\ntest "t"\ncluster of 3 with preVote on\nwhen 0.term in {1 2}: cut 0 <-> 1\na 2\nshow log 0\n> x';
-  for (let length = 0; length <= text.length; length += sweep(1, 13, 'full')) {
+  for (let length = 0; length <= text.length; length += sweep(1, 13)) {
     const lines = text.slice(0, length).split('\n');
     const end = at(lines.length, lines.at(-1)!.length);
     const range = { start: { line: 0, character: 0 }, end: end.position };
@@ -47,6 +45,7 @@ test.each(
       ['one line', `cluster of 3\n${'x'.repeat(10_000_000)}`],
     ],
     1,
+    'long',
   ),
 )('a file of 10 MB in %s says that it is not checked, and still has help', async (_, text) => {
   await client.write('large.raft', text);
@@ -74,6 +73,7 @@ describe('an endless test', () => {
         ['cluster of 3; run random 9000000 ticks; show trace', 2],
       ] as const,
       1,
+      'long',
     ),
   )('is stopped, without a verdict: %j', async (lines, line) => {
     const { hints, diagnostics } = await open(lines);
@@ -93,8 +93,7 @@ describe('an endless test', () => {
     expect((await client.hints('endless.raft'))[2]).toMatch(/^→ tick 3 /);
   });
 
-  test('gives way even within a tick that never pauses', async () => {
-    tier('long');
+  long.test('gives way even within a tick that never pauses', async () => {
     await client.write('wide.raft', `cluster of 1001\n${'campaign all\n'.repeat(99)}settle`);
     await client.ask('documentSymbol', 'wide.raft');
     await client.write('wide.raft', 'cluster of 1\ntick 3');
@@ -125,11 +124,11 @@ test('edits faster than runs get only results of their own text', async () => {
   // Version N fails in line N + 2.
   const published: Lsp.PublishDiagnosticsParams[] = [];
   client.onPublish = (one) => published.push(one);
-  for (let version = 1; version <= sweep(300, 50); version += 1) {
+  for (let version = 1; version <= sweep(300, 50, 'long'); version += 1) {
     await client.write('fast.raft', `cluster of 3\n${'tick 0\n'.repeat(version)}check 2 leaders`);
     if (version % 25 === 0) await client.diagnostics('fast.raft', ({ length }) => length > 0);
   }
-  expect((await client.hints('fast.raft'))[sweep(301, 51)]).toMatch(/^→ tick 0 /);
+  expect((await client.hints('fast.raft'))[sweep(301, 51, 'long')]).toMatch(/^→ tick 0 /);
   const own = published.filter(({ uri }) => uri === client.uriOf('fast.raft'));
   const versions = own.map(({ version }) => version!);
   expect(versions).toEqual(versions.toSorted((a, b) => a - b));

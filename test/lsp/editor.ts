@@ -6,13 +6,13 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { ClientCapabilities, Diagnostic } from 'vscode-languageserver';
 import { Client } from '../../tools/editors/client.ts';
-import { startInAnyTier } from '../cli/built-command.ts';
+import { start } from '../cli/built-command.ts';
 
 export function editorFor(capabilities: ClientCapabilities = {}) {
   const home = realpathSync(mkdtempSync(join(tmpdir(), 'whitewater-')));
   const folder = join(home, 'work space');
   mkdirSync(folder);
-  const { child, ended } = startInAnyTier(home, ['lsp', '--stdio']);
+  const { child, ended } = start(home, ['lsp', '--stdio']);
   const client = new Client({ stdin: child.stdin!, stdout: child.stdout! }, folder);
   beforeAll(() => client.initialize(capabilities));
   afterAll(async () => {

@@ -5,7 +5,7 @@ import type * as Lsp from 'vscode-languageserver';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { commands } from '../../dsl/index.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { at, editorFor, marked } from './editor.ts';
 
 const { client, open, save } = editorFor();
@@ -140,8 +140,7 @@ describe('a quick fix', () => {
 });
 
 describe('completion', () => {
-  test('proposes every statement with its help', async () => {
-    tier('slow');
+  slow.test('proposes every statement with its help', async () => {
     const items = await proposals('cluster of 3; ');
     for (const { forms } of commands) {
       const item = items.find(({ label }) => `${forms[0]} `.startsWith(`${label} `));
@@ -171,8 +170,7 @@ describe('completion', () => {
 });
 
 describe('hovering', () => {
-  test('shows the help of every statement in its example', async () => {
-    tier('slow');
+  slow.test('shows the help of every statement in its example', async () => {
     for (const { name, example, help, forms } of commands) {
       const { file, text } = await open(example);
       const first = forms[0].split(' ', 1)[0];
@@ -233,33 +231,35 @@ describe('definitions', () => {
     ]);
   });
 
-  test('in another file count before they are saved, and again as saved once it is closed', async () => {
-    tier('slow');
-    const common = (body: string): string => `define rest\n  ${body}\nend\n`;
-    save('shared.raft', common('tick 3'));
-    const { file, hints } = await open('use "shared.raft"; cluster of 3; rest');
-    expect(hints[3]).toMatch(/^→ tick 3 /);
-    await client.write('shared.raft', common('tick 4'));
-    expect((await client.hints(file))[3]).toMatch(/^→ tick 4 /);
-    await client.write('shared.raft', common('check 2 leaders'));
-    await client.hints(file);
-    expect(marked(await client.diagnostics(file))).toEqual(['3 failed']);
-    await client.write('shared.raft', common('tick ('));
-    await client.hints(file);
-    expect(await client.diagnostics(file)).toMatchObject([
-      {
-        range: { start: { line: 0 } },
-        message: expect.stringMatching(/^shared.raft:2: /) as string,
-      },
-    ]);
-    await client.close('shared.raft');
-    expect((await client.hints(file))[3]).toMatch(/^→ tick 3 /);
+  slow.test(
+    'in another file count before they are saved, and again as saved once it is closed',
+    async () => {
+      const common = (body: string): string => `define rest\n  ${body}\nend\n`;
+      save('shared.raft', common('tick 3'));
+      const { file, hints } = await open('use "shared.raft"; cluster of 3; rest');
+      expect(hints[3]).toMatch(/^→ tick 3 /);
+      await client.write('shared.raft', common('tick 4'));
+      expect((await client.hints(file))[3]).toMatch(/^→ tick 4 /);
+      await client.write('shared.raft', common('check 2 leaders'));
+      await client.hints(file);
+      expect(marked(await client.diagnostics(file))).toEqual(['3 failed']);
+      await client.write('shared.raft', common('tick ('));
+      await client.hints(file);
+      expect(await client.diagnostics(file)).toMatchObject([
+        {
+          range: { start: { line: 0 } },
+          message: expect.stringMatching(/^shared.raft:2: /) as string,
+        },
+      ]);
+      await client.close('shared.raft');
+      expect((await client.hints(file))[3]).toMatch(/^→ tick 3 /);
 
-    save('shared.raft', common('tick 5'));
-    const changes = [{ uri: client.uriOf('shared.raft'), type: 2 }];
-    await client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes });
-    expect((await client.hints(file))[3]).toMatch(/^→ tick 5 /);
-  });
+      save('shared.raft', common('tick 5'));
+      const changes = [{ uri: client.uriOf('shared.raft'), type: 2 }];
+      await client.connection.sendNotification('workspace/didChangeWatchedFiles', { changes });
+      expect((await client.hints(file))[3]).toMatch(/^→ tick 5 /);
+    },
+  );
 });
 
 test('a file has the edition of the project around it, and follows its changes', async () => {

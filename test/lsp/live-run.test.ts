@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { type LiveRun, parseFile, runLive, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 
 const read = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
 
@@ -18,11 +18,10 @@ function finished(run: ReturnType<typeof runLive>): LiveRun {
 }
 
 test('a live run has the result of `run`', () => {
-  tier('slow');
   const files = globSync('scenarios/**/*.raft').sort();
   const random = createRandomPort();
   let compared = 0;
-  for (const file of files.filter((_, at) => at % sweep(8, 50) === 0)) {
+  for (const file of files.filter((_, at) => at % sweep(8, 50, 'long') === 0)) {
     const [first] = parseFile(file, read(file)!, { read }).tests;
     if (first === undefined) continue;
     const { isOverBudget, result } = finished(runLive(first, { random, budget: 5_000 }));
@@ -30,11 +29,10 @@ test('a live run has the result of `run`', () => {
     expect(result, file).toEqual(runTest(first, { random }));
     compared += 1;
   }
-  expect(compared).toBeGreaterThan(files.length / sweep(16, 100));
+  expect(compared).toBeGreaterThan(files.length / sweep(16, 100, 'long'));
 });
 
-test('a search spends the budget, although no time passes', () => {
-  tier('long');
+long.test('a search spends the budget, although no time passes', () => {
   const text = 'cluster of 3\ntick 1\nexplore 9 terms, 3 commands, 2 crashes, 12 lines';
   const run = finished(runLive(parseFile('a.raft', text).tests[0], { budget: 100 }));
   expect([run.isOverBudget, run.line, run.result]).toEqual([true, 3, undefined]);

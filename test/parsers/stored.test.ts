@@ -20,7 +20,7 @@ import { NO_FILES } from '../dsl/helpers.ts';
 import { newProgress, OLD_PROGRESS, released, traceOf, VERSION } from '../stored/samples.ts';
 import { damagedData, damagedLines, damagedText, SEEDED } from './damage.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const texts = fc.string({ unit: 'grapheme' });
 
@@ -55,8 +55,7 @@ test('a ticket with any parts and a right checksum is read or refused', () => {
   fc.assert(property, SEEDED);
 });
 
-test('a plan repeats its run, and a damaged one gets diagnostics with places', () => {
-  tier('slow');
+slow.test('a plan repeats its run, and a damaged one gets diagnostics with places', () => {
   let plan = '';
   const property = fc.property(
     fc.nat(),
@@ -162,8 +161,7 @@ test('progress comes back, and damage is never taken for other progress', async 
   );
 });
 
-test('a shard comes back, and damage is named even under a right checksum', async () => {
-  tier('slow');
+slow.test('a shard comes back, and damage is named even under a right checksum', async () => {
   const folder = folderWith({});
   await shards(folder, 1, { runs: 1, ticks: '30' });
   const [, text] = Object.entries(filesIn(folder, 's1')).find(([name]) =>

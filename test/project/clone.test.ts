@@ -6,9 +6,6 @@ import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folderWith } from '../cli/surroundings.ts';
 import { IS_WINDOWS } from '../platform.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 type Texts = Record<string, string>;
 

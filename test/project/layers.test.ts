@@ -3,9 +3,6 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const root = resolve(import.meta.dirname, '../..');
 

@@ -1,9 +1,6 @@
 import { ESLint } from 'eslint';
 import { describe, expect, test } from 'vitest';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const eslint = new ESLint();
 

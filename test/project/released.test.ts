@@ -8,7 +8,7 @@ import { observeAction } from '../../tools/released/action.ts';
 import { accept, outcomesOf } from '../../tools/released/corpus.ts';
 import { contentsOf } from '../../tools/released/junit.ts';
 import { type Observed, Workspace } from '../../tools/released/workspace.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -46,8 +46,7 @@ function packageOf(column: number): string {
   return root;
 }
 
-test('signatures that no longer fit are breaks, and additions are not', async () => {
-  tier('slow');
+slow.test('signatures that no longer fit are breaks, and additions are not', async () => {
   // This module loads the TypeScript compiler, which takes a second.
   const { compareSignatures } = await import('../../tools/released/signatures.ts');
   const breaks = [...compareSignatures(packageOf(0), packageOf(1))].filter(
@@ -107,18 +106,19 @@ test('a JUnit report may gain attributes and reword messages, but not lose or ch
   expect(lost(was.replace('"1"', '"2"'))).toEqual(['/suite[1]@tests=1']);
 });
 
-test('the action may gain optional inputs, but keeps its defaults, outputs and artifacts', () => {
-  tier('slow');
-  const project = mkdtempSync(join(folder, 'action-'));
-  const user = new Workspace(mkdtempSync(join(folder, 'corpus-')), project);
-  onTestFinished(() => rmSync(user.folder, { recursive: true }));
-  const observed = (text: string): Observed => {
-    writeFileSync(join(project, 'action.yml'), text);
-    user.observed = { names: {}, results: {} };
-    observeAction(user);
-    return user.observed;
-  };
-  const action = `
+slow.test(
+  'the action may gain optional inputs, but keeps its defaults, outputs and artifacts',
+  () => {
+    const project = mkdtempSync(join(folder, 'action-'));
+    const user = new Workspace(mkdtempSync(join(folder, 'corpus-')), project);
+    onTestFinished(() => rmSync(user.folder, { recursive: true }));
+    const observed = (text: string): Observed => {
+      writeFileSync(join(project, 'action.yml'), text);
+      user.observed = { names: {}, results: {} };
+      observeAction(user);
+      return user.observed;
+    };
+    const action = `
 inputs:
   minutes: { default: '10' }
   adapter: { required: true }
@@ -129,16 +129,17 @@ runs:
     - { id: job, run: 'echo "name=$GITHUB_JOB" >>"$GITHUB_OUTPUT"' }
     - { uses: actions/upload-artifact@v7, with: { name: 'pages-\${{ steps.job.outputs.name }}' } }
 `;
-  const expected = observed(action);
-  const breaks = (from: string, to: string) =>
-    outcomesOf(project, expected, observed(action.replace(from, to)))
-      .filter(({ was, is }) => was !== is)
-      .map(({ what }) => what.split(': ').at(-1));
-  expect(breaks('inputs:', 'inputs:\n  seed: {}')).toEqual([]);
-  expect(breaks('inputs:', 'inputs:\n  seed: { required: true }')).toEqual(['input seed']);
-  expect(breaks('required: true', "default: ''")).toEqual([]);
-  expect(breaks('  adapter: { required: true }\n', '')).toEqual(['adapter']);
-  expect(breaks("'10'", "'5'")).toEqual(['minutes=10']);
-  expect(breaks('pages:', 'site:')).toEqual(['pages']);
-  expect(breaks('GITHUB_JOB', 'GITHUB_RUN_ID')).toEqual(['pages-raft', 'pages-raft']);
-});
+    const expected = observed(action);
+    const breaks = (from: string, to: string) =>
+      outcomesOf(project, expected, observed(action.replace(from, to)))
+        .filter(({ was, is }) => was !== is)
+        .map(({ what }) => what.split(': ').at(-1));
+    expect(breaks('inputs:', 'inputs:\n  seed: {}')).toEqual([]);
+    expect(breaks('inputs:', 'inputs:\n  seed: { required: true }')).toEqual(['input seed']);
+    expect(breaks('required: true', "default: ''")).toEqual([]);
+    expect(breaks('  adapter: { required: true }\n', '')).toEqual(['adapter']);
+    expect(breaks("'10'", "'5'")).toEqual(['minutes=10']);
+    expect(breaks('pages:', 'site:')).toEqual(['pages']);
+    expect(breaks('GITHUB_JOB', 'GITHUB_RUN_ID')).toEqual(['pages-raft', 'pages-raft']);
+  },
+);

@@ -1,37 +1,42 @@
-import { afterAll, describe, expect, test } from 'vitest';
-import { isLoadedIn } from '../setup/files.ts';
+import { globSync } from 'tinyglobby';
+import { describe, expect, test } from 'vitest';
+import { folderWith } from '../cli/surroundings.ts';
+import { filesOf } from '../setup/files.ts';
 import { TIERS } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { full, long, slow } from '../setup/tier.ts';
 
 test.each([
-  ['a.test.ts', '', 'fast slow full'],
-  ['a.test.ts', "\n  tier('slow');", 'fast slow full'],
-  ['a.test.ts', "\ntier('slow');", 'slow full'],
-  ['a.test.ts', "\n  tier('long');", 'fast slow long full'],
-  ['a.test.ts', "\ntier('slow');\n  tier('long');", 'slow long full'],
-  ['a.test.ts', 'sweep(9, 1);', 'fast slow full'],
-  ['a.test.ts', "sweep(\n  9,\n  1,\n  'long',\n);", 'fast slow long full'],
-  ['test/bugs/a.test.ts', "from '../setup/sweep.ts';", 'fast slow long full'],
-  ['a.long.ts', '', 'long full'],
-  ['a.long.ts', "\ntier('full');", 'full'],
-])('%s with %j is loaded in: %s', (file, text, tiers) => {
-  expect(TIERS.filter((one) => isLoadedIn(one, file, text)).join(' ')).toBe(tiers);
+  ['test/a.test.ts', 'fast slow long full'],
+  ['test/slow.test.ts', 'fast slow long full'],
+  ['test/a.slow.test.ts', 'slow long full'],
+  ['test/bugs/a.long.test.ts', 'long full'],
+  ['test/a.full.test.ts', 'full'],
+  ['test/a.queue.ts', ''],
+  ['test/mermaid/node_modules/a.test.ts', ''],
+])('%s is loaded in: %s', (file, tiers) => {
+  const cwd = folderWith({ [file]: '' });
+  const loading = TIERS.filter((tier) => {
+    const { include, exclude } = filesOf(tier);
+    return globSync(include, { cwd, ignore: exclude }).includes(file);
+  });
+  expect(loading.join(' ')).toBe(tiers);
 });
 
-describe('a mark skips only below its tier', () => {
-  const ran: string[] = [];
-  const isFast = process.env.WHITEWATER_TIER === 'fast';
-  afterAll(() => expect(ran).toEqual(isFast ? ['neighbour'] : ['test', 'group', 'neighbour']));
+describe('a marked test, table or group', () => {
+  const present = process.env.WHITEWATER_TIER;
 
-  test('in a test', () => {
-    tier('slow');
-    ran.push('test');
+  test('is declared only from its tier on', ({ task }) => {
+    const declared = task.suite?.tasks.filter((other) => other !== task).map(({ name }) => name);
+    const marks = ['marked slow', 'marked long', 'marked full'];
+    const count = TIERS.findIndex((tier) => tier === present);
+    expect(declared).toEqual(marks.slice(0, count));
   });
 
-  describe('in a group', () => {
-    tier('slow');
-    test('of tests', () => void ran.push('group'));
-  });
+  slow.test('marked slow', () => expect(present).not.toBe('fast'));
 
-  test('and not their neighbour', () => void ran.push('neighbour'));
+  long.test.each(['long'])('marked %s', (tier) => expect([tier, 'full']).toContain(present));
+
+  full.describe('marked full', () => {
+    test('runs in no other tier', () => expect(present).toBe('full'));
+  });
 });

@@ -2,9 +2,6 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 // Programs rely on the totals, so they are tested with a real run of the test runner.
 

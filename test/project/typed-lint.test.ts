@@ -3,9 +3,6 @@ import { copyFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const PLANTED = {
   'await-thenable': 'await 1;',

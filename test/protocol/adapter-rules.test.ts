@@ -11,7 +11,7 @@ import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { runProcess } from '../cli/built-command.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { answerer } from './core-adapter.ts';
 
 const FRAMES = [{ function: 'check', file: 'src/machine.go', line: 7 }];
@@ -146,11 +146,10 @@ test('its message and its stack stay text in the terminal and in JUnit', async (
   for (const markup of ['<script>', ']]>', '\u001b']) expect(xml).not.toContain(markup);
 });
 
-test.each([
+slow.test.each([
   ['run', 'a.raft'],
   ['fuzz', '--runs', '1', '--ticks', '20', '--jobs', '1', '--no-shrink'],
 ])('`%s` says that a misspelt waiver was never used', async (...words) => {
-  tier('slow');
   withoutThreads();
   const waivers = ['adapter-keeps-few', 'adapter-keep-few'].flatMap((rule) => ['--waive', rule]);
   const { status, out } = await project().type(...words, ...waivers);
@@ -159,27 +158,24 @@ test.each([
   if (words[0] === 'run') expect(out).not.toContain('of adapter-keeps-few was never');
 });
 
-test.each([
+slow.test.each([
   ['3.7.0', [expect.stringMatching(/--known \S*adapters\/known\/etcd-3\.7\.0\.json/)]],
   ['3.7.1', undefined],
 ])('a failure of etcd raft %s names only a list of that version', async (version, notes) => {
-  tier('slow');
   const { type } = project({ name: 'etcd raft', version });
   const { out } = await type('run', 'a.raft', '--no-cause', '--json');
   const summary = JSON.parse(out.trim().split('\n').at(-1)!) as { optionNotes?: string[] };
   expect(summary.optionNotes).toEqual(notes);
 });
 
-test('a failure shrinks to its call, with the lowest number that fails', async () => {
-  tier('slow');
+slow.test('a failure shrinks to its call, with the lowest number that fails', async () => {
   const { folder, type } = project();
   await type('shrink', 'a.raft');
   const text = readFileSync(join(folder, 'a.shrunk.raft'), 'utf8');
   expect(text.match(/^(?:cluster|call) .*/gm)).toEqual(['cluster of 1', 'call keep 3 on 0']);
 });
 
-test('`fuzz` finds it by a call, and a shard can hold its waiver', async () => {
-  tier('slow');
+slow.test('`fuzz` finds it by a call, and a shard can hold its waiver', async () => {
   const { folder, adapter } = project();
   // The threads of the built command start sooner than those of the sources.
   const type = (...words: string[]) => runProcess(folder, [...words, ...adapter]);

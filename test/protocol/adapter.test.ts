@@ -7,7 +7,7 @@ import { Adapter, AdapterFailure, type Call, connectionTo } from '../../sim/prot
 import type { Raft, RaftFactory } from '../../sim/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { long } from '../setup/tier.ts';
 
 const HELLO = {
   protocol: 1,
@@ -231,8 +231,7 @@ function withoutLookAhead(factory: RaftFactory): RaftFactory {
   return { about: factory.about, begin, end: () => factory.end() };
 }
 
-test('looking ahead changes nothing', () => {
-  tier('long');
+long.test('looking ahead changes nothing', () => {
   const hashOf = (seed: string, raft: RaftFactory): string => {
     const spec = { seed, profile: 'everything', overrides: { nodes: 5 } } as const;
     const run = new RandomRun(spec, { raft });
@@ -240,7 +239,7 @@ test('looking ahead changes nothing', () => {
     return run.result().hash;
   };
   const adapter = new Adapter(() => connectionTo(createAdapter));
-  const seeds = Array.from({ length: sweep(20, 4, 'full') }, (_, index) => `ahead ${index}`);
+  const seeds = Array.from({ length: sweep(20, 4) }, (_, index) => `ahead ${index}`);
   const expected = seeds.map((seed) => hashOf(seed, withoutLookAhead(adapter)));
   expect(seeds.map((seed) => hashOf(seed, adapter))).toEqual(expected);
 });

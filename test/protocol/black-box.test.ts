@@ -6,7 +6,7 @@ import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { nextStepOf, type RaftFactory, type Report, REPORTS } from '../../sim/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { failureSections } from '../../sim/view/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { answerer } from './core-adapter.ts';
 import { partialAdapter, partialAnswerer } from './partial-adapter.ts';
 
@@ -72,8 +72,7 @@ describe('a black box', () => {
     `);
   });
 
-  it('fails if a node never applies the new write', () => {
-    tier('slow');
+  slow.it('fails if a node never applies the new write', () => {
     const step: typeof core.step = (node, message, out) =>
       node.id === 2 ? undefined : core.step(node, message, out);
     const { failure } = run('tick 1', partialAdapter([], { core: { ...core, step } }));

@@ -15,7 +15,7 @@ import {
 import type { AdapterMessage, Status } from '../../sim/protocol/messages.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { type Answer, answering, type Mistake, starting } from './mistakes.ts';
 
 type Reports = NonNullable<HelloAnswer['reports']>;
@@ -82,23 +82,28 @@ function reporting(reports: Reports): Mistake {
 
 const STEPS: readonly Reports[] = [[], ['status'], ['status', 'messages'], ['status', 'writes']];
 
-describe.each(sampleOf(STEPS, 1).map((reports) => [reports]))('with the reports %j', (reports) => {
-  test('a correct adapter passes, and what needs more is skipped', () => {
-    const results = resultsOf('blocking', [reporting(reports)], sweep('', 'a re', 'long'));
-    expect(failuresIn(results)).toEqual([]);
-    expect(results.find(({ name }) => name === 'a restart')?.outcome).toBe('passed');
-    const unreported = results.flatMap((result) => result.unreported ?? []);
-    expect(unreported.filter((report) => reports.includes(report))).toEqual([]);
-  });
+describe.each(sampleOf(STEPS, 1, 'long').map((reports) => [reports]))(
+  'with the reports %j',
+  (reports) => {
+    test('a correct adapter passes, and what needs more is skipped', () => {
+      const results = resultsOf('blocking', [reporting(reports)], sweep('', 'a re', 'long'));
+      expect(failuresIn(results)).toEqual([]);
+      expect(results.find(({ name }) => name === 'a restart')?.outcome).toBe('passed');
+      const unreported = results.flatMap((result) => result.unreported ?? []);
+      expect(unreported.filter((report) => reports.includes(report))).toEqual([]);
+    });
 
-  test('a disk that is not read at the start is noticed', () => {
-    const forgetful = starting(() => ({ entries: [], commit: 0 }));
-    const [{ outcome }] = resultsOf('blocking', [forgetful, reporting(reports)], 'a restart').slice(
-      -1,
-    );
-    expect(outcome).toBe('failed');
-  });
-});
+    test('a disk that is not read at the start is noticed', () => {
+      const forgetful = starting(() => ({ entries: [], commit: 0 }));
+      const [{ outcome }] = resultsOf(
+        'blocking',
+        [forgetful, reporting(reports)],
+        'a restart',
+      ).slice(-1);
+      expect(outcome).toBe('failed');
+    });
+  },
+);
 
 test.each([
   ['status', [], 'a node starts'],
@@ -186,8 +191,7 @@ const pulling: Mistake = (answer) => {
   };
 };
 
-test('a library whose followers pull', () => {
-  tier('slow');
+slow.test('a library whose followers pull', () => {
   const results = resultsOf('always-pre-vote', [pulling], 'rpcTimeout');
   expect(results).toMatchObject([{ outcome: 'passed' }]);
 });
@@ -202,8 +206,7 @@ test('a node that campaigns as soon as it has restarted', () => {
   expect(failuresIn(resultsOf('no-no-op', [hasty], 'a lost write'))).toEqual([]);
 });
 
-test('the planted fault is noticed if members count only once they are committed', () => {
-  tier('slow');
+slow.test('the planted fault is noticed if members count only once they are committed', () => {
   const needsCommit = starting(({ term, commit }) =>
     term > 1 && commit === 0 ? { entries: [], joins: true } : {},
   );
@@ -213,8 +216,7 @@ test('the planted fault is noticed if members count only once they are committed
   expect(outcome).toBe('passed');
 });
 
-test('a step that many checks need fails only the first of them', () => {
-  tier('slow');
+slow.test('a step that many checks need fails only the first of them', () => {
   const appliesNothing = answering((output) => delete output.committed);
   const [first, ...others] = resultsOf('no-no-op', [appliesNothing]).filter(
     ({ required, waitsFor }) => waitsFor ?? required.startsWith('this check needs'),

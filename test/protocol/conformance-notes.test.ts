@@ -9,7 +9,7 @@ import {
 } from '../../sim/protocol/index.ts';
 import type { Switch } from '../../tools/designs/raft/index.ts';
 import { changing, type Habit, libraryWith } from '../designs/habits.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 /** `habit` is called once for each process. */
 function endOf(
@@ -70,12 +70,11 @@ function bodyOf(call: Call): string {
   return call.call === 'step' && typeof call.body === 'string' ? call.body : '';
 }
 
-test.each([
+slow.test.each([
   ['a new process', usual, warmsUp],
   ['timeouts that are close together', usual, roundsTimersUp],
   ['a read at a follower', () => forwardsReads(true), () => forwardsReads(false)],
 ])('`%s` notices its mistake', (name, correct, wrong) => {
-  tier('slow');
   expect([endOf(name, correct), endOf(name, wrong), endOf(name, wrong, { protocol: 3 })]).toEqual([
     'passed',
     'failed',

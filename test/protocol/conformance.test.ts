@@ -6,9 +6,6 @@ import type { AdapterOutput, Call, TickAnswer } from '../../sim/protocol/index.t
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import { type Answer, answering, failuresOf, type Mistake, starting } from './mistakes.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 let starts = 0;
 
@@ -146,7 +143,6 @@ function keepingStateMachine(answer: Answer): Answer {
 }
 
 test('a correct adapter passes', () => {
-  tier('slow');
   expect(failuresOf(createAdapter)).toEqual([]);
 });
 

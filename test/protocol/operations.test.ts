@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, type TestResult } from '../../dsl/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { AdapterFailure } from '../../sim/protocol/connection.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { answerer } from './core-adapter.ts';
 
 const OPERATIONS = [{ name: 'keep', min: 1, max: 20 }, { name: 'snapshot' }];
@@ -93,8 +93,7 @@ test.each<[string, Operate]>([
   ]);
 });
 
-test('an operation fails if it has not returned long after the recovery', () => {
-  tier('slow');
+slow.test('an operation fails if it has not returned long after the recovery', () => {
   const { verdict, failure } = run('call keep 2 on 1', adapterWith(WAITS));
   expect([verdict, failure?.finding]).toMatchObject([
     'violated',

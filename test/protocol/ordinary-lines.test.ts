@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { answerIn } from '../../apps/system/adapter/lines.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const ADAPTER = `
 import { createInterface } from 'node:readline';
@@ -22,8 +22,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 }
 `;
 
-test('an adapter with all these habits gives the same run', async () => {
-  tier('slow');
+slow.test('an adapter with all these habits gives the same run', async () => {
   const folder = folderWith({
     'a.mjs': ADAPTER,
     'a.raft': 'cluster of 3\ntick until one leader\nclient foo\ntick 20\n',

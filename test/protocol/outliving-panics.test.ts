@@ -5,9 +5,6 @@ import * as dsl from '../../dsl/index.ts';
 import { Shrinker } from '../../fuzz/index.ts';
 import type { RaftFactory } from '../../sim/index.ts';
 import { Adapter, type Call, type Connection, connectionTo } from '../../sim/protocol/index.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const PANIC = `cluster of 1\nno convergence\n${'tick 5\n'.repeat(12)}campaign 0\n`;
 const HELLO = { protocol: 1, name: 'still', version: '1', can: ['campaign'], options: [] };

@@ -9,7 +9,7 @@ import { parseFile, runTest } from '../../dsl/index.ts';
 import { nextSteps, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { PLAIN } from '../../sim/view/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const ABOUT = { protocol: 5, name: 'files', version: '1', reports: [], can: [], options: [] };
 
@@ -78,11 +78,10 @@ test.each([
   expect(() => writer(hello)).toThrow(message);
 });
 
-test.each([
+slow.test.each([
   [3_000, undefined],
   [Infinity, 'Too many writes in a row'],
 ])('with unseen syncs, %d writes in a row give the failure %s', (count, headline) => {
-  tier('slow');
   let written = 0;
   const answer = ({ call }: Call): object => {
     if (call === 'hello') return { ...ABOUT, ...UNSEEN };

@@ -6,7 +6,7 @@ import { pauseScenario, RandomRun } from '../../fuzz/index.ts';
 import type { EditionName } from '../../sim/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const PLACES = [
   { name: 'Start/1', where: 'raft.go:70' },
@@ -102,8 +102,7 @@ test('a command that waits in a paused goroutine is not unanswered', () => {
   expect(trace.find(({ change }) => change?.kind === 'goroutine')).toMatchObject({ node: 0 });
 });
 
-test('random runs pause goroutines only from edition 0.8 on, and only with places', () => {
-  tier('slow');
+slow.test('random runs pause goroutines only from edition 0.8 on, and only with places', () => {
   const pauses = (edition: EditionName, hello?: object): boolean => {
     const { calls, raft } = adapterWith(hello);
     for (const seed of '123456') {
@@ -116,8 +115,7 @@ test('random runs pause goroutines only from edition 0.8 on, and only with place
   expect([pauses('0.8'), pauses('0.7'), pauses('0.8', {})]).toEqual([true, false, false]);
 });
 
-test('pause scenarios are valid, and give each place a turn in each round', () => {
-  tier('slow');
+slow.test('pause scenarios are valid, and give each place a turn in each round', () => {
   const places = Array.from({ length: 23 }, (_, at) => ({ name: `f/${at + 1}`, where: 'f.go:1' }));
   const { about } = adapterWith({ places }).raft;
   const texts = Array.from({ length: 40 }, (_, index) => pauseScenario('1', index, about));

@@ -3,10 +3,7 @@
 import { expect, test } from 'vitest';
 import type { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
-import { tier } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
-
-tier('slow');
 
 const HELLO = '{"protocol":1,"name":"x","version":"1","can":[],"options":[]}';
 

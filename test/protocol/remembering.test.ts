@@ -12,9 +12,7 @@ import { answerer } from './core-adapter.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 import type { Answer } from './mistakes.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
+import { long } from '../setup/tier.ts';
 
 /** An adapter that passes for a process, in which each answer has so many characters. */
 function distant(create: () => Answer, length = 100) {
@@ -56,7 +54,7 @@ test.each([
 ])('runs of %s that begin alike have the same hashes from memory', (_, create) => {
   const { adapter } = distant(create);
   const hashesOf = (raft: RaftFactory): string[] =>
-    sweep(['a', 'b'], ['a']).flatMap((seed) =>
+    sweep(['a', 'b'], ['a'], 'long').flatMap((seed) =>
       [40, 80, 20, 80].map((ticks) => {
         const random = new RandomRun(
           { seed, profile: 'everything', overrides: { ticks } },
@@ -105,8 +103,7 @@ function panicking(panics: (ticks: number) => boolean): () => Answer {
 
 const PANIC = 'cluster of 1\nno convergence\ntick 20\ntick 20\ncampaign 0\n';
 
-test('a shrunk test is the same as without memory', () => {
-  tier('long');
+long.test('a shrunk test is the same as without memory', () => {
   const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
   const text = shrunk(distant(create()).adapter, PANIC);
   expect(text).toContain('tick 7\n');
@@ -153,8 +150,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
 });
 `;
 
-test('--check-determinism and check-adapter ask the adapter every time', async () => {
-  tier('long');
+long.test('--check-determinism and check-adapter ask the adapter every time', async () => {
   const remembering = vi.spyOn(Adapter.prototype, 'remembering');
   onTestFinished(() => remembering.mockRestore());
   withoutThreads();
@@ -167,7 +163,8 @@ test('--check-determinism and check-adapter ask the adapter every time', async (
   expect(twice.status).toBe(3);
   const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
   expect(
-    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
+    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'], 'long')]))
+      .status,
   ).toBe(0);
   expect(remembering).not.toHaveBeenCalled();
 });

@@ -8,7 +8,7 @@ import { countCalls, randomScenario } from '../../tools/bench/count-calls.ts';
 import { shippedAdapters } from '../../tools/bench/shipped.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 import type { Answer } from './mistakes.ts';
 
 /** After its nth message, a node makes `count(n)` writes in a row that change nothing. */
@@ -27,7 +27,7 @@ function withExtraWrites(count: (n: number) => number): Answer {
   };
 }
 
-const IDLE = `cluster of 5\ntick ${sweep(2000, 200, 'full')}\n`;
+const IDLE = `cluster of 5\ntick ${sweep(2000, 200)}\n`;
 
 test('a library that saves on every heartbeat repeats nothing', () => {
   const { calls, repeats } = countCalls(() => connectionTo(() => withExtraWrites(() => 1)), IDLE);
@@ -35,25 +35,26 @@ test('a library that saves on every heartbeat repeats nothing', () => {
   expect(repeats).toBe(0);
 });
 
-test.each([30, 70])('nor much, if it writes more than ever after each %i messages', (period) => {
-  tier('slow');
-  const surprising = () => withExtraWrites((n) => (n % period === 0 ? n / period : 0));
-  const { calls, repeats } = countCalls(() => connectionTo(surprising), IDLE);
-  expect(repeats / calls).toBeLessThanOrEqual(0.2);
-});
+slow.test.each([30, 70])(
+  'nor much, if it writes more than ever after each %i messages',
+  (period) => {
+    const surprising = () => withExtraWrites((n) => (n % period === 0 ? n / period : 0));
+    const { calls, repeats } = countCalls(() => connectionTo(surprising), IDLE);
+    expect(repeats / calls).toBeLessThanOrEqual(0.2);
+  },
+);
 
 test('a library with blocking storage, in a random run', () => {
   const open = () => connectionTo(() => createDesign('like-openraft'));
-  const { calls, repeats } = countCalls(open, randomScenario(sweep(2000, 100, 'full')));
+  const { calls, repeats } = countCalls(open, randomScenario(sweep(2000, 100)));
   expect(repeats / calls).toBeLessThanOrEqual(0.2);
 });
 
 const SHIPPED = shippedAdapters('.').flatMap((name) =>
-  sweep([200, 2000], [200], 'full').map((ticks) => ({ name, ticks })),
+  sweep([200, 2000], [200]).map((ticks) => ({ name, ticks })),
 );
 
-test.each(sampleOf(SHIPPED, 4, 'full'))('$name in $ticks ticks', ({ name, ticks }) => {
-  tier('long');
+long.test.each(sampleOf(SHIPPED, 4))('$name in $ticks ticks', ({ name, ticks }) => {
   const open = () => new AdapterProcess([`adapters/bin/${name}`], 60_000);
   const { calls, repeats } = countCalls(open, randomScenario(ticks));
   expect(calls).toBeGreaterThan(100);

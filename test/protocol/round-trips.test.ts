@@ -6,10 +6,8 @@ import { RandomRun } from '../../fuzz/index.ts';
 import { type Connection, connectionTo } from '../../sim/protocol/index.ts';
 import { countingAdapter } from '../../tools/bench/count-calls.ts';
 import { templateAfter } from '../kits/typescript-template.ts';
-import { tier } from '../setup/tier.ts';
+import { full } from '../setup/tier.ts';
 import { partialAnswerer } from './partial-adapter.ts';
-
-tier('slow');
 
 function fuzz(open: () => Connection, seeds: readonly string[]) {
   const { adapter: raft, counts } = countingAdapter(open);
@@ -40,8 +38,7 @@ test('the TypeScript template needs at most two a tick, with the hashes of editi
   expect(perTick).toBeLessThanOrEqual(2);
 });
 
-test.each([1, 2, 3])('so it does after step %i of its README', (steps) => {
-  tier('full');
+full.test.each([1, 2, 3])('so it does after step %i of its README', (steps) => {
   expect(fuzzTemplate(steps).perTick).toBeLessThanOrEqual(2);
 });
 

@@ -3,9 +3,6 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const file = new URL('../../apps/system/adapter/same-core.js', import.meta.url).href;
 const { SameCore, linux } = (await import(file)) as {

@@ -7,7 +7,7 @@ import { NEWEST_EDITION, type Report } from '../../sim/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { partialAdapter } from './partial-adapter.ts';
 
-const RUNS = sweep(20, 7, 'full');
+const RUNS = sweep(20, 7);
 
 it.each<[string, readonly Report[], boolean, number]>([
   ['a black box', [], false, Number(process.env.WHITEWATER_BLACK_BOX_RUNS ?? 2 * RUNS)],

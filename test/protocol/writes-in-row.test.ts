@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { answerer } from './core-adapter.ts';
 
 const ENTRIES = 1100;
@@ -45,7 +45,6 @@ test('a follower may make more writes in a row than fit into a tick', () => {
   expect(verdict, failure?.message).toBe('passed');
 });
 
-test('it fails if it goes on writing while its log does not grow', () => {
-  tier('slow');
+slow.test('it fails if it goes on writing while its log does not grow', () => {
   expect(storing(700).failure?.message).toContain('500 times in a row: report each write once');
 });

@@ -12,7 +12,7 @@ import { entriesOf, listOf, scenarioOf } from '../../tools/implementations/known
 import { LABELS } from '../../tools/implementations/labels/index.ts';
 import { PROGRAMS } from '../../tools/implementations/programs.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const entries = PROGRAMS.flatMap(entriesOf);
 const all = new Set([
@@ -30,8 +30,7 @@ const toRun = [
 const random = createRandomPort();
 
 // A scenario that demands the faulty behaviour would keep failing after a correct fix.
-test.each(toRun)('%s passes on the built-in Raft', (file) => {
-  tier('slow');
+slow.test.each(toRun)('%s passes on the built-in Raft', (file) => {
   const { tests, diagnostics } = parseFile(file, readFileSync(file, 'utf8'));
   expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
   for (const each of tests) {

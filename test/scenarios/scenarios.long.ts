@@ -2,10 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { Coverage } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
 import { failureOf, scenarios } from './scenarios.ts';
-
-tier('full');
 
 const SEEDS = 100;
 const coverage = new Coverage(0);

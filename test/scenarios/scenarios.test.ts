@@ -1,4 +1,4 @@
-// Every scenario passes, and its file follows the conventions of CONTRIBUTING.md. `scenarios.long.ts` runs each
+// Every scenario passes, and its file follows the conventions of CONTRIBUTING.md. `scenarios.full.test.ts` runs each
 // with a hundred seeds.
 
 import { describe, expect, it } from 'vitest';

@@ -21,7 +21,7 @@ import { Abilities, checkConformance, connectionTo } from '../../sim/protocol/in
 import { CAPABILITIES as DECLARABLE } from '../../sim/protocol/schema/hello.ts';
 import { type Youth, youngAnswerer, youngRaft } from '../cli/young-raft.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { scenarios } from './scenarios.ts';
 
 const SUITE = scenarios.flatMap(({ tests }) => tests).filter(isInSuite);
@@ -40,9 +40,8 @@ function inSuite(test: TestCase, stage: Stage, raft: RaftFactory): TestResult {
   return resultOf({ ...test, suite: { knownLines: [] } }, stage, raft);
 }
 
-describe('the suite', () => {
+slow.describe('the suite', () => {
   it('has at least 20 tests for a Raft that only elects, and reports only its status', () => {
-    tier('slow');
     const raft = youngRaft();
     const results = SUITE.map((test) => inSuite(test, 'elections', raft));
     expect(results.filter(({ failure }) => failure).map(({ test }) => test)).toEqual([]);
@@ -61,7 +60,6 @@ describe('the suite', () => {
     ['elections', 'obeys-old-leaders', 'a follower ignores the leader of an earlier term'],
     ['elections', 'campaigns-once', 'a candidate tries again after its requests are lost'],
   ] as const)('at the stage %s, fails with the bug %s', (stage, bug, name) => {
-    tier('slow');
     const test = SUITE.find((one) => one.name === name)!;
     expect(inSuite(test, stage, youngRaft({ bug })).failure).toBeDefined();
   });
@@ -79,8 +77,7 @@ describe('random runs', () => {
   const DISK = /^(crash|restart|shut down|wipe|disk|chaos) |disk\.latency| logs \[/m;
   const BEYOND = { elections: [LATER, DISK, /^(client|keep) /m], replication: [LATER, DISK] };
 
-  it.each(STAGES)('stay within the stage %s', (stage) => {
-    tier('slow');
+  slow.it.each(STAGES)('stay within the stage %s', (stage) => {
     const plans = Array.from({ length: 12 }, (_, index) => {
       const run = runOf(index, stage);
       expect(run.result().verdict).toBe('passed');
@@ -98,13 +95,12 @@ describe('random runs', () => {
     expect(isDrawn).toEqual([false, false, true]);
   });
 
-  it.each([
+  slow.it.each([
     ['elections', { bug: 'votes-twice' }],
     ['replication', { replicates: true, bug: 'commits-alone' }],
     ['replication', { replicates: true, bug: 'ignores-logs' }],
     ['persistence', { replicates: true }],
   ] as const)('at the stage %s, fail with %o', (stage, youth) => {
-    tier('slow');
     const raft = youngRaft(youth);
     const indexes = Array.from({ length: 60 }, (_, index) => index);
     expect(indexes.some((index) => runOf(index, stage, raft).result().failure)).toBe(true);
@@ -174,11 +170,10 @@ it('durability is checked only from persistence on, and votes at every stage', (
   expect(isOff('two-votes')).toEqual([false, false, false]);
 });
 
-it.each([
+slow.it.each([
   ['elections', {}],
   ['replication', { replicates: true }],
 ] as const)('conformance checks suggest the stage %s, and pass at it', (stage, youth) => {
-  tier('slow');
   const resultsAt = (at?: Stage) => [
     ...checkConformance(
       connectionTo(() => youngAnswerer(youth)),

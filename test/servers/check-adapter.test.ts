@@ -11,7 +11,7 @@ import {
 } from '../../sim/protocol/index.ts';
 import type { KitHello, KitItem, KitOutput, KitView } from '../../sim/protocol/schema/server.ts';
 import type { KitAnswer } from '../../sim/protocol/server/requests.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { RPCS, type Shape, viewedServer } from './kit.ts';
 import { SHAPES } from './shapes.ts';
 
@@ -48,8 +48,7 @@ function failuresOf(mistake: Mistake, grep?: string): string[] {
     .map(({ name, answered = '', advice = '' }) => `${name}: ${answered}; ${advice}`);
 }
 
-test.each(Object.entries(SHAPES))('a correct server passes: %s', (_, shape) => {
-  tier('slow');
+slow.test.each(Object.entries(SHAPES))('a correct server passes: %s', (_, shape) => {
   // Unlike a kit, this server does not stretch its heartbeats with the election timeout.
   const failures = failuresOf(shape).filter((one) => !one.startsWith('contract.heartbeatsPer'));
   expect(failures).toEqual([]);
@@ -97,8 +96,7 @@ const MISTAKES: [string, Mistake, string][] = [
   ['swapped indexes', rpc('append', { prevLogIndex: 'commit', leaderCommit: 'index' }), '`prevLogIndex: "index"` and `leaderCommit: "commit"`'],
 ];
 
-test.each(MISTAKES)('one check fails, and says what to write: %s', (_, mistake, advice) => {
-  tier('slow');
+slow.test.each(MISTAKES)('one check fails, and says what to write: %s', (_, mistake, advice) => {
   expect(failuresOf(mistake)).toEqual([expect.stringContaining(advice)]);
 });
 

@@ -1,12 +1,12 @@
 // A server with a view: correct designs pass, and each bug fails by the rule that names it.
 
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { outcomeOf } from '../checks/case.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { RPCS, type Shape, viewedServer } from './kit.ts';
 import { SHAPES } from './shapes.ts';
 
@@ -90,9 +90,7 @@ it.each<[NonNullable<Shape['declares']>, RegExp]>([
   expect(run({ declares }, 'tick').failure?.message).toMatch(message);
 });
 
-describe('the suite', () => {
-  tier('slow');
-
+slow.describe('the suite', () => {
   it.each(Object.entries(SHAPES))('passes with %s', (_, shape) => {
     const tests = sampleOf(suiteTests(/./, '1.1'), 40, 'full').map(inSuite);
     const results = runSuite(viewedServer(shape), tests);

@@ -10,7 +10,7 @@ import type { Plugin } from 'vitest/config';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const SOURCES = ['index.ts', '{api,apps,core,dsl,fuzz,integrations,sim,test,tools}/**/*.ts'];
-const OTHERS = ['**/node_modules', '**/*.{d,test,long,queue}.ts'];
+const OTHERS = ['**/node_modules', '**/*.{d,test,queue}.ts'];
 /** The time that esbuild takes for each file grows with the number of files in the build. */
 const FILES_PER_BUILD = 100;
 /** Relative imports, as esbuild prints them. */

@@ -2,14 +2,11 @@
 
 import { reaches, type Tier, TIERS } from './sweep.ts';
 
-/** Whether a run in `tier` loads the test file with this path and text. */
-export function isLoadedIn(tier: Tier, file: string, text: string): boolean {
-  const marked = TIERS.find((name) => text.includes(`\ntier('${name}');`));
-  const own = marked ?? (file.endsWith('.long.ts') ? 'long' : 'fast');
-  if (!reaches(own, tier)) return false;
-  if (tier !== 'long' || own === 'long') return true;
-  // `.ci/run` has run the other files in the tier `slow`, and has no time for all of their sweeps.
-  return NAMES_LONG.test(text) || (file.startsWith('test/bugs/') && text.includes('/sweep.ts'));
+/** The globs for all test files except those named after a higher tier, such as `a.slow.test.ts`. */
+export function filesOf(tier: Tier): { include: string[]; exclude: string[] } {
+  const higher = TIERS.filter((other) => !reaches(other, tier));
+  return {
+    include: ['test/**/*.test.ts'],
+    exclude: ['**/node_modules/**', ...higher.map((name) => `**/*.${name}.test.ts`)],
+  };
 }
-
-const NAMES_LONG = /\b(?:tier|sweep|sampleOf)\([^;]*'long',?\s*\)/;

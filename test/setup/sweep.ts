@@ -13,7 +13,7 @@ export function reaches(tier: Tier, present: Tier = PRESENT): boolean {
 }
 
 /** `whole` from the tier `from` on, and `sample` below it. */
-export function sweep<Size>(whole: Size, sample: Size, from: Tier = 'long'): Size {
+export function sweep<Size>(whole: Size, sample: Size, from: Tier = 'full'): Size {
   return reaches(from) ? whole : sample;
 }
 

@@ -1,14 +1,34 @@
-// The mark of a test that costs too much for `npm test`. Unlike a tag of vitest, a call can single out
-// one row of a table.
+// Declares single tests of a higher tier than their file's, as in `slow.test(title, body)`.
+// The tags and `skipIf` of vitest would report each of them as skipped in the lower tiers.
 
-import { beforeEach, TestRunner } from 'vitest';
+import { beforeEach, describe, expect, it, test } from 'vitest';
 import { reaches, type Tier } from './sweep.ts';
 
-/** Skips the test, `describe` or file that begins with this call, in runs below that tier. */
-export function tier(name: Exclude<Tier, 'fast'>): void {
-  if (reaches(name)) return;
-  const note = `npm run test:${name}`;
-  const test = TestRunner.getCurrentTest();
-  if (test === undefined) beforeEach(({ skip }) => skip(note));
-  else test.context.skip(note);
+interface TestFunctions {
+  readonly describe: typeof describe;
+  readonly it: typeof it;
+  readonly test: typeof test;
 }
+
+/** Accepts any chain of calls, such as `.test.each(rows)(title, body)`, and declares no test. */
+const undeclared: unknown = new Proxy(
+  () => {
+    beforeEach(keepUnusedSnapshots);
+    return undeclared;
+  },
+  { get: () => undeclared },
+);
+
+/** Otherwise vitest would call the snapshots of an undeclared test obsolete, and `-u` would delete them. */
+function keepUnusedSnapshots(): void {
+  expect.getState().snapshotState.markSnapshotsAsCheckedForTest('');
+}
+
+function declaredFrom(tier: Tier): TestFunctions {
+  return reaches(tier) ? { describe, it, test } : (undeclared as TestFunctions);
+}
+
+export const fast: TestFunctions = declaredFrom('fast');
+export const slow: TestFunctions = declaredFrom('slow');
+export const long: TestFunctions = declaredFrom('long');
+export const full: TestFunctions = declaredFrom('full');

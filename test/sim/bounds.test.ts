@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { propose } from '../../core/index.ts';
 import { CORE, World, type WorldSetup } from '../../sim/index.ts';
 import { parseFile, runTest, TestRun } from '../../dsl/index.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 
 /** Sends every message again in the tick in which it arrives, without end. */
 function circle(world: World): World {
@@ -39,8 +39,7 @@ describe('a tick that does not end', () => {
     expect(violations).toHaveLength(1);
   });
 
-  it('may have a million events by default, and ends soon after', () => {
-    tier('long');
+  long.it('may have a million events by default, and ends soon after', () => {
     const { violation, eventOrdinal } = untilHalted(circling());
     expect(violation?.message).toMatchInlineSnapshot(
       `"a tick does not end: tick 15 has more than 1,000,000 events"`,
@@ -66,8 +65,7 @@ describe('a tick that does not end', () => {
   });
 });
 
-it('a run whose messages multiply from tick to tick ends before memory is full', () => {
-  tier('long');
+long.it('a run whose messages multiply from tick to tick ends before memory is full', () => {
   const world = new World({ nodes: 3, seed: '1' });
   world.onArrival = (message) => {
     for (let copies = 0; copies < 10; copies += 1) {
@@ -156,8 +154,7 @@ describe('in edition 0.6', () => {
     expect([violation?.rule, eventOrdinal]).toEqual(['endless-tick', 20_120]);
   });
 
-  it('steady traffic that nothing explains is a flood', () => {
-    tier('slow');
+  slow.it('steady traffic that nothing explains is a flood', () => {
     const world = new World({ nodes: 3, seed: '1', edition: '0.6' });
     const { wheel } = world.network;
     world.onArrival = (message) => {
@@ -167,8 +164,7 @@ describe('in edition 0.6', () => {
     expect(untilHalted(world).violation?.rule).toBe('flood');
   });
 
-  it('a log that grows with every acknowledgement is named', () => {
-    tier('long');
+  long.it('a log that grows with every acknowledgement is named', () => {
     const step: typeof CORE.step = (node, message, out) => {
       CORE.step(node, message, out);
       if (message.kind === 'append-response') propose(node, 'a', { client: 0, sequence: 0 }, out);
@@ -182,8 +178,7 @@ describe('in edition 0.6', () => {
     );
   });
 
-  it('a program may propose any number of entries at once', () => {
-    tier('slow');
+  slow.it('a program may propose any number of entries at once', () => {
     const world = new World({ nodes: 1, seed: '1', edition: '0.6' });
     while (world.leader() === undefined) world.tick();
     const leader = world.leader()!;
@@ -204,8 +199,7 @@ describe('in edition 0.6', () => {
     );
   });
 
-  it('a node may catch up on a long log entry by entry, within one tick', () => {
-    tier('long');
+  long.it('a node may catch up on a long log entry by entry, within one tick', () => {
     const lines = [
       'set network.latency to 0',
       'set all.batchEntriesMax to 1',

@@ -7,7 +7,7 @@ import { CORE, type Report } from '../../sim/index.ts';
 import { instead, LED, misreads } from '../checks/bugs.ts';
 import { type Case, outcomeOf, runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const STALL = CASES['idle-member-behind'];
 
@@ -25,11 +25,13 @@ describe('a stall that one write would end', () => {
     },
   );
 
-  it.each<[Report[]]>([[[]], [['status']]])('fails if an adapter reports only %j', (reports) => {
-    tier('slow');
-    const given = 'cluster of 3; pause 2; tick 40; resume 2; tick 9; isolate 2; client a; tick 9';
-    expect(outcomeOf(runCase({ ...STALL, given, reports }))).toBe('idle-member-behind');
-  });
+  slow.it.each<[Report[]]>([[[]], [['status']]])(
+    'fails if an adapter reports only %j',
+    (reports) => {
+      const given = 'cluster of 3; pause 2; tick 40; resume 2; tick 9; isolate 2; client a; tick 9';
+      expect(outcomeOf(runCase({ ...STALL, given, reports }))).toBe('idle-member-behind');
+    },
+  );
 });
 
 it('a stall that no write ends keeps its rule, and in older editions its length', () => {
@@ -67,7 +69,7 @@ it.each([
   expect(ticks).toBeLessThan(100);
 });
 
-describe('a follower that blocks on one write after another', () => {
+slow.describe('a follower that blocks on one write after another', () => {
   const can = new Set([...CORE.about.can].filter((one) => one !== 'concurrent-writes'));
   const commands = Array.from({ length: 100 }, (_, i) => `v${i}`).join(' ');
   const storing = (count: number): TestResult =>
@@ -81,12 +83,10 @@ describe('a follower that blocks on one write after another', () => {
     });
 
   it('gets the time for a write for each entry', () => {
-    tier('slow');
     expect(outcomeOf(storing(1))).toBe('passed');
   });
 
   it('fails if its log does not grow', () => {
-    tier('slow');
     expect(storing(0).verdict).toBe('stalled');
   });
 });

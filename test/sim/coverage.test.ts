@@ -1,7 +1,7 @@
 // The catalogue of situations, and the listener that records them. Recording does not change a run,
 // totals do not depend on the order, and similar situations are distinguished.
 
-import { describe, expect, it, test } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import {
   Coverage,
@@ -12,7 +12,8 @@ import {
 } from '../../sim/index.ts';
 import { memberTick, memberWorld } from './member-storm.ts';
 import { runStorm, stormTick } from './storm.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
 /** The coverage of a world that records it. */
 function coverageOf({ coverage }: { coverage: { coverage: Coverage } | null }): Coverage {
@@ -40,17 +41,18 @@ describe('the catalogue', () => {
 });
 
 describe('recording coverage', () => {
-  it.each(['storm-1', 'storm-2', 'storm-3', 'storm-4'])('does not change %s', (seed) => {
-    if (seed !== 'storm-1') tier('slow');
-    const watched = runStorm(seed, 600, { coverage: true });
-    const plain = runStorm(seed, 600);
-    expect(watched.hash.toString()).toBe(plain.hash.toString());
-    expect(coverageOf(watched).missing().length).toBeLessThan(SITUATIONS.length);
-    expect(plain.coverage).toBeNull();
-  });
+  it.each(sampleOf(['storm-1', 'storm-2', 'storm-3', 'storm-4'], 1, 'slow'))(
+    'does not change %s',
+    (seed) => {
+      const watched = runStorm(seed, 600, { coverage: true });
+      const plain = runStorm(seed, 600);
+      expect(watched.hash.toString()).toBe(plain.hash.toString());
+      expect(coverageOf(watched).missing().length).toBeLessThan(SITUATIONS.length);
+      expect(plain.coverage).toBeNull();
+    },
+  );
 
-  it('continues independently in a copy of the world', () => {
-    tier('slow');
+  slow.it('continues independently in a copy of the world', () => {
     const seed = 'storm-2';
     const world = runStorm(seed, 200, { coverage: true });
     const before = coverageOf(world).toJSON();
@@ -98,8 +100,7 @@ describe('coverage', () => {
   });
 });
 
-test('random runs reach most situations, but none of them in every run', () => {
-  tier('long');
+long.test('random runs reach most situations, but none of them in every run', () => {
   const sum = new Coverage(0);
   for (let number = 0; number < 24; number++) {
     const world = memberWorld(`members-${number}`, { coverage: true });

@@ -4,7 +4,7 @@ import { plainState } from '../core/driver.ts';
 import { memberTick, memberWorld, stormOfMembers } from './member-storm.ts';
 import { runStorm, stormTick, stormWorld } from './storm.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 /** Everything that must be the same in two equal worlds. */
 function fingerprint(world: World): unknown {
@@ -38,10 +38,9 @@ describe('a run', () => {
     expect(fingerprint(world)).toEqual(before);
   });
 
-  it.each(seeds.slice(0, 12))(
+  slow.it.each(seeds.slice(0, 12))(
     'of %s with membership changes reaches the same hash when it continues from a copy',
     (seed) => {
-      tier('slow');
       const whole = stormOfMembers(seed, 400);
       const world = memberWorld(seed);
       const copyAt = drawBetween(saltOf(seed, 'copy'), 0, 0, 0, 399);

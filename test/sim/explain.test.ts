@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const LED = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
 
@@ -105,7 +105,7 @@ describe('explains the result of elections:', () => {
     );
   });
 
-  it.each([
+  slow.it.each([
     ...[
       ['state', 'pre-candidate'],
       ['term', '77'],
@@ -118,7 +118,6 @@ describe('explains the result of elections:', () => {
       ['config', '{0 5}'],
     ],
   ])('%s, for any node in any role', (property, value) => {
-    tier('slow');
     const setup = [
       ...['cluster of 5 with prevote off', 'campaign 0', 'attach 5 to 1', 'tick 9'],
       ...['crash 2', 'pause 1', 'isolate 3 4', 'tick 30'],

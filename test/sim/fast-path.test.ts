@@ -6,9 +6,6 @@ import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { World } from '../../sim/index.ts';
 import { scenarios } from '../scenarios/scenarios.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 function endOf(test: TestCase, path: 'fast' | 'general') {
   const run = new TestRun(test, { random: createRandomPort() });

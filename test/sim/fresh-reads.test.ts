@@ -6,7 +6,7 @@ import { plantBug } from '../../tools/detection/planting/index.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
 import { missingReads } from '../../sim/liveness/fresh-reads.ts';
 import type { World } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 function worldOf(text: string): World {
   const [found] = parseFile('test.raft', `no convergence\n${text}`).tests;
@@ -58,9 +58,8 @@ const MISTAKES: readonly (readonly [string, string, string])[] = [
   ],
 ];
 
-describe('a mistake', () => {
+slow.describe('a mistake', () => {
   test.each(MISTAKES)('by which %s is reported as a stall', async (_, find, replace) => {
-    tier('slow');
     const engine = await plantBug({
       ...{ id: 'reads-lost', category: 'read', property: 'convergence' },
       ...{ summary: 'A read is lost.', source: 'made up' },

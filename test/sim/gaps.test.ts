@@ -9,7 +9,7 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { runText } from '../designs/run-text.ts';
 import { run } from '../dsl/helpers.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 
 const skeleton = () => new Adapter(() => connectionTo(createAdapter));
 const design = (name: string) => new Adapter(() => connectionTo(() => createDesign(name)));
@@ -54,7 +54,7 @@ describe('the gaps of a run', () => {
   });
 });
 
-describe('random runs', () => {
+long.describe('random runs', () => {
   function runsOn(raft: Adapter): readonly RandomRun[] {
     return Array.from({ length: 25 }, (_, number) => {
       const spec = { seed: `1.${number}`, profile: 'everything', edition: '0.6' } as const;
@@ -65,7 +65,6 @@ describe('random runs', () => {
   }
 
   test('count only faults that were carried out, and ask a majority to recover alone', () => {
-    tier('long');
     const runs = runsOn(skeleton());
     const faults = runs.flatMap((random) => [...random.faults]);
     expect(faults).toContain('crashes');
@@ -76,7 +75,6 @@ describe('random runs', () => {
   });
 
   test('keep a timeout that fits their latencies, if only the shortest can be chosen', () => {
-    tier('long');
     const create = () => {
       const answer = createAdapter();
       return (call: Call) =>
@@ -91,7 +89,6 @@ describe('random runs', () => {
   });
 
   test('go on without the start that a design cannot have', () => {
-    tier('long');
     const results = runsOn(design('first-entry')).map((random) => random.result());
     expect(new Set(results.map(({ verdict }) => verdict))).toEqual(new Set(['passed']));
     expect(results.flatMap(codesOf)).toContain('skipped options/needs-given-logs');
@@ -106,7 +103,7 @@ test('coverage demands everything of the core, and of others what they can show'
   expect(possible).not.toContain('window-full');
 });
 
-describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %s', (name) => {
+slow.describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %s', (name) => {
   /** An implementation that takes one kind of call, and does nothing. */
   function ignoring(kind: Call['call']): Adapter {
     const create = () => {
@@ -120,14 +117,12 @@ describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %
     ['propose', 'client 1 sends a to 0', 'unanswered-command'],
     ['read', 'client 1 reads x from 0', 'unanswered-read'],
   ] as const)('an ignored `%s` is reported', (call, line, rule) => {
-    tier('slow');
     const text = `plan\n${LED}${line}\ntick 150`;
     expect(run(text, { raft: ignoring(call) }).failure?.finding).toMatchObject({ rule });
     expect(run(text, { raft: design(name) }).verdict).toBe('passed');
   });
 
   test('a leader whose entries are lost while its heartbeats arrive is not blamed', () => {
-    tier('slow');
     const text = `plan\n${LED}drop all append-request with entries\nclient a\ntick 150`;
     expect(run(text, { raft: design(name) }).verdict).toBe('passed');
   });
@@ -141,7 +136,7 @@ describe('a stricter check', () => {
       ? { ...call, body: { ...(call.body as object), entries: [] } }
       : call;
 
-  test.each([
+  slow.test.each([
     [
       'prompt-answers',
       dropsReads,
@@ -159,7 +154,6 @@ describe('a stricter check', () => {
   ])(
     'is made if an adapter lists %s, and counted if not',
     (capability, change, lines, rule, gap) => {
-      tier('slow');
       const runWith = (...can: HelloAnswer['can']) =>
         runText(() => {
           const answer = createDesign('paper');

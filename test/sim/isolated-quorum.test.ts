@@ -14,7 +14,7 @@ import {
   World,
   type WorldSetup,
 } from '../../sim/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { breakTimers } from './broken-timers.ts';
 import { memberTick, memberWorld } from './member-storm.ts';
 import { stormTick, stormWorld } from './storm.ts';
@@ -145,8 +145,7 @@ describe('a random majority', () => {
     expect(drawIsolatedQuorum(world, salt, 0)).toBeNull();
   });
 
-  it('recovers in the middle of any random run', () => {
-    tier('slow');
+  slow.it('recovers in the middle of any random run', () => {
     const ends: string[] = [];
     for (let seed = 0; seed < sweep(60, 6); seed++) {
       const name = `alone-${seed}`;

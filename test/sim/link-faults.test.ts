@@ -16,7 +16,7 @@ import {
   World,
 } from '../../sim/index.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 /** A vote-response that changes nothing, with a term that identifies it. */
 function packet(term: number, from = 0, to = 1): Packet {
@@ -100,8 +100,7 @@ describe('a latency with a distribution', () => {
   const count = (ticks: readonly number[], low: number, high: number): number =>
     ticks.filter((each) => each >= low && each <= high).length;
 
-  it.each([undefined, 'exponential', 'bimodal'] as const)('%s: covers its range', (shape) => {
-    tier('slow');
+  slow.it.each([undefined, 'exponential', 'bimodal'] as const)('%s: covers its range', (shape) => {
     const latency = shape === undefined ? { min: 3, max: 22 } : { min: 3, max: 22, shape };
     const ticks = drawn(latency);
     expect([...new Set(ticks)].every((each) => Number.isInteger(each))).toBe(true);
@@ -228,7 +227,7 @@ describe('a shuffled order', () => {
   });
 });
 
-describe('all link faults together', () => {
+slow.describe('all link faults together', () => {
   /** Some ticks of random link faults, which depend only on the seed and the tick. */
   function stormTick(world: World): void {
     const salt = saltOf(world.seed, 'test');
@@ -258,7 +257,6 @@ describe('all link faults together', () => {
   it.each(sampleOf(['1', '2', '3', '4', '5', '6'], 1))(
     'cause no violation with seed %s, and a copy and a traced world have the same hash',
     (seed) => {
-      tier('slow');
       const world = new World({ nodes: 5, seed });
       const traced = new World({ nodes: 5, seed, trace: true });
       for (let count = 0; count < 300; count++) stormTick(world);

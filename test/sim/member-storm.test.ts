@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { runMemberStorm } from './member-storm.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 describe('random runs with membership changes', () => {
   it('violate nothing and end in a working cluster', () => {

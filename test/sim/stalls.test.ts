@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { run as runText } from '../dsl/helpers.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { breakTimers } from './broken-timers.ts';
 import {
   commandAsk,
@@ -489,7 +489,7 @@ it('after a node has found damage, the others get the whole time to recover', ()
   expect(state).toBe('converged');
 });
 
-it.each([
+slow.it.each([
   [
     'entry 2 of n2, the leader, is damaged, and n0 needs it',
     'cluster of 4 with batchEntriesMax 1, maxLeaderTicks 30, logs [] [] [1 1] [1 1]; campaign 2 by force; corrupt 2 entry 2; corrupt 3 entry 2',
@@ -499,7 +499,6 @@ it.each([
     'cluster of 2; tick 18; remove 0; tick 7; add 2; settle; remove 1; settle; wipe 1; attach 1 to 0; wipe 2',
   ],
 ])('a cluster that cannot recover passes with a note: %s', (_note, text) => {
-  tier('slow');
   const { verdict, notes } = runText(text.replaceAll('; ', '\n'));
   expect(verdict).toBe('passed');
   expect(notes.join()).toMatchSnapshot();

@@ -4,9 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { Convergence } from '../../sim/index.ts';
 import { runStorm } from './storm.ts';
 import { sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const seeds = Array.from({ length: sweep(120, 8) }, (_, number) => `storm-${number}`);
 

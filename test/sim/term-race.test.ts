@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { instead } from '../checks/bugs.ts';
 import { type Bug, type Case, outcomeOf, runCase } from '../checks/case.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const RACE: Case = {
   given: [
@@ -23,10 +23,12 @@ const REJECTS_STRANGERS = instead('vote-request', (node, request, out) => {
 });
 
 describe('a race for terms', () => {
-  it.each(['1', '2', '3', '4', '5', '6'])('gets the time that it needs with seed %s', (seed) => {
-    tier('slow');
-    expect(outcomeOf(runCase(RACE, 'fast', { seed }))).toBe('passed');
-  });
+  slow.it.each(['1', '2', '3', '4', '5', '6'])(
+    'gets the time that it needs with seed %s',
+    (seed) => {
+      expect(outcomeOf(runCase(RACE, 'fast', { seed }))).toBe('passed');
+    },
+  );
 
   it('is a stall if the rival rejects a candidate that it does not know', () => {
     expect(outcomeOf(runCase({ ...RACE, bug: REJECTS_STRANGERS }))).toBe('no-leader');
@@ -43,14 +45,12 @@ describe('a rival with a shorter timeout than the only possible winner', () => {
     lines: 'check {1 3} recover alone',
   });
 
-  it.each(['4', '5..7', '8..11', '9..14'])('is no stall with a timeout of %s', (timeout) => {
-    tier('slow');
+  slow.it.each(['4', '5..7', '8..11', '9..14'])('is no stall with a timeout of %s', (timeout) => {
     for (const seed of ['1', '2', '3'])
       expect(outcomeOf(runCase(outrun(timeout), 'fast', { seed }))).toBe('passed');
   });
 
-  it('is a stall if it would not vote for that node in a later term either', () => {
-    tier('slow');
+  slow.it('is a stall if it would not vote for that node in a later term either', () => {
     expect(outcomeOf(runCase({ ...outrun('5..7'), bug: REJECTS_STRANGERS }))).toBe('no-leader');
   });
 

@@ -1,9 +1,9 @@
 // A cluster whose settings break the timing requirement is not reported as stalled; a note gives
 // the reason.
 
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 function run(text: string): TestResult {
   const { tests, diagnostics } = parseFile('here', text, { read: () => undefined });
@@ -11,7 +11,7 @@ function run(text: string): TestResult {
   return runTest(tests[0], { plan: true });
 }
 
-describe('not checked, because', () => {
+slow.describe('not checked, because', () => {
   it.each([
     [
       'a round trip takes longer than the timeout',
@@ -88,7 +88,6 @@ describe('not checked, because', () => {
       ].join('\n'),
     ],
   ])('%s', (_name, text) => {
-    tier('slow');
     const result = run(text);
     expect(result.verdict).toBe('passed');
     expect(result.notes).toMatchSnapshot();

@@ -3,9 +3,6 @@
 import { expect, test } from 'vitest';
 import * as core from '../../core/index.ts';
 import { outcomeOf, runCase } from '../checks/case.ts';
-import { tier } from '../setup/tier.ts';
-
-tier('slow');
 
 const CLIENTS = 70;
 

@@ -12,10 +12,10 @@ import { start } from '../cli/built-command.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 import { lastLines } from '../excerpts.ts';
 
-const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3, 'full'));
+const PLACES = Number(process.env.DAMAGE_PLACES ?? sweep(20, 3));
 
 /** Damaged copies of a text. Those that are `isSubtle` differ in one printable character. */
 function damaged(whole: string, places = PLACES): { text: string; isSubtle: boolean }[] {
@@ -68,8 +68,7 @@ test.each([1, 2])('a damaged campaign of format %d is refused, and kept', async 
   }
 });
 
-test('a damaged saved failure never counts as fixed, and is kept', async () => {
-  tier('slow');
+slow.test('a damaged saved failure never counts as fixed, and is kept', async () => {
   const whole = sealed(
     'edition 0.6\nplan\ncluster of 3\ntick 30\ncrash 0\ncrash 1\ntick 50\ncheck one leader\n',
   );
@@ -117,8 +116,7 @@ test('a damaged page says so', async () => {
   }
 });
 
-test('a damaged code cache is replaced', async () => {
-  tier('long');
+long.test('a damaged code cache is replaced', async () => {
   const folder = folderWith({ 'a.raft': 'cluster of 1\n' });
   const { child, ended } = start(folder, ['run']);
   await ended;
@@ -133,7 +131,7 @@ test('a damaged code cache is replaced', async () => {
       .fill(0, middle, middle + 4096)
       .toString('latin1'),
   };
-  for (const { text } of sampleOf([zeroed, ...damaged(bytes.toString('latin1'), 1)], 1)) {
+  for (const { text } of sampleOf([zeroed, ...damaged(bytes.toString('latin1'), 1)], 1, 'long')) {
     writeFileSync(cache, text, 'latin1');
     expect(await start(folder, ['run']).ended).toMatchObject({ status: 0, err: '' });
     expect(readFileSync(cache, 'latin1') === text).toBe(false);

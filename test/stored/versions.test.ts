@@ -11,7 +11,7 @@ import { EDITION_NAMES, NEWEST_EDITION } from '../../sim/index.ts';
 import { decodeLink } from '../../apps/web/data/index.ts';
 import { objectsIn } from '../cli/fuzz/local-workers.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { fuzz, newProgress, OLD_PROGRESS, released, traceOf, VERSION } from './samples.ts';
 
 const SPEC: RunSpec = { seed: '1', profile: 'clients', overrides: { ticks: 5 } };
@@ -120,8 +120,7 @@ describe('a campaign', () => {
   const interrupted = (): string =>
     folderWith({ [OLD_PROGRESS]: released(`campaign/${OLD_PROGRESS}`) });
 
-  test('of 0.5.0 continues in its edition, and in no other', async () => {
-    tier('slow');
+  slow.test('of 0.5.0 continues in its edition, and in no other', async () => {
     const folder = interrupted();
     expect((await fuzz(folder, { edition: '0.6' })).err).toMatchInlineSnapshot(`
       "whitewater: the fuzz session in everything-1-<sum>.progress.json was interrupted in edition 0.5

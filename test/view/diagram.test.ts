@@ -20,7 +20,7 @@ import {
   TextDiagram,
   textLegend,
 } from '../../sim/view/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const ALL: DiagramWindow = { from: 0, to: Infinity };
 
@@ -365,10 +365,9 @@ describe('diagram formats', () => {
 describe('SVG', () => {
   const ELEMENTS = new Set(['svg', 'title', 'style', 'rect', 'path', 'text', 'g', 'circle']);
 
-  test.each([SPLIT, NASTY, 'scenarios/network/duplicates.raft'])(
+  slow.test.each([SPLIT, NASTY, 'scenarios/network/duplicates.raft'])(
     '%s is a static picture',
     (path) => {
-      tier('slow');
       const seen: string[] = [];
       const texts: string[] = [];
       const parser = new SaxesParser({ xmlns: false });
@@ -390,8 +389,7 @@ describe('SVG', () => {
     },
   );
 
-  test('everything is inside the picture, and no two notes of a lane overlap', () => {
-    tier('slow');
+  slow.test('everything is inside the picture, and no two notes of a lane overlap', () => {
     const svg = renderSvg(diagramOf(file(SPLIT)));
     const [, width = 0, height = 0] = (/viewBox="0 0 ([\d.]+) ([\d.]+)"/.exec(svg) ?? []).map(
       Number,
@@ -441,8 +439,7 @@ describe('ShiViz', () => {
     [NASTY, ALL, false],
   ] as const;
 
-  test.each(CASES)('%s has clocks without gaps', (path, window, heartbeats) => {
-    tier('slow');
+  slow.test.each(CASES)('%s has clocks without gaps', (path, window, heartbeats) => {
     const log = new ShivizLog({ window, heartbeats });
     const [expression = '', delimiter] = log.head();
     expect(delimiter).toBe('');

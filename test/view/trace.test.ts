@@ -12,7 +12,7 @@ import {
   TraceDiagram,
   traceHeader,
 } from '../../sim/view/index.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { problemsOf, type Schema } from './schema.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { linesWith } from '../excerpts.ts';
@@ -188,7 +188,7 @@ describe('JSON lines', () => {
   const problems = (object: object): string[] =>
     problemsOf(JSON.parse(JSON.stringify(object)), schema, schema);
 
-  test.each(
+  slow.test.each(
     sampleOf(
       [
         ...['clients/the-path-of-a-request', 'snapshots/ahead-of-the-snapshot'],
@@ -198,7 +198,6 @@ describe('JSON lines', () => {
       2,
     ),
   )('of %s match the schema', (name) => {
-    tier('slow');
     const events = traceOf(readFileSync(`scenarios/${name}.raft`, 'utf8'));
     expect(events.length).toBeGreaterThan(20);
     for (const event of events) {

@@ -9,7 +9,7 @@ import { narrate } from '../../apps/web/content/narration.ts';
 import { withNewEnding } from '../../apps/web/content/new-ending.ts';
 import { fork, offersAt } from '../../apps/web/fork/index.ts';
 import { runText } from '../bugs/planted.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 import { eventsOf, resultOf, scenarioOf } from './forks.ts';
 import { sampleOf } from '../setup/sweep.ts';
 
@@ -90,8 +90,7 @@ describe.each(STORIES)('$title', ({ id, path }) => {
   });
 
   if (sampleOf(STORIES, 2).some((story) => story.id === id))
-    it('has a goal that is not met until the reader clicks', () => {
-      tier('slow');
+    slow.it('has a goal that is not met until the reader clicks', () => {
       expect(goal?.metAt).toBeNull();
       const solved = click(text, captions.at(caption)?.to ?? 0, clicks);
       expect(narrate(scenarioOf(solved)).goal?.metAt).toBeGreaterThan(0);
@@ -99,10 +98,9 @@ describe.each(STORIES)('$title', ({ id, path }) => {
     });
 });
 
-it.each(sampleOf(GALLERY, 1))(
+slow.it.each(sampleOf(GALLERY, 1))(
   '$title has captions, and fails with its bug',
   async ({ path, issue }) => {
-    tier('slow');
     const text = readFileSync(path, 'utf8');
     expect(issue).toMatch(/^[\w-]+\/\w+#\d+$/);
     expect(narrate(scenarioOf(text)).captions.length).toBeGreaterThanOrEqual(3);

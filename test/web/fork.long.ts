@@ -2,10 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { scenarios } from '../scenarios/scenarios.ts';
-import { tier } from '../setup/tier.ts';
 import { checkForks } from './forks.ts';
-
-tier('full');
 
 it.each(scenarios)('$name keeps its past in every fork', ({ text }) => {
   const limits = [

@@ -1,4 +1,4 @@
-// A change on the page becomes the most readable lines that keep the past. `fork.long.ts` tries
+// A change on the page becomes the most readable lines that keep the past. `fork.full.test.ts` tries
 // every shipped scenario.
 
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,7 @@ import { switchesOf, toggleLine } from '../../apps/web/fork/switches.ts';
 import { scenarios } from '../scenarios/scenarios.ts';
 import { checkForks, eventsOf, forked, scenarioOf } from './forks.ts';
 import { sampleOf, sweep } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const START = 'cluster of 3\ncampaign 0\n';
 const CRASH = { statement: 'crash 2' };
@@ -93,7 +93,7 @@ describe('a fork', () => {
     expect(() => forked(`${START}tick 30`, 3, { statement })).toThrowErrorMatchingSnapshot();
   });
 
-  it.each([
+  slow.it.each([
     { name: 'blocks', text: BLOCKS, count: sweep(40, 8) },
     { name: 'a random run', text: 'cluster of 3\nrun random 80 ticks', count: sweep(20, 3) },
     {
@@ -106,7 +106,6 @@ describe('a fork', () => {
       2,
     ).map((each) => ({ ...each, count: 4 })),
   ])('keeps the past of $name', ({ text, count }) => {
-    tier('slow');
     expect(checkForks(text, count)).toEqual([]);
   });
 });

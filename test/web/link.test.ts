@@ -13,7 +13,7 @@ import {
   shareText,
 } from '../../apps/web/data/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const VERSION = '1.2.3';
 
@@ -51,8 +51,7 @@ test('a test that uses files has the same hash from its link, which is safe in a
   expect(runTest(again, { seed }).hash).toBe(runTest(original, { seed }).hash);
 });
 
-test('a link that is cut off says so, and keeps whole lines', async () => {
-  tier('slow');
+slow.test('a link that is cut off says so, and keeps whole lines', async () => {
   const scenario = shipped();
   const fragment = await encodeLink({ scenario }, VERSION);
   for (let length = fragment.length - 1; length > 1; length -= 7) {

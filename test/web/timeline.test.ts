@@ -23,7 +23,7 @@ import { statusOf } from '../../apps/web/model/status.ts';
 import { linkKey, type Timeline } from '../../apps/web/model/timeline.ts';
 import { resultOf } from './forks.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 function truthOf(world: World): string {
   const { nodes, network } = world;
@@ -122,15 +122,13 @@ describe('nodes, logs and links', () => {
     ({ path }) => void compared(readFileSync(path, 'utf8')),
   );
 
-  it.each(sampleOf([2, 5, 6], 1))('are right in random run %i', (seed) => {
-    tier('slow');
+  slow.it.each(sampleOf([2, 5, 6], 1))('are right in random run %i', (seed) => {
     compared(`seed ${seed}\ncluster of 5\nrun random 400 ticks`);
   });
 
-  it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))(
+  slow.it.each(sampleOf([1, 2, 3, 4, 5, 6], 1))(
     'are right with learners and harsh hosts in random run %i',
     (seed) => {
-      tier('slow');
       compared(`edition 0.6\nseed ${seed}\ncluster of 3 with 2 learners\nrun random 400 ticks`);
     },
   );
@@ -148,8 +146,7 @@ describe('nodes, logs and links', () => {
       'cluster of 4\ncut 0 -> 1\nisolate 2 for 20\ncut 3 <-> 1\ntick 30\nheal 3\ntick 20',
     ));
 
-  it('are right after the events that are left out', () => {
-    tier('slow');
+  slow.it('are right after the events that are left out', () => {
     const { skipped, events } = compared('cluster of 5\nrun random 400 ticks', 500);
     expect(skipped).toBeGreaterThan(1000);
     expect(events.text).toHaveLength(500);

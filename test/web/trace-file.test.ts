@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runScenario } from '../../api/index.ts';
 import { EventWindow, readTrace } from '../../apps/web/data/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
-import { tier } from '../setup/tier.ts';
+import { slow } from '../setup/tier.ts';
 
 const TWO = 'test "good"\ncluster of 1\ntest "bad"\ncluster of 3\ntick 40\ncheck 0.term is 99\n';
 
@@ -16,8 +16,7 @@ async function traceOf(text: string): Promise<string> {
 
 const read = (text: string, grep?: string) => readTrace(new Blob([text]).stream(), grep);
 
-test('a trace gives back the events that were written', async () => {
-  tier('slow');
+slow.test('a trace gives back the events that were written', async () => {
   const text = 'cluster of 5\nrun random 400 ticks\n';
   const { recorded, notices, scenario } = await read(await traceOf(text));
   const [{ trace, hash }] = runScenario(text, { trace: true }).tests;

@@ -1,4 +1,4 @@
-# The programs of test/kits/c.long.ts, all with AddressSanitizer.
+# The programs of test/kits/c.long.test.ts, all with AddressSanitizer.
 cmake_minimum_required(VERSION 3.16)
 project(tests LANGUAGES C CXX)
 

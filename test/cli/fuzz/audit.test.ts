@@ -6,9 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, localSetup, objectsIn } from './local-workers.ts';
-import { tier } from '../../setup/tier.ts';
-
-tier('slow');
+import { long } from '../../setup/tier.ts';
 
 /** Every hundredth draw in a thread differs, so a run depends on those before it. */
 const LEAK = {
@@ -33,24 +31,26 @@ const LEAK = {
   ],
 };
 
-test('random numbers that depend on earlier runs are detected, and the first different event is named', async () => {
-  tier('long');
-  const folder = folderWith({});
-  mkdirSync(join(folder, 'leak'));
-  writeFileSync(join(folder, 'leak/bug.json'), JSON.stringify(LEAK));
-  const options = {
-    edition: '0.8' as const,
-    runs: 4,
-    profile: 'network',
-    ticks: '40',
-    bug: join(folder, 'leak'),
-    shrink: false,
-  };
-  const setup = localSetup(undefined, true);
-  const done = await campaign(hostIn(folder), { ...options, checkDeterminism: true }, setup);
-  expect(done.out).toMatchSnapshot();
-  expect(done.status).toBe(3);
-});
+long.test(
+  'random numbers that depend on earlier runs are detected, and the first different event is named',
+  async () => {
+    const folder = folderWith({});
+    mkdirSync(join(folder, 'leak'));
+    writeFileSync(join(folder, 'leak/bug.json'), JSON.stringify(LEAK));
+    const options = {
+      edition: '0.8' as const,
+      runs: 4,
+      profile: 'network',
+      ticks: '40',
+      bug: join(folder, 'leak'),
+      shrink: false,
+    };
+    const setup = localSetup(undefined, true);
+    const done = await campaign(hostIn(folder), { ...options, checkDeterminism: true }, setup);
+    expect(done.out).toMatchSnapshot();
+    expect(done.status).toBe(3);
+  },
+);
 
 test('runs that depend only on their seeds are not reported', async () => {
   const options = { runs: 8, ticks: '30', checkDeterminism: true, json: true, jobs: 3 };

@@ -10,10 +10,7 @@ import { Adapter, AdapterFailure, connectionTo } from '../../../sim/protocol/ind
 import { answerer } from '../../protocol/core-adapter.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
-
-tier('slow');
 
 const PLANTED = {
   edition: '0.8' as const,

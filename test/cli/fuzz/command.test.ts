@@ -8,10 +8,8 @@ import { ticketOf } from '../../../fuzz/index.ts';
 import { runProcess, start } from '../built-command.ts';
 import { folderWith, hostIn, until, whitewater } from '../surroundings.ts';
 import { campaign } from './local-workers.ts';
-import { tier } from '../../setup/tier.ts';
+import { long } from '../../setup/tier.ts';
 import { lastLines } from '../../excerpts.ts';
-
-tier('slow');
 
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
 const FAILS = 'cluster of 3\ntick 5\nclient 1 writes x = 1\ntick 20\ncheck 0.term is 77\ntick 5\n';
@@ -24,7 +22,7 @@ function ticketFor(profile: 'clients' | 'everything', madeBy = version): string 
   return ticketOf(madeBy, { seed: '1.7', profile, overrides: {} });
 }
 
-describe('a campaign on threads', () => {
+long.describe('a campaign on threads', () => {
   const words = [
     'fuzz',
     '--edition',
@@ -42,7 +40,6 @@ describe('a campaign on threads', () => {
   ];
 
   test('has the same hashes when each run is repeated on other threads in reverse order, with any number of jobs', async () => {
-    tier('long');
     const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
     expect(audited.out).toMatchInlineSnapshot(`
       "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 81aa0c778f91c482, <time>)
@@ -57,7 +54,6 @@ describe('a campaign on threads', () => {
   });
 
   test('has the same hash after being killed and interrupted', async () => {
-    tier('long');
     const folder = folderWith({});
     const out = join(folder, 'whitewater-out');
     /** The saved progress, whose text changes with every state. */
@@ -152,8 +148,7 @@ describe('shrink', () => {
     expect(readFileSync(join(folder, 'small.raft'), 'utf8')).toBe(shrunk.text);
   });
 
-  test('keeps the smallest result so far when it is interrupted', async () => {
-    tier('long');
+  long.test('keeps the smallest result so far when it is interrupted', async () => {
     const storm = 'seed 1\ncluster of 5\nrun random 60 ticks with network\ncheck 0.term is 77\n';
     const folder = folderWith({ 'storm.raft': storm });
     const host = hostIn(folder);
@@ -168,17 +163,17 @@ describe('shrink', () => {
 });
 
 describe('a shrink that ends immediately', () => {
-  const long = `cluster of 3\n${'tick\nclient foo\n'.repeat(30)}${'check 0 has not foo'}\n`;
+  const lengthy = `cluster of 3\n${'tick\nclient foo\n'.repeat(30)}${'check 0 has not foo'}\n`;
 
   test('says that it found nothing smaller yet, and prints only the beginning', async () => {
-    const folder = folderWith({ 'long.raft': long });
+    const folder = folderWith({ 'long.raft': lengthy });
     const { out } = await whitewater(folder, ['shrink', 'long.raft', '--runs', '1']);
     expect(out).toMatchSnapshot();
     expect(out.split('\n').length).toBeLessThan(40);
   });
 
   test('prints commands that keep the bug and all other options', async () => {
-    const folder = folderWith({ 'long.raft': long });
+    const folder = folderWith({ 'long.raft': lengthy });
     const bug = relative(folder, resolve('fixtures/bugs/quorum-too-small'));
     const words = ['shrink', 'long.raft', '--runs', '1', '--seed', '7', '--out', 'a b.raft'];
     const host = hostIn(folder);

@@ -7,10 +7,7 @@ import { type JobHead, problemInJob } from '../../../apps/cli/fleet/jobs.ts';
 import { objectsOf, useOddLibrary } from '../odd-library.ts';
 import { merge, shards } from '../shards/sharded.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
-
-tier('slow');
 
 const FILES = {
   'tests/a.raft': 'cluster of 2\nelect 0\nclient a\ntick 5\ncheck 1.state is leader\n',

@@ -4,10 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { resolve } from 'node:path';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { campaign, objectsIn } from './local-workers.ts';
-
-tier('slow');
 
 /** The fields of 0.1.0, which the manual leaves out. */
 const DEPRECATED = ['drawn', 'shownBug', 'kinds', 'missingKinds', 'unaudited'];

@@ -11,7 +11,7 @@ import { parseFile } from '../../../dsl/index.ts';
 import { PLAIN } from '../../../sim/view/index.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { failureOf, folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 import { campaign, localSetup, objectsIn, withoutThreads } from './local-workers.ts';
 
 const linesOf = (text: string): string[] => text.trimEnd().split('\n');
@@ -59,15 +59,17 @@ describe('a fuzz session that passes', () => {
   };
   const waivers = [{ rule: 'vote-cleared', reason: 'it stores that it leads' }];
 
-  test.each(['', ' --seed random', ' --shard 1/1'])('with%s has three lines', async (options) => {
-    tier('slow');
-    useOddLibrary('hides-vote', { protocol: 3, waivers });
-    withoutThreads();
-    const words = `fuzz --runs 1 ${SMALL}${options}`.split(' ');
-    const { out, err, status } = await whitewater(folderWith(FIXED), words);
-    expect([status, err]).toEqual([0, '']);
-    expect(linesOf(out).length).toBeLessThanOrEqual(3);
-  });
+  slow.test.each(['', ' --seed random', ' --shard 1/1'])(
+    'with%s has three lines',
+    async (options) => {
+      useOddLibrary('hides-vote', { protocol: 3, waivers });
+      withoutThreads();
+      const words = `fuzz --runs 1 ${SMALL}${options}`.split(' ');
+      const { out, err, status } = await whitewater(folderWith(FIXED), words);
+      expect([status, err]).toEqual([0, '']);
+      expect(linesOf(out).length).toBeLessThanOrEqual(3);
+    },
+  );
 
   test('names its waivers, and --verbose gives their reasons', async () => {
     useOddLibrary('hides-vote', { protocol: 3, waivers });

@@ -5,13 +5,11 @@ import fs, { mkdirSync, mkdtempSync, readdirSync, readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { sampleOf, sweep } from '../../setup/sweep.ts';
-import { tier } from '../../setup/tier.ts';
-
-tier('slow');
+import { long } from '../../setup/tier.ts';
 
 /** The number of calls that may change files before the process is killed or the disk is full. */
 const trouble = { after: Infinity, calls: 0, code: 'EKILLED' };
@@ -86,24 +84,26 @@ async function undisturbed(): Promise<unknown> {
   return result;
 }
 
-describe.each(sampleOf(['EKILLED', 'ENOSPC'], 1))('a campaign that fails with %s', (code) => {
-  test('during any write has the same result when it is run again', async () => {
-    tier('long');
-    const result = await undisturbed();
-    let after = 0;
-    // Each file takes three calls, so every kind of call fails once.
-    for (; ; after += sweep(4, 10)) {
-      const folder = newFolder();
-      Object.assign(trouble, { after, calls: 0, code });
-      const cut = await campaign(hostIn(folder), OPTIONS).catch(() => null);
-      trouble.after = Infinity;
-      if (cut !== null) break;
-      const done = await campaign(hostIn(folder), OPTIONS);
-      expect(resultOf(done, folder), `after ${after} calls`).toEqual(result);
-    }
-    expect(after).toBeGreaterThanOrEqual(sweep(21, 20));
-  });
-});
+long.describe.each(sampleOf(['EKILLED', 'ENOSPC'], 1, 'long'))(
+  'a campaign that fails with %s',
+  (code) => {
+    test('during any write has the same result when it is run again', async () => {
+      const result = await undisturbed();
+      let after = 0;
+      // Each file takes three calls, so every kind of call fails once.
+      for (; ; after += sweep(4, 10, 'long')) {
+        const folder = newFolder();
+        Object.assign(trouble, { after, calls: 0, code });
+        const cut = await campaign(hostIn(folder), OPTIONS).catch(() => null);
+        trouble.after = Infinity;
+        if (cut !== null) break;
+        const done = await campaign(hostIn(folder), OPTIONS);
+        expect(resultOf(done, folder), `after ${after} calls`).toEqual(result);
+      }
+      expect(after).toBeGreaterThanOrEqual(sweep(21, 20, 'long'));
+    });
+  },
+);
 
 test('an interrupted campaign repeats only its first runs when it continues', async () => {
   const result = await undisturbed();

@@ -11,10 +11,7 @@ import { PROJECT_FILE } from '../../../apps/system/project-file.ts';
 import { builtProject, edit } from '../built-project.ts';
 import { objectsOf, oddLibrary, useOddLibrary } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { withoutThreads } from './local-workers.ts';
-
-tier('slow');
 
 const FUZZ = 'fuzz -j 1 -n 4 --ticks 5 -p clients --out out --no-shrink --no-cause --json'.split(
   ' ',
@@ -67,7 +64,6 @@ function changeBehaviour(): void {
 
 describe('an interrupted fuzz session', () => {
   test('continues with the same sources', async () => {
-    tier('slow');
     const folder = await interrupted();
     edit(folder, 'src/raft.txt', 'good');
     edit(folder, 'out/main.js', 'built again');
@@ -80,7 +76,6 @@ describe('an interrupted fuzz session', () => {
     ['out/main.js', 'new', { sources: undefined }],
     [PROJECT_FILE, '{ "adapter": "node out/main.js --fast" }', { sources: undefined }],
   ])('starts again after %s was written, and says why', async (file, text, over) => {
-    tier('slow');
     const folder = await interrupted(over);
     edit(folder, file, text);
     const { resumed, warnings, err } = await continued(folder);
@@ -130,7 +125,6 @@ describe('an interrupted fuzz session', () => {
 });
 
 test.each(['sources', 'libraries'])('shards of other %s are not merged', async (part) => {
-  tier('slow');
   const folder = builtProject({ build: undefined });
   const library = folderWith({ 'raft.go': '' });
   dependOn(library, folder);

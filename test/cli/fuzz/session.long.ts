@@ -3,10 +3,7 @@
 import { expect, test } from 'vitest';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { campaign, objectsIn } from './local-workers.ts';
-
-tier('full');
 
 test('the default campaign has every situation, and each fault and operation in three runs', async () => {
   const options = { runs: 1000, coverage: true, json: true, seed: '1' };

@@ -10,7 +10,7 @@ import { Coverage, signatureOf, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { campaign, type Done, localSetup, objectsIn } from './local-workers.ts';
 import { linesWith } from '../../excerpts.ts';
-import { tier } from '../../setup/tier.ts';
+import { long, slow } from '../../setup/tier.ts';
 
 /** A bug that shows in about every fourth run. */
 const BUG = resolve('fixtures/bugs/quorum-too-small');
@@ -43,8 +43,7 @@ function summaryOf(done: Done): Record<string, unknown> {
 }
 
 describe('a campaign that finds bugs', () => {
-  test('reports and saves the same in any order of its batches', async () => {
-    tier('long');
+  long.test('reports and saves the same in any order of its batches', async () => {
     const folders = [folderWith({}), folderWith({})] as const;
     const one = await campaign(hostIn(folders[0]), { ...FINDS, jobs: 1, json: true });
     const four = await campaign(hostIn(folders[1]), { ...FINDS, jobs: 4, json: true });
@@ -55,20 +54,21 @@ describe('a campaign that finds bugs', () => {
     expect(filesIn(join(folders[1], 'found'))).toEqual(filesIn(join(folders[0], 'found')));
   });
 
-  test('shows each violation with its reason and commands, and first repeats saved failures', async () => {
-    tier('slow');
-    const folder = folderWith({});
-    const typed = relative(folder, BUG);
-    const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
-    expect(first.err).toMatch(/^planting quorum-too-small …\n/);
-    expect(first.out).toContain(` --bug ${typed}`);
-    expect(first.out).not.toContain(` --bug ${BUG}`);
-    expect(first.out.replaceAll(typed, '<bug>')).toMatchSnapshot();
-    expect(first.out).toMatch(/whitewater view found\/commit-durability-\S+\.raft --bug/);
-    expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --edition 0.8 --bug/);
-    const saved = filesIn(join(folder, 'found'));
-    const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
-    expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
+  slow.test(
+    'shows each violation with its reason and commands, and first repeats saved failures',
+    async () => {
+      const folder = folderWith({});
+      const typed = relative(folder, BUG);
+      const first = await campaign(hostIn(folder), { ...FINDS, bug: typed });
+      expect(first.err).toMatch(/^planting quorum-too-small …\n/);
+      expect(first.out).toContain(` --bug ${typed}`);
+      expect(first.out).not.toContain(` --bug ${BUG}`);
+      expect(first.out.replaceAll(typed, '<bug>')).toMatchSnapshot();
+      expect(first.out).toMatch(/whitewater view found\/commit-durability-\S+\.raft --bug/);
+      expect(first.out).toMatch(/whitewater replay 1\.\d+ --ticks 60 --edition 0.8 --bug/);
+      const saved = filesIn(join(folder, 'found'));
+      const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
+      expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
       ✗ saved before: found/no-disruption-1.11-<sum>.raft still fails
@@ -78,15 +78,15 @@ describe('a campaign that finds bugs', () => {
       ✗ Commit before a quorum has acknowledged · saved before · may need its seed
       ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash b7fa96020e4a9fff, <time>)"
     `);
-    expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
-    const { bug: _bug, ...healthy } = FINDS;
-    const healed = await campaign(hostIn(folder), { ...healthy, runs: 2 });
-    expect(healed.out).toMatchSnapshot();
-    expect(healed.status).toBe(0);
-  });
+      expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
+      const { bug: _bug, ...healthy } = FINDS;
+      const healed = await campaign(hostIn(folder), { ...healthy, runs: 2 });
+      expect(healed.out).toMatchSnapshot();
+      expect(healed.status).toBe(0);
+    },
+  );
 
-  test('keeps its saved files when it is repeated with the same seed', async () => {
-    tier('long');
+  long.test('keeps its saved files when it is repeated with the same seed', async () => {
     const folder = folderWith({});
     await campaign(hostIn(folder), FINDS);
     const saved = filesIn(join(folder, 'found'));
@@ -104,8 +104,7 @@ describe('a campaign that finds bugs', () => {
     expect(filesIn(join(folder, 'found'))).toEqual(saved);
   });
 
-  test('with --bail ends at the first failed run, and counts no later ones', async () => {
-    tier('slow');
+  slow.test('with --bail ends at the first failed run, and counts no later ones', async () => {
     const one = await campaign(hostIn(folderWith({})), {
       ...FINDS,
       bail: true,
@@ -125,8 +124,7 @@ describe('a campaign that finds bugs', () => {
     expect(findings(four)).toEqual(findings(one));
   });
 
-  test('names the runs of each bug', async () => {
-    tier('slow');
+  slow.test('names the runs of each bug', async () => {
     const options = { ...FINDS, shrink: false, jobs: 1 };
     const done = await campaign(hostIn(folderWith({})), { ...options, json: true });
     const indexes = findings(done).flatMap((one) => (one as { indexes?: number[] }).indexes ?? []);
@@ -202,8 +200,7 @@ describe('a campaign with invalid files or folders', () => {
     expect(done.status).toBe(2);
   });
 
-  test('names a bug that throws while it is loaded', async () => {
-    tier('slow');
+  slow.test('names a bug that throws while it is loaded', async () => {
     const bug = { id: 'early', category: 'election', property: 'election-safety' };
     const words = { summary: 'A mistake.', source: 'made up' };
     const find = /export function \w+\(/.exec(readFileSync('core/quorum.ts', 'utf8'))?.[0] ?? '';
@@ -257,28 +254,30 @@ test('failures whose messages differ only in nodes, values and numbers have the 
   expect(signatureOf('p', 'c4 read y = nil from n0, and n2 holds "c" at 1@1')).not.toBe(one);
 });
 
-test('a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years', async () => {
-  tier('long');
-  const host = hostIn(folderWith({}));
-  let now = 0;
-  const clock = { ...host, now: () => (now += 200) };
-  const timed = await campaign(clock, {
-    seconds: 1,
-    profile: 'clients',
-    nodes: '1',
-    ticks: '10',
-    json: true,
-  });
-  expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
-  expect(summaryOf(timed).runs).toBeGreaterThan(0);
-  const options = {
-    runs: 3,
-    minutes: 1000000,
-    profile: 'clients',
-    nodes: '1',
-    ticks: '10',
-    json: true,
-  };
-  const long = await campaign(hostIn(folderWith({})), options);
-  expect(summaryOf(long)).toMatchObject({ runs: 3, status: 0 });
-});
+long.test(
+  'a campaign ends after a given time as well as after a number of runs, and accepts a limit of many years',
+  async () => {
+    const host = hostIn(folderWith({}));
+    let now = 0;
+    const clock = { ...host, now: () => (now += 200) };
+    const timed = await campaign(clock, {
+      seconds: 1,
+      profile: 'clients',
+      nodes: '1',
+      ticks: '10',
+      json: true,
+    });
+    expect(summaryOf(timed)).toMatchObject({ interrupted: false, status: 0 });
+    expect(summaryOf(timed).runs).toBeGreaterThan(0);
+    const options = {
+      runs: 3,
+      minutes: 1000000,
+      profile: 'clients',
+      nodes: '1',
+      ticks: '10',
+      json: true,
+    };
+    const lengthy = await campaign(hostIn(folderWith({})), options);
+    expect(summaryOf(lengthy)).toMatchObject({ runs: 3, status: 0 });
+  },
+);

@@ -13,7 +13,7 @@ import { AdapterFailure } from '../../../sim/protocol/index.ts';
 import { partialAdapter } from '../../protocol/partial-adapter.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
 import { withFewFaults } from './few-faults.ts';
 
@@ -71,25 +71,27 @@ test.each(['two.raft', 'seeded.raft'])(
   },
 );
 
-test('an entry whose scenarios all need their seed stays undecided without a search', async () => {
-  tier('slow');
-  const { run, isIntact, folder, words } = project([caseOf(VOTE, 'seeded.raft')]);
-  expect(await run('one.raft', '--update-known')).toMatchObject({
-    fixed: [],
-    undecided: [{ entry: 0 }],
-  });
-  isIntact();
-  const { out } = await whitewater(folder, ['run', 'seeded.raft', ...words]);
-  expect(out.split('\n').slice(2, 5)).toMatchInlineSnapshot(`
+slow.test(
+  'an entry whose scenarios all need their seed stays undecided without a search',
+  async () => {
+    const { run, isIntact, folder, words } = project([caseOf(VOTE, 'seeded.raft')]);
+    expect(await run('one.raft', '--update-known')).toMatchObject({
+      fixed: [],
+      undecided: [{ entry: 0 }],
+    });
+    isIntact();
+    const { out } = await whitewater(folder, ['run', 'seeded.raft', ...words]);
+    expect(out.split('\n').slice(2, 5)).toMatchInlineSnapshot(`
     [
       "cannot tell: A (seeded.raft: it may show only with some seeds, and no rate is recorded for a search like this one)",
       "to find out, type whitewater fuzz seeded.raft --known k.json",
       "if you know that such a bug is fixed, delete its entry from k.json",
     ]
   `);
-  const mixed = project([caseOf(VOTE, 'seeded.raft'), caseOf(VOTE)]);
-  expect((await mixed.run('two.raft')).fixed).toMatchObject([{ cases: 2, remaining: 0 }]);
-});
+    const mixed = project([caseOf(VOTE, 'seeded.raft'), caseOf(VOTE)]);
+    expect((await mixed.run('two.raft')).fixed).toMatchObject([{ cases: 2, remaining: 0 }]);
+  },
+);
 
 test('with a looser --fail-on, a known failure stays known, and nothing is fixed', async () => {
   const looser = ['two.raft', '--fail-on', 'outcome', '--update-known'];
@@ -147,13 +149,12 @@ test.each([
   },
 );
 
-test.runIf(existsSync('/bin/sh')).each([
+slow.test.runIf(existsSync('/bin/sh')).each([
   ['kill -9 $$', false],
   ['exit 137', false],
   ['kill -SEGV $$', true],
   ['exit 1', true],
 ])('whether an adapter that does `%s` can be listed: %s', async (end, isListed) => {
-  tier('slow');
   const { AdapterProcess } = await import('../../../apps/system/adapter/process.ts');
   const adapter = new AdapterProcess(['/bin/sh', '-c', `ulimit -c 0; read -r a; ${end}`], 60_000);
   onTestFinished(() => void adapter.end());

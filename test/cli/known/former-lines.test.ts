@@ -10,7 +10,7 @@ import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/kno
 import { formerLines, presentForms } from '../../../apps/system/known/former-lines.ts';
 import { KnownFindings } from '../../../apps/system/known/list.ts';
 import { movedFinding } from '../../../apps/system/known/moved.ts';
-import { tier } from '../../setup/tier.ts';
+import { long, slow } from '../../setup/tier.ts';
 import { breakTimers } from '../../sim/broken-timers.ts';
 import { folderWith } from '../surroundings.ts';
 
@@ -54,8 +54,7 @@ test('a case follows its line, whatever broke before it, and is saved with the p
   expect(saved.findings[0].cases).toEqual([{ ...ALONE, rule, after: undefined }]);
 });
 
-test('it accepts no other line', async () => {
-  tier('slow');
+slow.test('it accepts no other line', async () => {
   const { known } = await verified({ ...ALONE, rule: 'tick until one leader' });
   expect(known.patterns).toMatchObject([{ rule: 'tick until one leader' }]);
   expect(known.summary({})).toMatchObject({ fixed: [], undecided: [{ entry: 0 }] });
@@ -110,8 +109,7 @@ test('each successor is a line of its scenario', () => {
 });
 
 // Lists exist since that release.
-test('each line of 0.6.0 is still there, or has a successor', () => {
-  tier('long');
+long.test('each line of 0.6.0 is still there, or has a successor', () => {
   const folder = folderWith({});
   execFileSync('tar', ['xzf', 'fixtures/released/0.6.0/scenarios.tar.gz', '-C', folder]);
   const names = globSync('*/*.raft', { cwd: join(folder, 'scenarios') });

@@ -11,7 +11,7 @@ import type { World } from '../../../sim/index.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 import { inject, type Injected } from './injected.ts';
 
 const [OWN, OTHER, CORRUPTING] = ['term-falls', 'commit-falls', 'vote-for-shorter-log'];
@@ -53,18 +53,18 @@ function project(other: KnownCase[] = [], more: object = {}, scenario = SCENARIO
 }
 
 describe('an entry of a list', () => {
-  test('is fixed if nothing shows it, and the report says what was checked', async () => {
-    tier('slow');
+  slow.test('is fixed if nothing shows it, and the report says what was checked', async () => {
     const { fixed } = await project().summary();
     expect(fixed).toMatchObject([{ entry: 0, checked: { scenarios: 1, seeds: 11 } }]);
     expect(fixed?.[0].checked?.faults).toBeGreaterThan(5);
   });
 
-  test('is not fixed if one more fault shows it, and an update keeps that run as its scenario', async () => {
-    tier('slow');
-    breaks([OWN]);
-    const { run, summary } = project();
-    expect((await run()).out.split('\n').slice(2, 6)).toMatchInlineSnapshot(`
+  slow.test(
+    'is not fixed if one more fault shows it, and an update keeps that run as its scenario',
+    async () => {
+      breaks([OWN]);
+      const { run, summary } = project();
+      expect((await run()).out.split('\n').slice(2, 6)).toMatchInlineSnapshot(`
       [
         "not fixed: A (own.raft still shows it with \`disk 0 fails next write\` in tick 18)",
         "to see that run, type whitewater run whitewater-out/not-fixed/own-cdbaa5f0.raft",
@@ -72,25 +72,34 @@ describe('an entry of a list', () => {
         "",
       ]
     `);
-    expect(await summary('--update-known')).toMatchObject({ added: 1, fixed: [] });
-    const { unfixed, ...again } = await summary('--update-known');
-    expect([unfixed, again]).toMatchObject([undefined, { added: 0, fixed: [] }]);
-  });
+      expect(await summary('--update-known')).toMatchObject({ added: 1, fixed: [] });
+      const { unfixed, ...again } = await summary('--update-known');
+      expect([unfixed, again]).toMatchObject([undefined, { added: 0, fixed: [] }]);
+    },
+  );
 
-  test('is undecided if one more fault leads to a failure that no entry has, which the command then shows', async () => {
-    tier('slow');
-    breaks([OTHER]);
-    withoutThreads();
-    const { folder, summary } = project();
-    const { fixed, undecided } = await summary();
-    const command = 'whitewater fuzz own.raft --known k.json';
-    expect([fixed, undecided]).toMatchObject([[], [{ entry: 0, command }]]);
-    const words = [...command.split(' ').slice(1), '--no-shrink', '--no-cause', '--bail', '--json'];
-    const bugs = objectsOf(await whitewater(folder, words)).filter(({ type }) => type === 'bug');
-    expect(bugs).toMatchObject([{ key: expect.stringContaining(OTHER) as string }]);
-  });
+  slow.test(
+    'is undecided if one more fault leads to a failure that no entry has, which the command then shows',
+    async () => {
+      breaks([OTHER]);
+      withoutThreads();
+      const { folder, summary } = project();
+      const { fixed, undecided } = await summary();
+      const command = 'whitewater fuzz own.raft --known k.json';
+      expect([fixed, undecided]).toMatchObject([[], [{ entry: 0, command }]]);
+      const words = [
+        ...command.split(' ').slice(1),
+        '--no-shrink',
+        '--no-cause',
+        '--bail',
+        '--json',
+      ];
+      const bugs = objectsOf(await whitewater(folder, words)).filter(({ type }) => type === 'bug');
+      expect(bugs).toMatchObject([{ key: expect.stringContaining(OTHER) as string }]);
+    },
+  );
 
-  test.each<[string, KnownCase, Injected[], Injected[]]>([
+  slow.test.each<[string, KnownCase, Injected[], Injected[]]>([
     ['another entry has its signature', caseOf(OTHER, 'pair.raft'), [OTHER], [OTHER]],
     [
       'another entry that still shows has the same signature',
@@ -111,13 +120,11 @@ describe('an entry of a list', () => {
       [CORRUPTING],
     ],
   ])('is fixed in spite of a failure if %s', async (_, other, afterRestart, inPair) => {
-    tier('slow');
     breaks(afterRestart, inPair);
     expect((await project([other]).summary()).fixed).toMatchObject([{ entry: 0 }]);
   });
 
-  test('is fixed if another entry fits by other circumstances, even by fewer', async () => {
-    tier('slow');
+  slow.test('is fixed if another entry fits by other circumstances, even by fewer', async () => {
     breaks([[OWN, 'one', 'two', 'three']], [[OWN, 'three']]);
     const findings = [
       { reason: 'A', cases: [caseOf(OWN, 'own.raft', { details: ['one', 'two'] })] },
@@ -126,20 +133,24 @@ describe('an entry of a list', () => {
     expect((await project([], { findings }).summary()).fixed).toMatchObject([{ entry: 0 }]);
   });
 
-  test('is not fixed if the scenario of another entry shows it with one more fault', async () => {
-    tier('slow');
-    breaks([OTHER]);
-    const summary = await project([caseOf(OTHER, 'pair.raft')]).summary('--update-known');
-    const command = 'whitewater fuzz own.raft --known k.json';
-    expect(summary).toMatchObject({ fixed: [{ entry: 0 }], undecided: [{ entry: 1, command }] });
-  });
+  slow.test(
+    'is not fixed if the scenario of another entry shows it with one more fault',
+    async () => {
+      breaks([OTHER]);
+      const summary = await project([caseOf(OTHER, 'pair.raft')]).summary('--update-known');
+      const command = 'whitewater fuzz own.raft --known k.json';
+      expect(summary).toMatchObject({ fixed: [{ entry: 0 }], undecided: [{ entry: 1, command }] });
+    },
+  );
 
-  test('is undecided, like another with its signature, if that shows although both seem fixed', async () => {
-    tier('slow');
-    breaks([OWN]);
-    const summary = await project([caseOf(OWN, 'pair.raft')]).summary('--update-known');
-    expect(summary).toMatchObject({ fixed: [], undecided: [{ entry: 0 }, { entry: 1 }] });
-  });
+  slow.test(
+    'is undecided, like another with its signature, if that shows although both seem fixed',
+    async () => {
+      breaks([OWN]);
+      const summary = await project([caseOf(OWN, 'pair.raft')]).summary('--update-known');
+      expect(summary).toMatchObject({ fixed: [], undecided: [{ entry: 0 }, { entry: 1 }] });
+    },
+  );
 
   test.each([
     [
@@ -180,8 +191,7 @@ describe('a saved failure', () => {
     expect((await whitewater(folder, ['run', scenario, '--no-cause'])).status).toBe(1);
   });
 
-  test('is undecided if one more fault leads to a failure that nothing explains', async () => {
-    tier('slow');
+  slow.test('is undecided if one more fault leads to a failure that nothing explains', async () => {
     breaks([OTHER]);
     const command = `whitewater fuzz ${join('out', 'bug.raft')}`;
     expect(await session()()).toMatchObject({ status: 0, answer: 'cannot-tell', command });

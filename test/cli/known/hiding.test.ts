@@ -15,7 +15,7 @@ import { PROBES_FIRST } from '../../../sim/common/endpoint.ts';
 import type { World } from '../../../sim/index.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 import { inject, type Injected } from './injected.ts';
 import { withFewFaults } from './few-faults.ts';
 
@@ -56,8 +56,7 @@ function project(version: 1 | 2 | 3, ...findings: KnownEntry[]) {
 }
 
 describe('in the suite', () => {
-  test.each([HARM, VOTE])('%s is known only in the tests that name it', async (rule) => {
-    tier('slow');
+  slow.test.each([HARM, VOTE])('%s is known only in the tests that name it', async (rule) => {
     bySize({ 1: [rule], 2: [rule] });
     const listed = entry('A', caseOf(rule));
     expect((await project(1, listed).type('suite', ALONE)).status).toBe(0);
@@ -109,18 +108,20 @@ describe('in the suite', () => {
     expect(stale.out).not.toContain('fixed:');
   });
 
-  test.each(['text', 'tap', 'junit', 'markdown'])('%s says once what is fixed', async (name) => {
-    tier('slow');
-    bySize({ 6: [LACKS] });
-    const { type } = project(
-      2,
-      entry('Torn vote', caseOf(VOTE), caseOf(HARM, 'four.raft')),
-      entry('Lost write', caseOf(LACKS, 'six.raft'), caseOf(HARM, 'four.raft')),
-    );
-    const { out, status } = await type('suite', ALONE, '--reporter', name);
-    expect(status).toBe(0);
-    expect(out.match(/(partly )?fixed: \w+ \w+|stale:/g)).toEqual(['fixed: Torn vote']);
-  });
+  slow.test.each(['text', 'tap', 'junit', 'markdown'])(
+    '%s says once what is fixed',
+    async (name) => {
+      bySize({ 6: [LACKS] });
+      const { type } = project(
+        2,
+        entry('Torn vote', caseOf(VOTE), caseOf(HARM, 'four.raft')),
+        entry('Lost write', caseOf(LACKS, 'six.raft'), caseOf(HARM, 'four.raft')),
+      );
+      const { out, status } = await type('suite', ALONE, '--reporter', name);
+      expect(status).toBe(0);
+      expect(out.match(/(partly )?fixed: \w+ \w+|stale:/g)).toEqual(['fixed: Torn vote']);
+    },
+  );
 });
 
 describe('a finding in the reads of the final check, which run in a copy of the world,', () => {
@@ -137,8 +138,7 @@ describe('a finding in the reads of the final check, which run in a copy of the 
     expect(out).toContain('known in 1 run: A');
   });
 
-  test('is not accepted by a case that is fixed', async () => {
-    tier('slow');
+  slow.test('is not accepted by a case that is fixed', async () => {
     inject(({ nodes }) => (nodes.length === 6 ? [VOTE] : []), isReading);
     const { out, status } = await project(2, entry('A', caseOf(VOTE))).type('run', 'six.raft');
     expect(status).toBe(1);
@@ -208,11 +208,10 @@ describe('a chain', () => {
   });
 });
 
-describe('a case is verified when a result relies on it', () => {
+slow.describe('a case is verified when a result relies on it', () => {
   const findings = [entry('A', caseOf(VOTE)), entry('B', caseOf(LACKS, 'four.raft'))];
 
   test.each([1, 2] as const)('by run, in version %i', async (version) => {
-    tier('slow');
     const { type } = project(version, ...findings);
     const sizes = new Set<number>();
     inject(({ nodes }) => (sizes.add(nodes.length), []));
@@ -228,7 +227,6 @@ describe('a case is verified when a result relies on it', () => {
   });
 
   test('by fuzz, with any number of threads', async () => {
-    tier('slow');
     const { folder } = project(2, ...findings);
     const setup = { ...localSetup(undefined, true), loadModules };
     const fuzz = async (jobs: number, out: string) => {

@@ -7,7 +7,7 @@ import { FORMAT, type KnownFile } from '../../../apps/system/known/format.ts';
 import { useOddLibrary } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { readXml } from '../xml.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 
 const FAILING = 'test "early"\ncluster of 3\ncheck one leader\n';
 const CASE = { property: 'statement', rule: 'check one leader', scenario: 'a.raft', test: 'early' };
@@ -78,7 +78,7 @@ test('JSON keeps the verdict, and every seed is counted', async () => {
   ]);
 });
 
-test.each([
+slow.test.each([
   ['another file', { 'b.raft': FAILING }],
   ['another test', { 'a.raft': FAILING + FAILING.replace('early', 'other') }],
   ['another line', { 'a.raft': FAILING.replace('check', 'check 0.term is 7\ncheck') }],
@@ -87,14 +87,12 @@ test.each([
     { 'a.raft': FAILING.replace('check', 'tick 100\ncheck one leader\ncrash all\ncheck') },
   ],
 ])('a failure in %s is new', async (_, files) => {
-  tier('slow');
   const { status, out } = await project(files).run();
   expect(status).toBe(1);
   expect(out).toContain('--known known.json --trace');
 });
 
-test('a case that passes is reported, and removed with its reason', async () => {
-  tier('slow');
+slow.test('a case that passes is reported, and removed with its reason', async () => {
   const { run, list } = project({ 'a.raft': FAILING.replace('check', 'tick 100\ncheck') });
   const { status, out } = await run();
   expect(status).toBe(0);

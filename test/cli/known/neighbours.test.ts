@@ -14,12 +14,9 @@ import {
   type KnownPattern,
   type World,
 } from '../../../sim/index.ts';
-import { tier } from '../../setup/tier.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
 import { inject } from './injected.ts';
-
-tier('slow');
 
 const CASE = { property: 'term-and-vote-monotone', rule: 'term-falls', scenario: 'own.raft' };
 

@@ -11,7 +11,7 @@ import { stillAdapter } from '../../fuzz/still-adapter.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 
 const CRASH = { property: 'assertion', rule: 'crash' };
 
@@ -162,17 +162,18 @@ describe.each([1, 2, 3])('a list of version %i', (version) => {
     return { status: summary.status, quoted, added, text: readFileSync(path, 'utf8') };
   }
 
-  test.each(['run other.raft', FUZZ])('takes the line from its scenario, in `%s`', async (line) => {
-    tier('slow');
-    const said = 'lost entry for heron';
-    expect(await typed(line, [LISTED, 7])).toMatchObject({ status: 0, quoted: [] });
-    expect(await typed(line, [said, 7])).toMatchObject({ status: 0, quoted: [said] });
-    expect(await typed(line, [said, 9])).toMatchObject({ status: 1, quoted: [] });
-    expect(await typed(line, [LISTED, 9])).toMatchObject({ status: 1, quoted: [] });
-  });
+  slow.test.each(['run other.raft', FUZZ])(
+    'takes the line from its scenario, in `%s`',
+    async (line) => {
+      const said = 'lost entry for heron';
+      expect(await typed(line, [LISTED, 7])).toMatchObject({ status: 0, quoted: [] });
+      expect(await typed(line, [said, 7])).toMatchObject({ status: 0, quoted: [said] });
+      expect(await typed(line, [said, 9])).toMatchObject({ status: 1, quoted: [] });
+      expect(await typed(line, [LISTED, 9])).toMatchObject({ status: 1, quoted: [] });
+    },
+  );
 
-  test('follows a random word in its scenario, but not another message', async () => {
-    tier('slow');
+  slow.test('follows a random word in its scenario, but not another message', async () => {
     const [random, another]: Panic[] = [
       ['lost entry for heron', 20],
       ['lost vote of otter', 20],

@@ -9,7 +9,7 @@ import { cleanTwin, scenarioOf } from '../../bugs/planted.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
 import { sweep } from '../../setup/sweep.ts';
-import { tier } from '../../setup/tier.ts';
+import { full } from '../../setup/tier.ts';
 
 const EARLY_READ = resolve('fixtures/bugs/readindex-before-noop-commit');
 const LOCAL_READ = resolve('fixtures/bugs/leader-local-read-no-quorum');
@@ -52,7 +52,6 @@ function staleReads(): string {
 }
 
 test('a known stale read does not excuse one of another cause', async () => {
-  tier('long');
   const folder = staleReads();
   const run = (file: string, bug: string, ...more: string[]) =>
     whitewater(folder, [
@@ -85,37 +84,41 @@ test('a known stale read does not excuse one of another cause', async () => {
 });
 
 // Hundreds of runs are needed to meet both bugs.
-test('with one stale read known, another seed passes, and a stale read of another cause fails', async () => {
-  tier('full');
-  const folder = staleReads();
-  const first = await fuzz(folder, {
-    bug: EARLY_READ,
-    runs: 150,
-    updateKnown: true,
-    shrink: true,
-    shrinkRuns: 30,
-  });
-  expect(first.status).toBe(0);
-  expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
+full.test(
+  'with one stale read known, another seed passes, and a stale read of another cause fails',
+  async () => {
+    const folder = staleReads();
+    const first = await fuzz(folder, {
+      bug: EARLY_READ,
+      runs: 150,
+      updateKnown: true,
+      shrink: true,
+      shrinkRuns: 30,
+    });
+    expect(first.status).toBe(0);
+    expect(first.bugs[0].signature).toMatch(/^confirmed-reads\/read-before-commit-in-term/);
 
-  // Once the broken rule is a known bug, runs go on to its user-visible failure. At a follower or
-  // a sole voter, that failure is a separate case.
-  const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
-  for (const path of ['early.raft', 'forwarded.raft', 'alone.raft', 'found'])
-    expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
+    // Once the broken rule is a known bug, runs go on to its user-visible failure. At a follower or
+    // a sole voter, that failure is a separate case.
+    const update = ['--bug', EARLY_READ, '--known', 'known.json', '--update-known', '--no-cause'];
+    for (const path of ['early.raft', 'forwarded.raft', 'alone.raft', 'found'])
+      expect((await whitewater(folder, ['run', path, ...update])).status).toBe(0);
 
-  const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
-  expect(same.bugs).toEqual([]);
-  expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
-  expect(same.summary.accepted).toBeGreaterThan(0);
+    const same = await fuzz(folder, { bug: EARLY_READ, runs: 100, seed: 'fresh' });
+    expect(same.bugs).toEqual([]);
+    expect(same.summary).toMatchObject({ status: 0, savedFailing: 0 });
+    expect(same.summary.accepted).toBeGreaterThan(0);
 
-  const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
-  expect(other.status).toBe(1);
-  // The first defect is still there and still known.
-  expect(JSON.stringify(other.summary.knownFindings)).toMatch(/"runs":[1-9]/);
-  for (const { signature } of other.bugs)
-    expect(signature).toMatch(/^confirmed-reads\/read-without-quorum|stale-read .*replaced-leader/);
-});
+    const other = await fuzz(folder, { bug: 'both', runs: 100, seed: 'fresh', out: 'other' });
+    expect(other.status).toBe(1);
+    // The first defect is still there and still known.
+    expect(JSON.stringify(other.summary.knownFindings)).toMatch(/"runs":[1-9]/);
+    for (const { signature } of other.bugs)
+      expect(signature).toMatch(
+        /^confirmed-reads\/read-without-quorum|stale-read .*replaced-leader/,
+      );
+  },
+);
 
 const LOSES_A_WRITE = `cluster of 3
 campaign 0
@@ -133,7 +136,6 @@ tick 20
 `;
 
 test('harm after known rules is a finding of its own, also when it is shrunk', async () => {
-  tier('long');
   const folder = folderWith({ 'a.raft': LOSES_A_WRITE });
   const type = (...words: string[]) =>
     whitewater(folder, [...words, '--bug', EARLY_ACK, '--known', 'known.json']);
@@ -158,12 +160,16 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
 });
 
 test('the ticket of a run that went on past a known rule replays with the list', async () => {
-  tier('long');
   const folder = folderWith({});
-  await fuzz(folder, { bug: EARLY_ACK, runs: sweep(10, 4), ticks: '60', updateKnown: true });
+  await fuzz(folder, {
+    bug: EARLY_ACK,
+    runs: sweep(10, 4, 'long'),
+    ticks: '60',
+    updateKnown: true,
+  });
   const { bugs } = await fuzz(folder, {
     bug: EARLY_ACK,
-    runs: sweep(10, 4),
+    runs: sweep(10, 4, 'long'),
     ticks: '60',
     out: 'later',
   });
@@ -187,7 +193,6 @@ test('the ticket of a run that went on past a known rule replays with the list',
 });
 
 test('a run that went on past a known rule did not hold', async () => {
-  tier('long');
   const folder = folderWith({});
   const options = { bug: EARLY_ACK, runs: 10, ticks: '15' };
   // Each round lists the next rule that the bug breaks.

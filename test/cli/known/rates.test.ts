@@ -9,10 +9,7 @@ import type { KnownSummary } from '../../../apps/system/known/summary.ts';
 import { withoutThreads } from '../fuzz/local-workers.ts';
 import { objectsOf } from '../odd-library.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
 import { inject } from './injected.ts';
-
-tier('slow');
 
 describe('the threshold', () => {
   const KIND = { edition: '0.8', options: '' } as const;
@@ -114,7 +111,6 @@ describe('a fuzz session', () => {
   }
 
   test('fails by a large rise, with an example, and raises a rate only aloud', async () => {
-    tier('slow');
     const { fuzz, fuzzing, type, counts, folder, path } = project(
       undefined,
       `${SHAPE} --edition 0.8`,
@@ -185,7 +181,6 @@ describe('a fuzz session', () => {
   });
 
   test('gives the same verdict in shards, also without the list', async () => {
-    tier('slow');
     const { fuzz, summaryOf, path } = project();
     plant(30);
     await fuzz('-n 30 --update-known');
@@ -216,7 +211,6 @@ describe('a fuzz session', () => {
   });
 
   test('whose shards leave an entry undecided names the merge that tells', async () => {
-    tier('slow');
     const { fuzz, type, summaryOf, path } = project('seed 7\ncluster of 2\ntick 3\n');
     plant(2);
     await fuzz('-n 10 --update-known');
@@ -229,7 +223,6 @@ describe('a fuzz session', () => {
   });
 
   test('that is long enough shows that an entry is fixed whose scenario needs its seed', async () => {
-    tier('slow');
     const { fuzz, list } = project('seed 7\ncluster of 2\ntick 3\n');
     plant(2);
     await fuzz('-n 10 --update-known');

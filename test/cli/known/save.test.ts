@@ -12,7 +12,7 @@ import {
 import { mergedList } from '../../../apps/system/known/merge.ts';
 import { saveList } from '../../../apps/system/known/save.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { reaches } from '../../setup/sweep.ts';
 import { inject } from './injected.ts';
 
 const RULE = { property: 'leader-completeness', rule: 'vote-for-shorter-log' };
@@ -53,7 +53,7 @@ test('joins the rates of as many runs, and no others', () => {
   expect(() => mergedList(listOf([A]), rated(9, {}), rated(99, {}))).toThrow('the rates');
 });
 
-test.each([
+const REFUSED: readonly (readonly [why: string, files: Record<string, string>])[] = [
   ['the entry "T"', { 'k.json': JSON.stringify(listOf([TITLED])) }],
   [
     '`implementation`',
@@ -61,15 +61,20 @@ test.each([
   ],
   ['not JSON', { 'k.json': '{' }],
   ['delete k.json.lock', { 'k.json': JSON.stringify(listOf([A])), 'k.json.lock': '' }],
-])('refuses and keeps its results: %s', (why, files) => {
-  if ('k.json.lock' in files) tier('slow');
-  const folder = folderWith(files);
-  const path = join(folder, 'k.json');
-  expect(() => saveList(path, 'k.json', listOf([A]), listOf([B]))).toThrow(why);
-  expect(readFileSync(path, 'utf8')).toBe(files['k.json']);
-  const added = readdirSync(folder).filter((name) => !(name in files));
-  expect(added.map((name) => readKnownFile(join(folder, name), name))).toEqual([listOf([B])]);
-});
+];
+
+// A lock is refused only after a wait.
+test.each(REFUSED.filter(([, files]) => reaches('slow') || !('k.json.lock' in files)))(
+  'refuses and keeps its results: %s',
+  (why, files) => {
+    const folder = folderWith(files);
+    const path = join(folder, 'k.json');
+    expect(() => saveList(path, 'k.json', listOf([A]), listOf([B]))).toThrow(why);
+    expect(readFileSync(path, 'utf8')).toBe(files['k.json']);
+    const added = readdirSync(folder).filter((name) => !(name in files));
+    expect(added.map((name) => readKnownFile(join(folder, name), name))).toEqual([listOf([B])]);
+  },
+);
 
 test.each([true, false])(
   'a command keeps what is written while it runs; new list: %s',

@@ -20,7 +20,7 @@ import { blocksOf } from '../../../tools/docs/pages.ts';
 import { runProcess } from '../built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until } from '../surroundings.ts';
 import { IS_WINDOWS } from '../../platform.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 
 const ELECT = ['cluster of 3', 'set 0.leaderTimeout to 0', 'tick until 0.state is leader'];
 const engine = await loadModules();
@@ -117,12 +117,11 @@ function patternOf(transcript: string): RegExp {
   return new RegExp(`^${parts.join('')}$`);
 }
 
-describe('docs/debugging.md', () => {
+slow.describe('docs/debugging.md', () => {
   const transcripts = blocksOf('docs/debugging.md').filter(({ word }) => word === 'prompt');
   test.each(transcripts)(
     'shows the actual output of the prompt at line $line',
     async ({ text }) => {
-      tier('slow');
       expect(await played(text)).toMatch(patternOf(text));
     },
   );
@@ -627,7 +626,7 @@ describe('words that people try', () => {
     expect(prompt.status).toBe(0);
   });
 
-  test('`view` writes the page of the last test, unless the scenario defines it', async () => {
+  slow.test('`view` writes the page of the last test, unless the scenario defines it', async () => {
     const typed = ['use "a.raft"', 'cluster of 1', 'test "last"', 'cluster of 3', 'nap', 'view'];
     const files = { 'a.raft': 'define nap\n  tick 5\nend\n' };
     const folder = folderWith(files);

@@ -9,12 +9,16 @@ import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
 import { filesIn, merge, resultOf, shards } from './sharded.ts';
 import { sampleOf, sweep } from '../../setup/sweep.ts';
-import { tier } from '../../setup/tier.ts';
-
-tier('slow');
+import { long } from '../../setup/tier.ts';
 
 const bug = resolve('fixtures/bugs/quorum-too-small');
-const FINDS = { runs: sweep(14, 7), ticks: '60', shrinkRuns: sweep(8, 1), bug, cause: false };
+const FINDS = {
+  runs: sweep(14, 7, 'long'),
+  ticks: '60',
+  shrinkRuns: sweep(8, 1, 'long'),
+  bug,
+  cause: false,
+};
 const SAME = { bug, cause: false };
 const CLEAN = { edition: '0.8' as const, runs: 7, ticks: '10', nodes: '1' };
 
@@ -37,7 +41,7 @@ test('a merge reports and saves what one machine does, with every reporter', asy
   const options = { ...FINDS, coverage: true };
   const parts = folderWith({});
   const names = (await shards(parts, 3, options)).reverse();
-  for (const reporter of sampleOf(['json', 'markdown', 'text'] as const, 1, 'full')) {
+  for (const reporter of sampleOf(['json', 'markdown', 'text'] as const, 1)) {
     const [one, out] = [folderWith({}), reporter];
     const alone = await campaign(hostIn(one), { ...options, reporter, out });
     const tasks = new Set<string>();
@@ -60,7 +64,7 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   const [one, parts] = [folderWith({}), folderWith({})];
   const options = {
     ...FINDS,
-    runs: sweep(14, 3),
+    runs: sweep(14, 3, 'long'),
     coverage: true,
     json: true,
     edition: '0.8' as const,
@@ -90,20 +94,21 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   `);
 });
 
-test('with --bail, a merge ends at the first failed run, and needs no later shard', async () => {
-  tier('long');
-  const options = { ...FINDS, bail: true, json: true };
-  const alone = await campaign(hostIn(folderWith({})), options);
-  const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
-  expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
-  const parts = folderWith({});
-  const names = await shards(parts, 7, options);
-  for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
-    expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
-});
+long.test(
+  'with --bail, a merge ends at the first failed run, and needs no later shard',
+  async () => {
+    const options = { ...FINDS, bail: true, json: true };
+    const alone = await campaign(hostIn(folderWith({})), options);
+    const { runs, failed } = resultOf(alone).at(-1) as { runs: number; failed: number };
+    expect([failed, runs < FINDS.runs - 1]).toEqual([1, true]);
+    const parts = folderWith({});
+    const names = await shards(parts, 7, options);
+    for (const paths of [names, names.slice(0, Math.ceil(runs / 2))])
+      expect(resultOf(await merge(parts, paths, { ...SAME, json: true }))).toEqual(resultOf(alone));
+  },
+);
 
-test('known findings are counted over all shards, and the list must be the same', async () => {
-  tier('long');
+long.test('known findings are counted over all shards, and the list must be the same', async () => {
   const setup = { ...localSetup(undefined, true), loadModules };
   const [one, parts] = [folderWith({}), folderWith({})];
   const known = { ...SAME, known: 'known.json', json: true };
@@ -136,7 +141,7 @@ test('known findings are counted over all shards, and the list must be the same'
 });
 
 test('shards and their merge can share a folder', async () => {
-  const few = { ...FINDS, runs: sweep(14, 2) };
+  const few = { ...FINDS, runs: sweep(14, 2, 'long') };
   const alone = await campaign(hostIn(folderWith({})), { ...few, json: true });
   const parts = folderWith({});
   await shards(parts, 2, { ...few, out: 'found' });

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { type ShardFile, shardFileText } from '../../../apps/cli/shards/format.ts';
 import { campaign } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 import { filesIn, merge, type Options, shards } from './sharded.ts';
 
 const CLEAN = { edition: '0.8' as const, runs: 4, ticks: '10' };
@@ -27,8 +27,7 @@ test.each([
   expect(ended.err).toMatchSnapshot();
 });
 
-test('missing shards are named, with the command that makes the first', async () => {
-  tier('slow');
+slow.test('missing shards are named, with the command that makes the first', async () => {
   const folder = folderWith({ 'empty/x': '' });
   await shards(folder, 4, CLEAN);
   const { status, out, err } = await merge(folder, ['s1', 's3', 'gone']);
@@ -47,7 +46,7 @@ test('missing shards are named, with the command that makes the first', async ()
   `);
 });
 
-test.each<[Options]>([
+slow.test.each<[Options]>([
   [{ seed: '2' }],
   [{ runs: 6 }],
   [{ shard: '2/3' }],
@@ -56,7 +55,6 @@ test.each<[Options]>([
   [{ bail: true }],
   [{ bug, runs: 2, shrink: false }],
 ])('a shard with other options is of another campaign: %#', async (other) => {
-  tier('slow');
   const folder = folderWith({});
   await campaign(hostIn(folder), { ...CLEAN, shard: '1/2', out: 'a' });
   await campaign(hostIn(folder), { ...CLEAN, shard: '2/2', out: 'b', ...other });
@@ -83,8 +81,7 @@ async function oneShard(options: Options = CLEAN) {
   return { folder, text, file, mergeWith };
 }
 
-test('a merge with another implementation than that of the shards is refused', async () => {
-  tier('slow');
+slow.test('a merge with another implementation than that of the shards is refused', async () => {
   const { folder } = await oneShard();
   expect((await merge(folder, ['s1'], { bug })).err).toMatchInlineSnapshot(`
     "planting quorum-too-small …
@@ -94,47 +91,51 @@ test('a merge with another implementation than that of the shards is refused', a
   `);
 });
 
-test('a shard that is cut off or changed is refused, but not one that is only formatted', async () => {
-  tier('slow');
-  const { text, mergeWith } = await oneShard();
-  const cuts = [0, 1, 40, text.length >> 1, text.length - 2].map((end) => text.slice(0, end));
-  for (const other of [...cuts, text.replace('"failed":0', '"failed":1')]) {
-    const refused = await mergeWith(other);
-    expect(refused).toMatchObject({ status: 2, out: '' });
-    expect(refused.err).toMatchSnapshot();
-  }
-  expect((await mergeWith('null')).err).toMatchInlineSnapshot(`
+slow.test(
+  'a shard that is cut off or changed is refused, but not one that is only formatted',
+  async () => {
+    const { text, mergeWith } = await oneShard();
+    const cuts = [0, 1, 40, text.length >> 1, text.length - 2].map((end) => text.slice(0, end));
+    for (const other of [...cuts, text.replace('"failed":0', '"failed":1')]) {
+      const refused = await mergeWith(other);
+      expect(refused).toMatchObject({ status: 2, out: '' });
+      expect(refused.err).toMatchSnapshot();
+    }
+    expect((await mergeWith('null')).err).toMatchInlineSnapshot(`
     "whitewater: s1/everything-1-shard-1-of-1-<sum>.shard.json is not a shard
     hint: name the --out folders of fuzz --shard
     "
   `);
-  expect((await mergeWith(text.replace('"version":1', '"version":2'))).err).toContain('a newer');
-  const pretty = JSON.stringify(JSON.parse(text), null, 2).replaceAll('\n', '\r\n');
-  expect((await mergeWith(`\ufeff${pretty}`)).status).toBe(0);
-});
+    expect((await mergeWith(text.replace('"version":1', '"version":2'))).err).toContain('a newer');
+    const pretty = JSON.stringify(JSON.parse(text), null, 2).replaceAll('\n', '\r\n');
+    expect((await mergeWith(`\ufeff${pretty}`)).status).toBe(0);
+  },
+);
 
-test('a shard with a right checksum must still make sense, and cannot name a file or a program', async () => {
-  tier('slow');
-  const { folder, file, mergeWith } = await oneShard({
-    ...CLEAN,
-    bug,
-    runs: 2,
-    ticks: '60',
-    shrink: false,
-  });
-  const changed = (from: RegExp, to: string): string =>
-    shardFileText(JSON.parse(JSON.stringify(file).replace(from, to)) as ShardFile);
-  const cases = [
-    changed(/"property":"[^"]*"/g, '"property":"../x"'),
-    changed(/"seed":"1"/, '"seed":"../1"'),
-    changed(/"ticket":"[^"]*"/g, '"ticket":"a:/../x"'),
-    changed(/"bail":/, '"adapter":"./x","bail":'),
-    changed(/"runs":2,"shards"/, '"runs":3,"shards"'),
-    changed(/"version":"[\d.]+"/g, '"version":"9.0.0"'),
-  ];
-  for (const text of cases) expect((await mergeWith(text)).err).toMatchSnapshot();
+slow.test(
+  'a shard with a right checksum must still make sense, and cannot name a file or a program',
+  async () => {
+    const { folder, file, mergeWith } = await oneShard({
+      ...CLEAN,
+      bug,
+      runs: 2,
+      ticks: '60',
+      shrink: false,
+    });
+    const changed = (from: RegExp, to: string): string =>
+      shardFileText(JSON.parse(JSON.stringify(file).replace(from, to)) as ShardFile);
+    const cases = [
+      changed(/"property":"[^"]*"/g, '"property":"../x"'),
+      changed(/"seed":"1"/, '"seed":"../1"'),
+      changed(/"ticket":"[^"]*"/g, '"ticket":"a:/../x"'),
+      changed(/"bail":/, '"adapter":"./x","bail":'),
+      changed(/"runs":2,"shards"/, '"runs":3,"shards"'),
+      changed(/"version":"[\d.]+"/g, '"version":"9.0.0"'),
+    ];
+    for (const text of cases) expect((await mergeWith(text)).err).toMatchSnapshot();
 
-  await mergeWith(shardFileText(file));
-  cpSync(join(folder, 's1'), join(folder, 'copy'), { recursive: true });
-  expect((await mergeWith(changed(/"digest":\[\d+/, '"digest":[1'))).err).toMatchSnapshot();
-});
+    await mergeWith(shardFileText(file));
+    cpSync(join(folder, 's1'), join(folder, 'copy'), { recursive: true });
+    expect((await mergeWith(changed(/"digest":\[\d+/, '"digest":[1'))).err).toMatchSnapshot();
+  },
+);

@@ -4,9 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { WorkerPool, workerFile } from '../../../apps/system/workers/index.ts';
 import type { Order } from './answering-worker.ts';
-import { tier } from '../../setup/tier.ts';
-
-tier('slow');
+import { long } from '../../setup/tier.ts';
 
 // The pool checks its threads only when a test asks for it.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
@@ -48,12 +46,14 @@ test('an order that hangs is abandoned, and the next one is answered', async () 
   expect(await threads.run('double')).toMatchObject({ kind: 'answer' });
 });
 
-test('an order whose list grows without end is abandoned before the list is too long', async () => {
-  tier('long');
-  const threads = pool(1, 1e9, 30 * 2 ** 20);
-  expect(await watched(threads.run('grow'))).toEqual({ kind: 'stuck', megabytes: 30 });
-  expect(await threads.run('double')).toMatchObject({ kind: 'answer' });
-});
+long.test(
+  'an order whose list grows without end is abandoned before the list is too long',
+  async () => {
+    const threads = pool(1, 1e9, 30 * 2 ** 20);
+    expect(await watched(threads.run('grow'))).toEqual({ kind: 'stuck', megabytes: 30 });
+    expect(await threads.run('double')).toMatchObject({ kind: 'answer' });
+  },
+);
 
 test('an order that is still working is not abandoned, and answers when asked to stop', async () => {
   // The thread reports that it is still working before each check.

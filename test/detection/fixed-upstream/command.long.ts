@@ -5,9 +5,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folderWith } from '../../cli/surroundings.ts';
-import { tier } from '../../setup/tier.ts';
-
-tier('full');
 
 const SCENARIO = readFileSync(
   'tools/detection/fixed-upstream/scenarios/pysyncobj-forgotten-vote.raft',

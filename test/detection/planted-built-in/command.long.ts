@@ -13,9 +13,6 @@ import { runPlantedBuiltIn } from '../../../tools/detection/planted-built-in/com
 import { BUGS } from '../../bugs/planted.ts';
 import { type CapturedHost, hostIn } from '../../cli/surroundings.ts';
 import { linesWith } from '../../excerpts.ts';
-import { tier } from '../../setup/tier.ts';
-
-tier('full');
 
 /** Bugs that are quick to find and to shrink. */
 const SAMPLE = ['apply-past-commit', 'every-node-bootstraps-itself', 'vote-not-persisted'];

@@ -6,7 +6,7 @@ import { parseFile } from '../../../dsl/index.ts';
 import { lossOf, type Outcome } from '../../../tools/detection/shared/catches.ts';
 import { loadMutant } from '../../../tools/detection/planted-libraries/mutant.ts';
 import { testOf } from '../../../tools/detection/planted-libraries/replay.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 
 const BUGS = globSync('fixtures/mutants/*/*.json').map(loadMutant);
 const CATCHES = BUGS.flatMap(({ caught }) => caught ?? []);
@@ -20,8 +20,7 @@ test('a bug without a scenario is declared as never caught', () => {
   expect(rest.filter(({ neverCaught }) => neverCaught === undefined)).toEqual([]);
 });
 
-test('each catch names one test, and each scenario has a bug', () => {
-  tier('slow');
+slow.test('each catch names one test, and each scenario has a bug', () => {
   const tests = CATCHES.map((caught) => testOf(caught, { parseFile }, process.cwd()));
   expect(tests.filter((one) => typeof one === 'string')).toEqual([]);
   const used = CATCHES.map(({ scenario }) => scenario);

@@ -6,9 +6,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { tier } from '../../setup/tier.ts';
-
-tier('full');
 
 const GOOD = readFileSync('fixtures/mutants/first/etcd-vote-not-loaded.json', 'utf8');
 

@@ -10,7 +10,7 @@ import {
 } from '../../../tools/detection/planting/index.ts';
 import * as dsl from '../../../dsl/index.ts';
 import * as fuzz from '../../../fuzz/index.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 
 // The same as in planting.test.ts, on the sources that ship. What is edited here is the name of a
 // property, which the language looks up in sim/: the least code that shows whose sources run.
@@ -41,16 +41,17 @@ function knows(engine: PlantedEngine, property: string): boolean {
   return engine.parseFile('known.raft', text, { read: () => undefined }).diagnostics.length === 0;
 }
 
-test('the clean engine has the exports of dsl/index.ts and fuzz/index.ts, but its own modules', async () => {
-  tier('slow');
-  const engine = await loadCleanEngine();
-  expect(Object.keys(engine).sort()).toEqual(Object.keys({ ...dsl, ...fuzz }).sort());
-  expect(engine.parseFile).not.toBe(dsl.parseFile);
-  expect(knows(engine, 'election safety')).toBe(true);
-});
+slow.test(
+  'the clean engine has the exports of dsl/index.ts and fuzz/index.ts, but its own modules',
+  async () => {
+    const engine = await loadCleanEngine();
+    expect(Object.keys(engine).sort()).toEqual(Object.keys({ ...dsl, ...fuzz }).sort());
+    expect(engine.parseFile).not.toBe(dsl.parseFile);
+    expect(knows(engine, 'election safety')).toBe(true);
+  },
+);
 
-test('two bugs affect neither each other nor the clean engine', async () => {
-  tier('slow');
+slow.test('two bugs affect neither each other nor the clean engine', async () => {
   const [one, other, clean] = await Promise.all([
     plantBug(rename('election safety', 'election harmony')),
     plantBug(rename('log matching', 'log harmony')),

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { run } from '../helpers.ts';
-import { tier } from '../../setup/tier.ts';
+import { slow } from '../../setup/tier.ts';
 
 describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
   const failureOf = (nodes: number, lines: string) =>
@@ -13,14 +13,13 @@ describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
       ),
     ).failure;
 
-  it.each([
+  slow.it.each([
     ['add 3', '3 in voters'],
     ['add 3', '4 voters'],
     ['add 3 as learner', 'one learner'],
     ['demote 2', '2 in learners'],
     ['remove 2', '2 is removed'],
   ])('after `%s`, `%s` needs a majority', (change, condition) => {
-    tier('slow');
     const lines = `${change}; eventually ${condition} within 30`;
     expect(failureOf(3, lines)).toBeUndefined();
     expect(failureOf(3, `crash 1 2; ${lines}`)?.statement).toBe(

@@ -1,10 +1,7 @@
-// The comparison of words.test.ts, with more seeds.
+// The comparison of words.slow.test.ts, with more seeds.
 
 import { expect, it } from 'vitest';
-import { tier } from '../../setup/tier.ts';
 import { compareRandomRuns } from './compare.ts';
-
-tier('full');
 
 it.each([
   ['the built-in Raft', undefined],

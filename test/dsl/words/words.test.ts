@@ -9,11 +9,8 @@ import {
 } from '../../../dsl/conditions/properties.ts';
 import { parseFile } from '../../../dsl/index.ts';
 import * as vocabulary from '../../../dsl/syntax/vocabulary.ts';
-import { tier } from '../../setup/tier.ts';
 import { compareRandomRuns, compareWords } from './compare.ts';
 import { AWKWARD_STATES, COUNTS, EVENTS, GROUPS, POSSESSIONS, PROPERTIES } from './definitions.ts';
-
-tier('slow');
 
 it.each([
   ['group', GROUPS, [...vocabulary.SELECTOR_WORDS, ...vocabulary.SELECTOR_ALIASES.keys()]],

@@ -8,7 +8,7 @@ import { withoutThreads } from '../../cli/fuzz/local-workers.ts';
 import { useOddLibrary } from '../../cli/odd-library.ts';
 import { folderWith } from '../../cli/surroundings.ts';
 import { sweep } from '../../setup/sweep.ts';
-import { tier } from '../../setup/tier.ts';
+import { long } from '../../setup/tier.ts';
 import { claimsIn } from './claims.ts';
 import { failingScenarios } from './spoilt.ts';
 import { User } from './user.ts';
@@ -43,13 +43,12 @@ test('a claim is carried out as it stands, and one that is not understood is fal
 test('on the built-in Raft', async () => {
   const waits = 'cluster of 1\ntick 2\ncheck one leader';
   const kinds = await kindsAfter(async (user) =>
-    user.run([waits, ...(await failingScenarios(user, sweep(20, sweep(5, 0), 'full'), {}))]),
+    user.run([waits, ...(await failingScenarios(user, sweep(20, sweep(5, 0, 'long')), {}))]),
   );
   expect(kinds).toContain('passes with a wait');
 });
 
-test('behind an adapter', async () => {
-  tier('long');
+long.test('behind an adapter', async () => {
   useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
   const options = ['--adapter', 'odd'];
   const kinds = await kindsAfter(async (user) =>
@@ -58,8 +57,7 @@ test('behind an adapter', async () => {
   expect(kinds).toContain('the built-in Raft passes');
 });
 
-test('with a planted bug, in `run` and in `fuzz`', async () => {
-  tier('long');
+long.test('with a planted bug, in `run` and in `fuzz`', async () => {
   withoutThreads();
   const id = 'ack-append-before-fsync';
   const options = ['--bug', join(BUGS, id)];
@@ -69,8 +67,7 @@ test('with a planted bug, in `run` and in `fuzz`', async () => {
     expect(kinds).toEqual(expect.arrayContaining(['the built-in Raft passes']));
 });
 
-test.runIf(existsSync(ETCD))('on etcd’s raft, once it is built', async () => {
-  tier('long');
+long.test.runIf(existsSync(ETCD))('on etcd’s raft, once it is built', async () => {
   const rejected = 'edition 0.6\ncluster of 1\ntick 20\nremove 0';
   const skipped = 'edition 0.6\ncluster of 2 with setting asyncWrites 1\nset disk.latency to 1';
   const kinds = await kindsAfter((user) => user.run([rejected, skipped], ['--adapter', ETCD]));

@@ -1,5 +1,5 @@
 // A Raft as many people write their first one: it changes its memory at once, never locks, and waits
-// for its latest write before it answers. test/kits/storage.test.ts plants bugs in it.
+// for its latest write before it answers. test/kits/storage.slow.test.ts plants bugs in it.
 
 import { clearTimeout, setInterval, setTimeout } from 'node:timers';
 
