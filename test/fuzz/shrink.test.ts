@@ -122,7 +122,7 @@ describe('a random run', async () => {
     }
   });
 
-  full.it('has the same result however its runs are divided', () => {
+  slow.it('has the same result however its runs are divided', () => {
     const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: BUDGET });
     // Looking at the result so far changes nothing either.
     while (!other.advance(37)) expect(other.progress.statements).toBe(other.best.statements);
@@ -143,7 +143,7 @@ describe('a random run', async () => {
   });
 });
 
-full.describe('randomness', () => {
+slow.describe('randomness', () => {
   const text = `plan
 seed 5
 cluster of 3 with batch 1, window 1
@@ -221,7 +221,7 @@ describe('a budget', () => {
 });
 
 describe('a failed check', () => {
-  full.it('stays the statement that fails', () => {
+  slow.it('stays the statement that fails', () => {
     const text = `cluster of 5
 tick 40
 client 1 writes x = 5
@@ -239,7 +239,7 @@ tick 30
     );
   });
 
-  full.it('keeps its reason', () => {
+  slow.it('keeps its reason', () => {
     const text = `cluster of 5
 set 0.leaderTimeout to 0
 tick until 0.state is leader
@@ -265,7 +265,7 @@ check one leader
 `);
   });
 
-  full.it('does not fail because nothing has been written yet', () => {
+  slow.it('does not fail because nothing has been written yet', () => {
     const text = `cluster of 3
 tick 40
 client 1 writes x = 1
