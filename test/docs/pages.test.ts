@@ -1,13 +1,15 @@
 // What the pages name exists, and their generated parts are those of `npm run docs`.
 
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import * as glossary from '../../tools/docs/glossary.ts';
-import { codeIn, numberedGuides, PAGES, read } from '../../tools/docs/pages.ts';
+import { blocksOf, codeIn, numberedGuides, PAGES, read } from '../../tools/docs/pages.ts';
 import { protocolSchema } from '../../tools/docs/protocol.ts';
 import { drawn, generated, GENERATED, PICTURES } from '../../tools/docs/tables.ts';
 import { fast, slow } from '../setup/tier.ts';
+import { assertShown } from './transcripts.ts';
 
 for (const page of GENERATED) {
   const tier = page.startsWith('docs/reference/') ? slow : fast;
@@ -62,6 +64,19 @@ test('the README has the total of the blind benchmark', () => {
 test.each([...GUIDES, 'docs/connecting.md'])('%s links into no source folder', (page) => {
   const links = [...read(page).matchAll(/\]\(\.\.\/([^)#]+)/g)].map(([, path]) => path);
   expect(links.filter((path) => !/^(adapters\/.+|[A-Z]+)\.md$/.test(path))).toEqual([]);
+});
+
+test('the guide for libraries quotes the adapter that `init` writes', () => {
+  const excerpt = blocksOf('docs/testing-your-library.md').find(({ word }) => word === 'excerpt')!;
+  assertShown(`…\n${excerpt.text}…`, read('adapters/javascript/src/adapter.ts'));
+});
+
+slow.test('the architecture page has a row for every top-level folder', () => {
+  const tracked = execFileSync('git', ['ls-tree', '-d', '--name-only', 'HEAD'], {
+    encoding: 'utf8',
+  });
+  const rows = read('docs/internals/architecture.md').matchAll(/^\| `([\w.]+)\/`/gm);
+  expect([...rows].map(([, folder]) => folder).sort()).toEqual(tracked.trim().split('\n').sort());
 });
 
 describe.each(PAGES)('%s', (page) => {

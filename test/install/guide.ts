@@ -13,6 +13,8 @@ export async function checkGuide(empty: Shell): Promise<void> {
   let shell = empty;
   const textOf = (file: string): string => readFileSync(shell.path(file), 'utf8');
   for (const { language, word, text } of blocksOf(PAGE)) {
+    // test/docs/pages.test.ts compares that block with the template.
+    if (word === 'excerpt') continue;
     if (language === 'diff') {
       shell.write('src/adapter.ts', patched(textOf('src/adapter.ts'), text, PAGE));
     } else if (word === 'forgetful') {

@@ -31,8 +31,8 @@ export async function checkReadme(home: Shell): Promise<void> {
 }
 
 async function typeIn(clone: Shell, block: string): Promise<void> {
-  // `npm test` takes minutes, and has a step of its own in CI.
-  const leftOut = sweep<string[]>([], ['npm test'], 'full');
+  // `npm test` takes minutes, and has a step of its own in CI, so only the tier `full` types it here.
+  const leftOut = sweep<string[]>([], ['npm test']);
   for (const { command, shown, status } of commandsOf(block)) {
     if (leftOut.includes(command)) continue;
     const ended = await clone.ended(command);

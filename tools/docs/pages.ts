@@ -4,14 +4,16 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 /** Every page, by its path from the repository's root. */
 export const PAGES: readonly string[] = [
-  ...['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'SECURITY.md'],
-  ...[
-    'examples/embedding',
-    'sim/checks',
-    'tools/bench',
-    'tools/detection/planted-libraries',
-    'tools/detection/planting',
-  ].map((folder) => `${folder}/README.md`),
+  'README.md',
+  'CONTRIBUTING.md',
+  'CHANGELOG.md',
+  'SECURITY.md',
+  'examples/embedding/README.md',
+  'sim/checks/README.md',
+  'tools/README.md',
+  'tools/bench/README.md',
+  'tools/detection/planted-libraries/README.md',
+  'tools/detection/planting/README.md',
   ...markdownIn('docs'),
   'adapters/README.md',
   ...readdirSync('adapters')

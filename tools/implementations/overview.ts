@@ -11,7 +11,7 @@ const DEFECTS = [...IMPACTS, 'other defects'] as const;
 
 const RULE = `A finding counts as a defect if it breaks a rule of Raft or a promise of the library's manual, and can be reached through the public API
 by a host that the manual allows. Some need a rare setting or timing, which their entries state. One cause counts once, even if several versions have it. So does a
-defect that raft-rs or @coaty/consensus.raft has inherited from etcd's raft. KRaft has no public API, so Kafka's controller stands for the allowed host.`;
+defect that raft-rs or @coaty/consensus.raft has inherited from etcd's raft; the latter port has no defect of its own. KRaft has no public API, so Kafka's controller stands for the allowed host.`;
 
 const CLASSES = `A row counts each defect by the worst result that a scenario or a test on the library alone shows. Versions and ports share defects, so the rows add up to more than the total.
 The first four classes are user-visible. A stall is a connected majority that elects no leader or commits no write, or a follower that never catches up.
@@ -27,7 +27,8 @@ export function overviewText(programs: readonly Program[]): string {
     '# Bugs found',
     '<!-- Written by `npm run implementations`. -->',
     `Whitewater reproduces ${count(findings, DEFECTS)} distinct defects in ${byAdapter(programs).length} unmodified Raft libraries, and ${count(findings, IMPACTS)} of them are user-visible.
-An AI model traced the causes, all judgements are model-labelled, and we have reported nothing upstream.`,
+They range from needless elections to lost writes, and some are in old versions, such as libraft 0.15.0 of 2022.
+An AI model traced the causes, and all judgements are model-labelled. We have reported nothing upstream, so no maintainer has reviewed this list.`,
     ...reports(findings),
     '## What is counted',
     RULE,
@@ -81,7 +82,7 @@ function tallies(findings: readonly Finding[]): string {
   const [byDesign, outOfReach, elsewhere] = EXEMPTIONS.map((kind) => count(findings, [kind]));
   return `- **Not counted** are ${byDesign} findings that are by design, ${outOfReach} that are out of such a host's reach, and ${elsewhere} whose cause is counted elsewhere.
 - **Whitewater found ${found('suite', 'fuzz', 'suite or fuzz')} of the defects,** with its suite or random runs. An AI model found ${found('reading')} by reading the source or a public report.
-  The other ${found('not recorded')} count for neither, because their origin is unknown.
+  The other ${found('not recorded')} are in neither count, because how they were found is not recorded.
 - **Others know of ${upstream('fixed') + upstream('reported')}:** ${upstream('fixed')} are fixed in a later version or a fork, and ${upstream('reported')} more have a public report. We searched stored copies of GitHub's
   issues, pull requests and commits, which are incomplete. We did not search Kafka's commits, or the Jira of Kafka and Ratis.`;
 }
