@@ -289,8 +289,7 @@ module.exports = {
       from: {
         orphan: true,
         path: layers.map(filesOf),
-        // The bundler reaches small-lodash.ts by an alias.
-        pathNot: '(\\.d|/small-lodash)\\.ts$',
+        pathNot: '\\.d\\.ts$',
       },
       to: {},
     },
