@@ -82,8 +82,8 @@ slow.test('the architecture page has a row for every top-level folder', () => {
 describe.each(PAGES)('%s', (page) => {
   test('names scenarios, files and functions that exist', () => {
     for (const code of codeIn(read(page).replace(/```[^]*?```/g, ''))) {
-      const [topic = '', scenario] = code.split('/');
-      if (scenario !== undefined && /^\w/.test(topic) && existsSync(`scenarios/${topic}`)) {
+      const [topic = '', scenario = ''] = code.split('/');
+      if (scenario !== '' && /^\w/.test(topic) && existsSync(`scenarios/${topic}`)) {
         expect(existsSync(`scenarios/${code}.raft`), code).toBe(true);
       }
       const [, file = '', name] = /^([a-z-]+\/[a-z/-]+\.ts)(?:#(\w+))?$/.exec(code) ?? [];

@@ -24,7 +24,18 @@ async function npmStart(folder: string): Promise<{ status: number; out: string }
 
 test('prints a line for each topic, the total, and what to try next', async () => {
   const { status, out } = await npmStart(cloneWith(PASSES));
-  expect(out).toMatchInlineSnapshot();
+  expect(out).toMatchInlineSnapshot(`
+    "✓ elections          3 passed
+    ✓ reads              1 passed
+    ✓ storage            1 passed
+    5 passed on the built-in Raft  (4 files, default seed 1, <time>)
+
+    Next, list the tests of a topic, find a planted bug, or open the playground:
+      whitewater run scenarios/reconfiguration
+      whitewater fuzz --bail --bug fixtures/bugs/joint-commit-single-config
+      whitewater play
+    "
+  `);
   expect(status).toBe(0);
 });
 
