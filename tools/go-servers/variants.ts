@@ -26,7 +26,8 @@ function grpc(version: string): Variant {
 
 const MEMBERS: readonly Edit[] = [
   ['disk.go', 'Key, Value string', '$&; Voters []int; Adds bool'],
-  ['raft.go', 'next, match []int', '$&; successor int; transferEnd time.Time'],
+  ['transfer.go', '"time"', '$&; "slices"'],
+  ['transfer.go', 'to >= len(r.peers)', '!slices.Contains(r.voters(), to)'],
   ['raft.go', 'addresses []string', '$&, voters ...int'],
   ['raft.go', 'sync.NewCond(&r.mu)', '$&; if r.SnapshotIndex == 0 { r.Log[0].Voters = voters }'],
   ['raft.go', 'campaign() {', '$& if r.isRemoved() { r.timer.Reset(randomTimeout()); return }'],
@@ -34,7 +35,7 @@ const MEMBERS: readonly Edit[] = [
   ['raft.go', 'len(r.peers)/2', 'len(r.voters())/2'],
   ['raft.go', 'if to == r.id', '$& || !slices.Contains(r.voters(), to)'],
   ['raft.go', 'term, index := ', 'if err := r.complete(&entry); err != nil { return err }; $&'],
-  ['raft.go', 'r.acknowledge(to, last)', 'if r.role == "leader" { $&; r.maybeHandOver() }'],
+  ['raft.go', 'r.acknowledge(to, last)', 'if r.role == "leader" { $& }'],
   ['raft.go', 'if r.commit >= ', 'if r.isRemoved() { r.role = "follower" }; $&'],
   [
     'raft.go',
@@ -44,8 +45,7 @@ const MEMBERS: readonly Edit[] = [
   ['raft.go', 'LastIncludedTerm int', '$&; Voters []int'],
   ['raft.go', 'r.Log[0].Term,', '$& r.Log[0].Voters,'],
   ['raft.go', '{Term: request.LastIncludedTerm', '$&, Voters: request.Voters'],
-  ['adapter.go', '"save"}', '"save", "change", "transfer"}'],
-  ['adapter.go', '"append":', '"timeoutNow": {"name": "TimeoutNow"}, $&'],
+  ['adapter.go', '"save",', '$& "change",'],
   [
     'adapter.go',
     'r := NewRaft(host.ID, host.Addresses)',
@@ -56,8 +56,7 @@ const MEMBERS: readonly Edit[] = [
   [
     'adapter.go',
     'Snapshot: func',
-    `Transfer: r.transfer,
-    Change: func(c sockets.Change) error { return r.propose(Entry{Voters: []int{c.ID}, Adds: c.Adds}) },
+    `Change: func(c sockets.Change) error { return r.propose(Entry{Voters: []int{c.ID}, Adds: c.Adds}) },
     $&`,
   ],
   [
