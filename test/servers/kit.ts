@@ -86,6 +86,7 @@ class Node {
   private readonly callbacks = new Map<string, (reply: Rpc) => void>();
   private readonly served = new Set<string>();
   private count = 0;
+  private failsNextWrite = false;
 
   constructor(start: Call<'start'>, shape: Shape) {
     [this.start, this.shape] = [start, shape];
@@ -160,10 +161,13 @@ class Node {
     if (call.call === 'start') this.begin();
     if (call.call === 'tick') this.raft!.tick();
     if (call.call === 'request') this.request(this.raft!, call);
+    if (call.call === 'failStorage') this.failsNextWrite = true;
     if (call.call !== 'step') return;
     const { id, name, content } = call.body as Body;
     if (this.served.has(id)) return;
     this.served.add(id);
+    const { requestBytesMax } = this.shape;
+    if (requestBytesMax && JSON.stringify(content).length > requestBytesMax) return;
     if (name === undefined) this.callbacks.get(id)?.(content);
     else this.send(content.from, name, { id, content: this.raft!.handle(name, content) });
   }
@@ -174,6 +178,10 @@ class Node {
     this.raft = new Raft(id, members.voters, state, this.shape, {
       timeout: () => Math.floor(options.electionTimeoutTicksMin * (1 + random())),
       write: (files) => {
+        if (this.failsNextWrite) {
+          this.failsNextWrite = false;
+          throw new Error('no space left on device');
+        }
         this.out.write = { state: files };
         this.endPart();
       },

@@ -10,11 +10,25 @@ export interface Design {
   readonly savesMidUpdate?: true;
   /** A reply has the term from before the request. */
   readonly repliesWithOldTerm?: true;
+  /** Voters ignore leases, and the winner of an election serves nothing until its predecessor's lease is over. */
+  readonly waitsOutLease?: true;
+  /** Each heartbeat appends a no-op. */
+  readonly logsHeartbeats?: true;
+  /** A rejection of a vote leaves before the term that it has adopted is saved. */
+  readonly rejectsBeforeSave?: true;
+  readonly neverCompacts?: true;
+  /** It drops a request that is longer than this, as web frameworks do. */
+  readonly requestBytesMax?: number;
   readonly bug?: Bug;
 }
 
 export type Bug =
   | 'vote not saved'
+  | 'ignores write errors'
+  | 'unlimited batches'
+  | 'cuts values at a space'
+  | 'leaves clients waiting'
+  | 'grants before the save'
   | 'vote erased'
   | 'votes twice'
   | 'keeps leading'
@@ -67,6 +81,7 @@ export interface Surroundings {
 
 type Done = (error?: string) => void;
 const THRESHOLD = 6;
+const BATCH_ENTRIES = 64;
 const LEASE_TICKS = 9;
 
 export class Raft {
@@ -81,6 +96,8 @@ export class Raft {
   private deadline: number;
   private transferEnd = 0;
   private heardAt = 0;
+  private servesFrom = 0;
+  private isUnsaved = false;
   private isStuck = false;
   private peers: Record<number, { next: number; match: number; round: number; sentAt: number }> =
     {};
@@ -109,23 +126,32 @@ export class Raft {
     const { term, vote, snapshot } = this;
     if (this.design.inMemory) return;
     if (this.has('overwrites in place')) this.io.write('');
-    this.io.write(
-      JSON.stringify({ term, vote: this.has('vote not saved') ? null : vote, snapshot, log }),
-    );
+    this.isUnsaved = false;
+    try {
+      this.io.write(
+        JSON.stringify({ term, vote: this.has('vote not saved') ? null : vote, snapshot, log }),
+      );
+    } catch (error) {
+      if (!this.has('ignores write errors')) throw error;
+    }
   }
 
   tick(): void {
     this.now += 1;
+    if (this.isUnsaved) this.save();
     if (this.role === 'leader') {
-      if (this.now % 3 === 0) this.broadcast();
+      if (this.now % 3 !== 0) return;
+      if (this.design.logsHeartbeats) this.write({}, () => undefined);
+      else this.broadcast();
     } else if (this.now >= this.deadline) this.campaign();
   }
 
   handle(name: string, request: Rpc): Rpc {
     const before = this.term;
     const hasLease = this.design.reads === 'lease' && this.now < this.heardAt + 10 && this.term > 0;
-    const isIgnored = name === 'vote' && hasLease;
-    if (!isIgnored) this.see(request.term);
+    const isIgnored = name === 'vote' && hasLease && !this.design.waitsOutLease;
+    if (!isIgnored) this.see(request.term, name === 'vote' && this.design.rejectsBeforeSave);
+    if (name !== 'vote' && this.isUnsaved) this.save();
     let ok = request.term === this.term && !isIgnored;
     if (ok && name === 'timeoutNow') this.campaign();
     else if (ok) ok = name === 'vote' ? this.grant(request) : this.follow(request);
@@ -153,7 +179,7 @@ export class Raft {
     const round = (this.round += 1);
     const confirms = (peer: number) =>
       this.peer(peer).round >= round ||
-      (reads === 'lease' && this.peer(peer).sentAt + LEASE_TICKS > this.now);
+      (reads === 'lease' && this.peer(peer).sentAt + this.leaseTicks > this.now);
     this.waiting.push({
       isDue: () => this.at(this.commit)?.term === this.term && this.hasQuorum(confirms),
       done,
@@ -190,6 +216,11 @@ export class Raft {
     return this.design.bug === bug;
   }
 
+  /** A lease that the next leader waits out may be longer than an election timeout. */
+  private get leaseTicks(): number {
+    return this.design.waitsOutLease ? 2 * LEASE_TICKS : LEASE_TICKS;
+  }
+
   private get last(): number {
     return this.snapshot.index + this.log.length;
   }
@@ -214,19 +245,21 @@ export class Raft {
     return (this.peers[id] ??= { next: this.last, match: 0, round: 0, sentAt: -Infinity });
   }
 
-  private see(term: number): void {
+  private see(term: number, savesLater = false): void {
     if (term <= this.term) return;
     this.term = term;
     if (this.design.savesMidUpdate) this.save();
     this.vote = null;
     if (this.role !== 'leader' || !this.has('keeps leading')) this.stepDown();
-    this.save();
+    if (savesLater) this.isUnsaved = true;
+    else this.save();
   }
 
   private stepDown(): void {
     if (this.role === 'leader') this.deadline = this.now + this.io.timeout();
     [this.role, this.transferEnd] = ['follower', 0];
-    for (const { done } of this.waiting.splice(0)) done('deposed');
+    for (const { done } of this.waiting.splice(0))
+      if (!this.has('leaves clients waiting')) done('deposed');
   }
 
   private ask(to: number, name: string, fields: Partial<Rpc>, take: (reply: Rpc) => void): void {
@@ -247,6 +280,8 @@ export class Raft {
       if (ok) votes.push(from);
       if (!this.hasQuorum((peer) => votes.includes(peer))) return;
       [this.role, this.peers] = ['leader', {}];
+      if (this.design.waitsOutLease && this.term > 1)
+        this.servesFrom = this.now + this.leaseTicks + 1;
       this.write({}, () => undefined);
     };
     for (const peer of this.votersAt(this.last))
@@ -259,7 +294,7 @@ export class Raft {
     if ((logTerm - this.at(this.last)!.term || index - this.last) < 0) return false;
     if ((this.vote ?? from) !== from && !this.has('votes twice')) return false;
     this.vote = from;
-    this.save();
+    if (!this.has('grants before the save')) this.save();
     this.deadline = this.now + this.io.timeout();
     return true;
   }
@@ -274,7 +309,8 @@ export class Raft {
     const peer = this.peer(to);
     const isCompacted = peer.next <= snapshot.index && !this.has('no InstallSnapshot');
     const index = Math.max(peer.next - 1, snapshot.index);
-    const entries = isCompacted ? [] : this.log.slice(index - snapshot.index);
+    const batch = this.has('unlimited batches') ? Infinity : BATCH_ENTRIES;
+    const entries = isCompacted ? [] : this.log.slice(index - snapshot.index).slice(0, batch);
     const request = {
       index,
       logTerm: this.at(index)!.term,
@@ -293,6 +329,7 @@ export class Raft {
   }
 
   private advance(): void {
+    if (this.now < this.servesFrom) return;
     for (let index = this.last; index > this.commit && this.at(index)!.term === this.term; index--)
       if (this.hasQuorum((peer) => this.peer(peer).match >= index)) this.apply(index);
     for (const one of this.waiting.filter(({ isDue }) => isDue())) {
@@ -339,9 +376,11 @@ export class Raft {
       }
       this.isStuck = this.has('stops at a missing key') && value === undefined && !(key in values);
       if (value === undefined) Reflect.deleteProperty(values, key);
+      else if (this.has('cuts values at a space')) values[key] = value.split(' ')[0];
       else values[key] = this.has('stores garbage') ? 'garbage' : value;
     }
-    if (this.commit - this.snapshot.index >= THRESHOLD) this.takeSnapshot();
+    if (this.commit - this.snapshot.index >= THRESHOLD && !this.design.neverCompacts)
+      this.takeSnapshot();
   }
 
   /** It saves between the two steps, so its view then has the old log after the new snapshot. */

@@ -9,6 +9,8 @@ export const SHAPES: Record<string, Shape> = {
     savesMidUpdate: true,
     repliesWithOldTerm: true,
   },
+  'a lease that the next leader waits out': { reads: 'lease', waitsOutLease: true },
+  'rejections before the save': { rejectsBeforeSave: true },
   'local reads, no files': { reads: 'local', inMemory: true },
   'no named RPCs or optional functions': { declares: { rpcs: {}, functions: [] } },
   'membership changes and transfers': {

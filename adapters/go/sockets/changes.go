@@ -6,6 +6,7 @@ package sockets
 
 import (
 	"os"
+	"syscall"
 	"time"
 )
 
@@ -17,16 +18,27 @@ type changes struct {
 	// In half of a node's lives, a power cut loses all that was not synced.
 	writesBack  bool
 	writeBackAt int // the earliest tick
+	// Set by the call failStorage.
+	failsNextWrite bool
 }
 
 func (system) Change(file *os.File, isSync bool) {
-	if n := current; n.watchesFiles() && isBelow(pathOfDescriptor(int(file.Fd())), n.files.root) {
+	if n := current; n.watches(file) {
 		if isSync {
 			n.fileWaits.maybeWait(n.choices)
 		} else {
 			n.beforeChange(file)
 		}
 	}
+}
+
+// WriteError returns the error that a test has injected into the node's next write, if any.
+func (system) WriteError(file *os.File) error {
+	if !current.changes.failsNextWrite || !current.watches(file) {
+		return nil
+	}
+	current.changes.failsNextWrite = false
+	return syscall.ENOSPC
 }
 
 // Changed lets other goroutines see what is written and not yet synced.
@@ -45,6 +57,10 @@ func (system) ModTime(real os.FileInfo) time.Time {
 
 func (n *node) watchesFiles() bool {
 	return n.choices.isOn && n.files.root != "" && !n.files.disk.IsBusy()
+}
+
+func (n *node) watches(file *os.File) bool {
+	return n.watchesFiles() && isBelow(pathOfDescriptor(int(file.Fd())), n.files.root)
 }
 
 // beforeChange takes nil for a change by name.

@@ -76,7 +76,7 @@ export function connect(declared, start) {
   const adapter = adapterFor(helloOf(about, settings), async (host, call) => {
     host.tickMilliseconds = electionMilliseconds / call.options.electionTimeoutTicksMin;
     const node = /** @type {import('./node.mjs').Node} */ (runningNode());
-    const { network, io } = new Program(node, call, settings);
+    const { network, io, disk } = new Program(node, call, settings);
     const commands = new Commands(host, call.members.voters.length > 1);
     const leader = new Leader(call.id);
     node.onCall = (next) => {
@@ -98,6 +98,7 @@ export function connect(declared, start) {
       hasView ? new Viewer(node, /** @type {Viewed} */ (started)) : started
     );
     library.serve = (body, from) => network.serve(/** @type {HttpRequest} */ (body), from);
+    if (hasView) library.failStorage = () => void (disk.failsNextWrite = true);
     return library;
   });
   guardRealFiles(adapterFilesOf([]));

@@ -32,6 +32,7 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
     );
   const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
   if (reads === 'quorum' || reads === 'lease') can.push('reads');
+  if (!inMemory) can.push('write-errors');
   // A server has its own timeouts, so other options on one node would only make its clock drift.
   const excludes = new Set(hello.model?.excludes).add('mixed-options');
   if (inMemory) excludes.add('crashes');

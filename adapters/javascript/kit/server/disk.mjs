@@ -29,6 +29,7 @@ const MEANINGS = {
   ENOTEMPTY: 'directory not empty',
   EINVAL: 'invalid argument',
   EBADF: 'bad file descriptor',
+  ENOSPC: 'no space left on device',
 };
 
 /**
@@ -45,6 +46,8 @@ export class Disk {
   opened = new Map();
   /** Far above the real descriptors. */
   lastDescriptor = 1_000_000;
+  /** Set by the call `failStorage`. */
+  failsNextWrite = false;
   /** What differs from the real disk. @type {Map<string, Item>} */
   #changed = new Map();
   /** @type {Map<string, Item>} */

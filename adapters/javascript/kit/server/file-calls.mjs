@@ -65,6 +65,10 @@ export const CALLS = {
     if (!(open.flags & WRITES)) throw fileError('EBADF', 'write', open.path);
     const file = fileToChange(disk, open, 'write');
     if (file.isLog) return bytes.length;
+    if (disk.failsNextWrite) {
+      disk.failsNextWrite = false;
+      throw fileError('ENOSPC', 'write', open.path);
+    }
     const { content } = file;
     const start = open.flags & O_APPEND ? content.length : (position ?? open.position);
     disk.change(

@@ -54,6 +54,7 @@ class Disk:
         # What has survived one power cut must survive the next.
         self.is_dirty = bool(unsynced) and not is_twin
         self.transactions = self.changes = 0
+        self.fails_next_write = False  # Set by the call `failStorage`.
         self.before_write: Callable[[Write], None] = ignore
         self.open_files: dict[int, OpenFile] = {}
         # Far above the descriptors of real files.
@@ -304,6 +305,9 @@ class OpenFile(io.RawIOBase):
         return len(data)
 
     def write(self, data: Any) -> int:
+        if self.disk.fails_next_write:
+            self.disk.fails_next_write = False
+            raise os_error(errno.ENOSPC)
         text = bytes(data).decode("latin-1")
         start = len(self.content.data) if self.flags & os.O_APPEND else self.offset
         self.change((start, text))

@@ -83,6 +83,9 @@ class ViewedNode(ServerNode):
         self.has_run = True
         return self.host.take()
 
+    def fail_storage(self, call: Any) -> None:
+        self.program.disk.fails_next_write = True
+
     def request(self, call: Any) -> None:
         self.run(self.answer(call))
 

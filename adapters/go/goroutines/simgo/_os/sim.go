@@ -15,6 +15,7 @@ var Sim interface {
 	UseAsStore(file *File)
 	// Change comes before a write, a truncation or a sync of an open file, and Changed after it.
 	Change(file *File, isSync bool)
+	WriteError(file *File) error
 	Changed(file *File, isSync bool)
 	// ModTime returns the time of a file by the node's clock.
 	ModTime(real FileInfo) time.Time
