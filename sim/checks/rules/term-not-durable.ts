@@ -28,6 +28,10 @@ export const termNotDurable = rule({
       when: 'a response repeats a term that its sender has not adopted',
       still: 'the response is a rejection',
     },
+    'server-rejects': {
+      when: 'a server with a view may be saving the term, which shows only once its files change',
+      still: 'the message is a rejection',
+    },
     'candidate-rejects': {
       when: 'a candidate puts off the write of its term until it asks for votes',
       still: 'it sends only rejections until then',
@@ -46,6 +50,7 @@ export const termNotDurable = rule({
       if (isRejection && core !== null) {
         if (term > core.currentTerm) return check.waive('repeated-term');
         if (core.role.kind === 'candidate') return check.waive('candidate-rejects');
+        if (check.world.raft.about.server !== undefined) return check.waive('server-rejects');
       }
       const isAlone = core !== null && isSoleVoter(core.configuration, id);
       check.fail(id, {

@@ -5,6 +5,9 @@ import type { SomeCases } from './trial.ts';
 const lines = `${deposedWith(0)}; disk 0 slow 3; tick 20`;
 const RIVALS =
   'cluster of 3; pause 1; cut 0 <-> 2; tick until 0.term >= 1 and 2.term >= 1; tick 1; resume 1; tick 6';
+// n2 has missed a write, so n1 adopts the term of its vote request, and rejects it.
+const STALE_CANDIDATE =
+  'cluster of 3; elect 0; isolate 2; client a; tick 60; heal; isolate 0; clock 1 runs 1%; tick until 1.term > 1; tick 3';
 
 export const SERVERS = {
   'leader-adopts-term/during-write': {
@@ -18,6 +21,14 @@ export const SERVERS = {
       library: viewedServer({ repliesWithOldTerm: true, bug: 'votes twice' }),
       mistake: 'votes again in the term of the request',
       failsBy: 'two-votes',
+    },
+  },
+  'term-not-durable/server-rejects': {
+    legal: { lines: STALE_CANDIDATE, library: viewedServer({ rejectsBeforeSave: true }) },
+    bug: {
+      lines: 'cluster of 3; elect 0',
+      library: viewedServer({ rejectsBeforeSave: true, bug: 'grants before the save' }),
+      mistake: 'also grants a vote before it has saved the term',
     },
   },
 } satisfies SomeCases;
