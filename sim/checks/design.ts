@@ -26,6 +26,10 @@ export const DESIGNS = {
     has: ({ server }: Implementation) => server !== undefined,
     otherwise: 'only the view of a whole server can show this',
   },
+  'reported-snapshots': {
+    has: ({ server }: Implementation) => server === undefined,
+    otherwise: 'a view does not show the content of a snapshot, so `store-differs` covers this',
+  },
   'own-host': {
     has: ({ can }: Implementation) => can.has('core'),
     otherwise: 'Whitewater does this itself for a library, so the library cannot break it',

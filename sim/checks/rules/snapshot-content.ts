@@ -12,6 +12,7 @@ export const otherIndex = rule({
   says: 'A snapshot ends at the index at which it was taken.',
   source: 'paper 7',
   reports: ['status', 'writes'],
+  needs: ['reported-snapshots'],
   on: {
     usesSnapshot(check, server, { index }, { verb, taken }) {
       if (taken.length > 0) return;

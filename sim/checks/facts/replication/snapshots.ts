@@ -48,9 +48,6 @@ export class Snapshots extends Keeper {
   }
 
   private compare(server: Server, snapshot: Snapshot, verb: SnapshotUse['verb']): void {
-    // For a whole server, these snapshots are Whitewater's own stand-ins. `store-differs` checks the real
-    // state.
-    if (this.world.raft.about.server !== undefined) return;
     this.rules.usesSnapshot(server, snapshot, {
       verb,
       taken: this.taken.get(snapshot.index) ?? [],
