@@ -33,7 +33,7 @@ const CURED = 'with one more write, the cluster recovers';
 const RETIMED =
   'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
 const NO_OP_ASSUMED =
-  'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in `hello`, but first rule out a bug that looks the same: a new leader may forget its no-op';
+  'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in the adapter, but first rule out a bug that looks the same: a new leader may forget its no-op';
 const LEADER_UNNAMED =
   'if the library does not track its leader, let the adapter report the sender of the last AppendEntries that the node accepted in its term, or take `status` out of `reports`';
 

@@ -6,8 +6,9 @@ import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { outcomeOf } from '../checks/case.ts';
 import { sampleOf } from '../setup/sweep.ts';
-import { slow } from '../setup/tier.ts';
+import { long, slow } from '../setup/tier.ts';
 import { RPCS, type Shape, viewedServer } from './kit.ts';
+import type { Bug } from './raft.ts';
 import { SHAPES } from './shapes.ts';
 
 function run(shape: Shape, lines: string) {
@@ -27,6 +28,11 @@ const REPEAT = `${WRITE}; client 2 writes x = 2; tick 9; client 1 retries; tick 
 
 it.each<[Shape, string, string]>([
   [{ bug: 'vote not saved' }, 'tick', 'vote-not-durable'],
+  [
+    { bug: 'ignores write errors' },
+    `tick 9; disk 1 fails next write; ${WRITE}`,
+    'entries-not-durable',
+  ],
   [{ bug: 'vote erased' }, WRITE, 'sent-vote-erased'],
   [{ bug: 'keeps leading', savesMidUpdate: true }, `${DEPOSED}; heal; tick 9`, 'two-leaders'],
   [{ bug: 'snapshot saved before the log' }, BEHIND, 'cannot-recover'],
@@ -57,6 +63,31 @@ it('the suite fails a leader that refuses reads right after a snapshot', () => {
   const tests = suiteTests(/deletes-last/).slice(1);
   const [{ failure }] = runSuite(viewedServer({ bug: 'no read without a log' }), tests);
   expect(failure?.why.join()).toContain('no commit in this term');
+});
+
+long.test('the suite fails a leader whose batches exceed its framework’s limit of 100 kB', () => {
+  const shape = { neverCompacts: true, requestBytesMax: 102_400 } as const;
+  const tests = suiteTests(/large-backlog/);
+  expect(outcomeOf(runSuite(viewedServer(shape), tests)[0])).toBe('passed');
+  const [{ failure }] = runSuite(viewedServer({ ...shape, bug: 'unlimited batches' }), tests);
+  expect(failure?.message).toContain('still false');
+});
+
+// docs/reference/servers.md lists these limits. Once a bug is found, move it into the table above.
+it.fails.each<[Bug, string]>([
+  ['cuts values at a space', 'client 1 writes x = "a b"; client 1 reads x expecting "a b"'],
+  ['leaves clients waiting', 'isolate 0; client 1 writes x = 1; elect 1; heal; tick 99'],
+])('not found yet: a server that %s', (bug, lines) => {
+  expect(run({ bug }, lines).failure).toBeDefined();
+});
+
+it('`elect` replaces a leader that appends a no-op with each heartbeat', () => {
+  expect(outcomeOf(run({ logsHeartbeats: true }, 'crash 2; elect 1'))).toBe('passed');
+});
+
+it('a wrong value of a command without a key is reported by that command', () => {
+  const { failure } = run({ bug: 'stores garbage' }, 'client foo; tick 20');
+  expect(failure?.message).toContain('including the command foo, but in its store');
 });
 
 it('without sessions, a late copy of a write takes effect again', () => {

@@ -73,12 +73,12 @@ export async function findCommonCause<One extends Case>(
     adapter && searches && !isUnfinished
       ? await tryDeclarations(adapter, cases, signal)
       : undefined;
-  if (tried !== undefined && (hasView || isMany(tried.cured))) {
-    const { cured, ...facts } = tried;
-    const { message } = cured[0];
+  if (tried !== undefined && (hasView || isMany(tried.resolved))) {
+    const { resolved, ...facts } = tried;
+    const { message } = resolved[0];
     return {
-      cases: cured,
-      cause: { count: countOf(cured), total, unit, message, ...facts, ...server },
+      cases: resolved,
+      cause: { count: countOf(resolved), total, unit, message, ...facts, ...server },
     };
   }
   if (!isMany(largest)) return undefined;

@@ -20,7 +20,7 @@ type Correction = NonNullable<ConformanceResult['correction']> & { readonly seen
 
 interface Tried<One> extends Required<Pick<CommonCause, 'declarations' | 'checked' | 'hello'>> {
   /** The cases that no longer fail: those that pass, and then those that are skipped. */
-  readonly cured: readonly One[];
+  readonly resolved: readonly One[];
 }
 
 export function adapterOf(raft: RaftFactory | undefined): Adapter | undefined {
@@ -78,7 +78,7 @@ export async function tryDeclarations<One extends Case>(
     if (signal.aborted) return undefined;
     const { ran, passed, skipped } = ended;
     return {
-      cured: [...passed, ...skipped],
+      resolved: [...passed, ...skipped],
       declarations: needed.map(({ part, field, seen, lookalike }) => ({
         name: `${part}.${field}`,
         seen,

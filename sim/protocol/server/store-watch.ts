@@ -4,7 +4,7 @@ import { harmless } from '../../index.ts';
 import type { Memory } from './memory.ts';
 import { addFault, type DerivedOutput } from './output.ts';
 import { Store } from './store.ts';
-import { scenarioValue, unescaped } from './values.ts';
+import { PLAIN_KEY, scenarioValue, unescaped } from './values.ts';
 import type { View } from './views.ts';
 
 export class StoreWatch {
@@ -43,13 +43,17 @@ export class StoreWatch {
     const patience = this.electionTicks * (view.applied === undefined ? 2 : 0.25);
     if (tick - this.wrong.since < patience) return;
     this.hasFailed = true;
-    const name = unescaped(key);
     const shown = (stored: string): string =>
       harmless(scenarioValue(key, stored), 100) || 'missing';
+    const applied = shown(expected);
+    const stored = shown(value);
+    const difference = key.startsWith(PLAIN_KEY)
+      ? `including ${applied === 'converged' ? 'the final check’s write' : `the command ${applied}`}, but in its store that value is ${stored}`
+      : `after which ${unescaped(key)} is ${applied}, but in its store that is ${stored}`;
     addFault(out, {
       rule: 'store-differs',
       fact: value === '' ? 'missing' : 'other-value',
-      message: `has applied its log up to index ${this.memory.applied}, after which ${name} is ${shown(expected)}, but in its store that is ${shown(value)}`,
+      message: `has applied its log up to index ${this.memory.applied}, ${difference}`,
       expected: `${JSON.stringify(harmless(expected, 100))} under the key "${key}"`,
       observed: JSON.stringify(harmless(value, 100)),
     });
