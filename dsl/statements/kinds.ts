@@ -104,6 +104,7 @@ const LATER_WORDS = [
   'nominate',
   'shut',
   'source',
+  'stage',
   'time',
   'waive',
 ];

@@ -2,6 +2,7 @@
 
 import {
   CAPABILITIES,
+  REPORTS,
   DEFAULT_EDITION,
   EDITIONS,
   findProperty,
@@ -84,7 +85,8 @@ export class TestValidator {
     this.nodes = template.plan ? limits.nodes : this.nodeCountOf(size, variables);
     if (template.seed !== null) checkSeed(template.seed, head);
     this.checkExpectedViolation(accept);
-    for (const need of template.needs) head.oneOf(need, Object.keys(CAPABILITIES), 'capability');
+    for (const need of template.needs)
+      head.oneOf(need, [...Object.keys(CAPABILITIES), ...REPORTS], 'capability');
     const check = new OperandChecker(accept, limits, this.nodes, variables, this.warningsIn(file));
     this.walk(template.statements, file, check, []);
     for (const { definition, parameters } of this.reached.values()) {

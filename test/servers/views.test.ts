@@ -104,6 +104,14 @@ it('any key and value comes back as the scenario has it', () => {
   expect(outcomeOf(run({}, lines))).toBe('passed');
 });
 
+it('`needs messages` skips only a server whose RPCs have no names', () => {
+  const { tests } = parseFile('a.raft', 'needs messages\ntest "a"\ncluster of 3\ntick\n');
+  const verdictOn = (shape: Shape) =>
+    runTest(tests[0], { raft: new Adapter(() => connectionTo(viewedServer(shape))) }).verdict;
+  expect(verdictOn({})).toBe('passed');
+  expect(verdictOn({ declares: { rpcs: {} } })).toBe('skipped');
+});
+
 it('a server without files runs a crash, but no restart', () => {
   const verdicts = ['crash 0; elect 1', 'crash 0; restart 0'].map(
     (lines) => run({ inMemory: true }, lines).verdict,

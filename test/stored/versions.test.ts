@@ -59,7 +59,7 @@ describe('an edition', () => {
     `);
   });
 
-  test.each(['elect', 'edition'])('leaves an older definition of %s alone', (word) => {
+  test.each(['elect', 'edition', 'stage'])('leaves an older definition of %s alone', (word) => {
     const text = `edition 0.5\nuse "b"\ncluster of 3\n${word} Foo 2\n`;
     const { tests } = parseFile('a', text, { read: () => `define ${word} $a $b\nend` });
     expect(tests[0].statements[0].action.kind).toBe('call');
