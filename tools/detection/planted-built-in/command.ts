@@ -17,7 +17,7 @@ import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts'
 import { targetPath } from '../../../apps/system/files/target.ts';
 import type { Host } from '../../../apps/system/host.ts';
 import { createProgress } from '../../../apps/system/progress.ts';
-import { counted, grouped, printable } from '../../../sim/view/index.ts';
+import { grouped, printable } from '../../../sim/view/index.ts';
 import { findSourceRoot, OWN_BUGS } from '../planting/index.ts';
 import { collectBugs } from './bugs.ts';
 import { checkPipeline } from './canary.ts';
@@ -49,7 +49,7 @@ const SEED_LENGTH_MAX = 40;
 /** Milliseconds that threads have for an answer after Ctrl-C. */
 const GRACE_MS = 3_000;
 
-/** What the benchmark uses; tests bring their own. */
+/** How the benchmark starts and watches its threads. Tests pass fakes. */
 export interface Threads {
   readonly openWorkers: (jobs: number) => Workers;
   /** See `TrialOptions`. */
@@ -60,7 +60,7 @@ export interface Threads {
 export async function runPlantedBuiltIn(
   words: readonly string[],
   host: Host,
-  tools: Threads = { openWorkers, patienceMs: 120_000 },
+  threads: Threads = { openWorkers, patienceMs: 120_000 },
 ): Promise<ExitStatus> {
   const program = newProgram('npm run planted-built-in --', host)
     .description('Mutation benchmark: measures how quickly the fuzzer finds planted bugs.')
@@ -90,7 +90,7 @@ export async function runPlantedBuiltIn(
     return runBenchmark(
       { ...typed, command: typedLine('npm run planted-built-in --', options) },
       host,
-      tools,
+      threads,
     );
   });
 }
@@ -111,7 +111,7 @@ interface Options {
   readonly command: string;
 }
 
-async function runBenchmark(options: Options, host: Host, tools: Threads): Promise<ExitStatus> {
+async function runBenchmark(options: Options, host: Host, threads: Threads): Promise<ExitStatus> {
   const { bugs, only, out, known: knownFiles, seeds, jobs = availableParallelism() } = options;
   const { seed } = drawnSeed(options.seed);
   if (!isTicketSeed(seed) || seed.length > SEED_LENGTH_MAX) {
@@ -133,7 +133,7 @@ async function runBenchmark(options: Options, host: Host, tools: Threads): Promi
   for (const row of known) reporter.row(row);
 
   const { interrupted } = host;
-  const workers = tools.openWorkers(jobs);
+  const workers = threads.openWorkers(jobs);
   const stop = (): void => {
     workers.stop();
     setTimeout(() => void workers.close(), GRACE_MS).unref();
@@ -152,13 +152,13 @@ async function runBenchmark(options: Options, host: Host, tools: Threads): Promi
     const { rows: found, unusableBugs } = await searchAll(
       { ...collection, targets: collection.targets.filter(({ bug }) => !isKnown.has(bug.id)) },
       workers,
-      { ...options, seed, jobs, shrinks: options.shrink, patienceMs: tools.patienceMs },
+      { ...options, seed, jobs, shrinks: options.shrink, patienceMs: threads.patienceMs },
       {
         progress: (done, total, current) =>
           bar.update(done / total, () => {
             const more = current.length > 2 ? ', …' : '';
             const names = `${current.slice(0, 2).join(', ')}${more}`;
-            return `${grouped(done)} of ${counted(total, 'search')} done; now ${names}`;
+            return `searches done: ${grouped(done)} of ${grouped(total)}; now ${names}`;
           }),
         row: (row) => {
           bar.hide();
