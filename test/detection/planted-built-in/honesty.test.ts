@@ -1,6 +1,6 @@
 // How the benchmark handles the answers of its workers, and its arguments.
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { Find } from '../../../fuzz/index.ts';
 import type {
   Answer,
@@ -151,6 +151,9 @@ describe('a search', () => {
   });
 
   test('that loses its thread or hangs finds nothing, and the others continue', async () => {
+    // The table shows how long a lost search took.
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    onTestFinished(() => clock.mockRestore());
     const { status, out } = await runBenchmark((order) => {
       if (isSearchFor(order, 'one')) return 'stuck';
       return isSearchFor(order, 'two') ? new Error('out of memory\nat x.js') : undefined;
