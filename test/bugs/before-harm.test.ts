@@ -117,7 +117,7 @@ const CASES: Record<string, [string, string, string, string]> = {
 const engine = { ...dsl, ...fuzz };
 
 slow.it.each(sampleOf(Object.entries(CASES), 2, 'long'))(
-  '%s',
+  'a planted violation of %s is reported before any user-visible failure, also behind an adapter',
   async (rule, [file, find, replace, lines]) => {
     const text = `${lines.replaceAll('; ', '\n')}\nno convergence`;
     const bug = { id: rule, edits: [{ file: `core/${file}.ts`, find, replace }] } as unknown as Bug;
@@ -130,7 +130,7 @@ slow.it.each(sampleOf(Object.entries(CASES), 2, 'long'))(
   },
 );
 
-it('a read that a client repeats may get the answer to its first attempt', () => {
+it('a retried read may be answered by the ReadIndex response to its first attempt, without a violation', () => {
   const lines =
     `${LED}; hold read-response; client 1 reads x from 1; tick 90; ` +
     'hold append-response; client 1 retries; deliver next read-response; tick 2';

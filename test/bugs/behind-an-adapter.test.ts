@@ -22,23 +22,26 @@ const engine = { ...dsl, ...fuzz };
 
 const toPlant = sampleOf(bugs, sweep(Math.ceil(bugs.length / 6), 3, 'long'));
 
-slow.test.each(toPlant)('$id', async (bug) => {
-  const text = cleanTwin(scenarioOf(bug.id));
-  const { seed } = runText(engine, text);
-  const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
-  expect([clean.verdict, clean.failure?.message]).toEqual(['passed', undefined]);
-  const core = await plantInCore(bug);
-  const { verdict } = runText(engine, text, { raft: coreAdapter(core, seed) });
-  expect(bug.id in MISSED ? ['passed'] : ['violated', 'stalled']).toContain(verdict);
-  expect(falseSentences(engine, text, (each) => coreAdapter(core, each))).toEqual([]);
-});
+slow.test.each(toPlant)(
+  'the planted bug $id is also found behind an adapter, unless it is listed as missed',
+  async (bug) => {
+    const text = cleanTwin(scenarioOf(bug.id));
+    const { seed } = runText(engine, text);
+    const clean = runText(engine, text, { raft: coreAdapter(undefined, seed) });
+    expect([clean.verdict, clean.failure?.message]).toEqual(['passed', undefined]);
+    const core = await plantInCore(bug);
+    const { verdict } = runText(engine, text, { raft: coreAdapter(core, seed) });
+    expect(bug.id in MISSED ? ['passed'] : ['violated', 'stalled']).toContain(verdict);
+    expect(falseSentences(engine, text, (each) => coreAdapter(core, each))).toEqual([]);
+  },
+);
 
-test('at least 95% are found', () => {
+test('at most 5% of the planted bugs are listed as missed behind an adapter', () => {
   expect(bugIds).toEqual(expect.arrayContaining([...leftOut, ...Object.keys(MISSED)]));
   expect(Object.keys(MISSED).length / bugs.length).toBeLessThanOrEqual(0.05);
 });
 
-test('the clean core holds in random runs', () => {
+test('the unmodified built-in Raft passes random runs behind an adapter', () => {
   const raft = coreAdapter();
   for (let index = 0; index < sweep(30, sweep(6, 2, 'long')); index++) {
     const run = new fuzz.RandomRun(

@@ -26,17 +26,20 @@ function rulesOf(planted: PlantedEngine, text: string): string[] {
   }
 }
 
-it.each(sampleOf(bugIds, Math.ceil(bugIds.length / 10)))('%s', async (id) => {
-  const text = scenarioOf(id);
-  const planted = await plantBug(loadBug(join(BUGS, id)));
-  for (const offset of text.split('\n').keys()) {
-    const shorter = without(planted, text, offset);
-    if (shorter === undefined) continue;
-    const isFound = runText(planted, shorter, { lenient: true }).verdict === 'passed';
-    // If the clean core fails as well, the scenario shows nothing about the bug.
-    const shows = isFound && runText(clean, cleanTwin(shorter)).verdict === 'passed';
-    // A line may serve only the harm that follows from a broken rule.
-    const isAll = shows && isDeepStrictEqual(rulesOf(planted, shorter), rulesOf(planted, text));
-    expect(isAll, shorter).toBe(false);
-  }
-});
+it.each(sampleOf(bugIds, Math.ceil(bugIds.length / 10)))(
+  'the scenario of the planted bug %s has no removable statement',
+  async (id) => {
+    const text = scenarioOf(id);
+    const planted = await plantBug(loadBug(join(BUGS, id)));
+    for (const offset of text.split('\n').keys()) {
+      const shorter = without(planted, text, offset);
+      if (shorter === undefined) continue;
+      const isFound = runText(planted, shorter, { lenient: true }).verdict === 'passed';
+      // If the clean core fails as well, the scenario shows nothing about the bug.
+      const shows = isFound && runText(clean, cleanTwin(shorter)).verdict === 'passed';
+      // A line may serve only the harm that follows from a broken rule.
+      const isAll = shows && isDeepStrictEqual(rulesOf(planted, shorter), rulesOf(planted, text));
+      expect(isAll, shorter).toBe(false);
+    }
+  },
+);

@@ -20,7 +20,7 @@ import { slow } from '../setup/tier.ts';
 const clean = { ...dsl, ...fuzz };
 const toPlant = sampleOf(bugIds, 3, 'long');
 
-describe.each(bugIds)('%s', (id) => {
+describe.each(bugIds)('the planted bug %s', (id) => {
   const bug = loadBug(join(BUGS, id));
   const text = scenarioOf(id);
   const scenario = `fixtures/bugs/${id}/scenario.raft`;
@@ -35,16 +35,19 @@ describe.each(bugIds)('%s', (id) => {
   });
 
   if (toPlant.includes(id))
-    slow.it('is found by its scenario, and described truly', async () => {
-      const planted = await plantBug(bug);
-      const result = runText(planted, text, { lenient: true });
-      const lost = `lost ${id}: with the bug, ${scenario} must violate ${bug.property}\n${again}\n`;
-      expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);
-      expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
-    });
+    slow.it(
+      'is found by its scenario, with an explanation that agrees with the trace',
+      async () => {
+        const planted = await plantBug(bug);
+        const result = runText(planted, text, { lenient: true });
+        const lost = `lost ${id}: with the bug, ${scenario} must violate ${bug.property}\n${again}\n`;
+        expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);
+        expect(falseSentences(planted, cleanTwin(text))).toEqual([]);
+      },
+    );
 
   if (toPlant.includes(id))
-    it('is not found in the clean core', () => {
+    it('is needed for the failure: its scenario passes on the unmodified Raft', () => {
       const result = runText(clean, cleanTwin(text));
       const lost = `lost ${id}: without the bug, ${scenario} must violate nothing\n${again}\n`;
       expect([result.verdict, result.failure?.message], lost).toEqual(['passed', undefined]);

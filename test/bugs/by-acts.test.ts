@@ -52,11 +52,14 @@ const bugs = bugIds
 
 const third = bugs.filter((_, at) => at % 3 === 1);
 
-test.each(sweep(sweep(bugs, third), bugs.slice(0, 1), 'long'))('$id', async (bug) => {
-  const text = cleanTwin(scenarioOf(bug.id));
-  const engine = await plantBug(bug);
-  const { verdict, warnings = [] } = runText(engine, text, { failOn: 'act', lenient: true });
-  if (bug.id in ONLY_WARN)
-    expect([verdict, warnings[0].rule]).toEqual(['passed', ONLY_WARN[bug.id]]);
-  else expect(['violated', 'stalled', 'broken']).toContain(verdict);
-});
+test.each(sweep(sweep(bugs, third), bugs.slice(0, 1), 'long'))(
+  'under `--fail-on act`, the planted bug $id fails its scenario, or gives its listed warning',
+  async (bug) => {
+    const text = cleanTwin(scenarioOf(bug.id));
+    const engine = await plantBug(bug);
+    const { verdict, warnings = [] } = runText(engine, text, { failOn: 'act', lenient: true });
+    if (bug.id in ONLY_WARN)
+      expect([verdict, warnings[0].rule]).toEqual(['passed', ONLY_WARN[bug.id]]);
+    else expect(['violated', 'stalled', 'broken']).toContain(verdict);
+  },
+);

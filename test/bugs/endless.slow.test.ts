@@ -19,7 +19,7 @@ const edits = [
 ].map(([file, find, replace]) => ({ file, find, replace }));
 
 it.each(['0.5', '0.6'])(
-  'a leader that sends without end is a finding in edition %s',
+  'a leader that sends messages in an endless loop fails the run instead of hanging it, in edition %s',
   async (edition) => {
     const engine = await plantBug({
       id: 'compacted-prev-term-as-zero',

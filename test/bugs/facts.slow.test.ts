@@ -42,7 +42,7 @@ const EARLIER: Record<string, string> = {
 };
 
 it.each(sampleOf(Object.entries(FINDINGS), 2, 'long'))(
-  '%s is found as %s',
+  'the planted bug %s is reported with the rule and facts %s',
   async (id, expected) => {
     const planted = await plantBug(loadBug(join(BUGS, id)));
     const find = (disabled: string[]) => {

@@ -41,7 +41,7 @@ const SEEN_ALONE: Readonly<Record<Exclude<PropertyId, 'assertion'>, string>> = {
 };
 
 describe('invariants', () => {
-  it('each detect a bug that no other one detects', () => {
+  it('each have an entry in the table of bugs that only they detect', () => {
     const ids = PROPERTIES.map(({ id }) => id).filter((id) => id !== 'assertion');
     expect(Object.keys(SEEN_ALONE).sort()).toEqual([...ids].sort());
   });

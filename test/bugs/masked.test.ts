@@ -32,7 +32,7 @@ function traceOf(engine: PlantedEngine, text: string): string {
   return JSON.stringify(runText(engine, text, { lenient: true, trace: true }).trace);
 }
 
-describe.each(ids)('%s', (id) => {
+describe.each(ids)('the scenario of the masked bug %s', (id) => {
   const text = scenarioOf(id);
 
   it('starts with a description, and is not a planted bug', () => {
@@ -41,16 +41,16 @@ describe.each(ids)('%s', (id) => {
     expect(bugIds).not.toContain(id);
   });
 
-  it('passes on the clean engine', () => {
+  it('passes on the unmodified Raft', () => {
     expect(outcome(clean, text, false)).toEqual(['passed', undefined]);
   });
 });
 
-slow.describe.each(plantable)('%s, planted', (id) => {
+slow.describe.each(plantable)('the masked bug %s, once planted,', (id) => {
   const bug = loadBug(join(MASKED, id));
   const text = scenarioOf(id);
 
-  it('violates nothing, though its scenario reaches it unless that is impossible', async () => {
+  it('violates nothing, although it changes its scenario’s trace if it is reachable', async () => {
     expect(bug.id).toBe(id);
     expect(findProperty(bug.property)?.id).toBe(bug.property);
     const planted = await plantBug(bug);
@@ -60,17 +60,22 @@ slow.describe.each(plantable)('%s, planted', (id) => {
   });
 });
 
-describe('what masks them', () => {
-  it('is listed without an edit if there is nothing to edit', () => {
+describe('masked bugs', () => {
+  it('all have a bug.json, except the two with no code to edit', () => {
     expect(ids.filter((id) => !isPlantable(id))).toEqual([
       'force-commit-preceding-on-config-commit',
       'stale-ack-after-log-reversion',
     ]);
   });
 
-  slow.it('prevents stale acknowledgements, which violate a property without it', async () => {
-    const planted = await plantBug(loadBug(join(BUGS, 'ack-append-before-fsync')));
-    const result = runText(planted, scenarioOf('stale-ack-after-log-reversion'), { lenient: true });
-    expect(result.failure?.property?.name).toBe(findProperty('durable-promises')?.name);
-  });
+  slow.it(
+    'the stale-acknowledgement scenario fails once appends are acknowledged before fsync',
+    async () => {
+      const planted = await plantBug(loadBug(join(BUGS, 'ack-append-before-fsync')));
+      const result = runText(planted, scenarioOf('stale-ack-after-log-reversion'), {
+        lenient: true,
+      });
+      expect(result.failure?.property?.name).toBe(findProperty('durable-promises')?.name);
+    },
+  );
 });

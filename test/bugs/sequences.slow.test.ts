@@ -13,7 +13,7 @@ function* verdictsOf(engine: Parameters<typeof runText>[0], seeds: number): Gene
   }
 }
 
-it('a second term shows a batch that a leader kept from its first', async () => {
+it('the random fault `second-terms` catches a re-elected leader that resends a batch of its earlier term', async () => {
   const planted = await plantBug(loadBug('fixtures/bugs/stale-batch-sent-again'));
   let verdict;
   for (verdict of verdictsOf(planted, 60)) if (verdict === 'violated') break;

@@ -12,16 +12,16 @@ test.each([
   ['for $t in 1..500; cluster of 3; tick $t', '`for $t in 1 2 3 … 500`'],
   ['cluster of 3; run random 9 ticks with crashes, membership', '`reconfiguration`'],
   ['cluster of 3; run random 9 ticks with gremlins', 'the profiles are'],
-])('%s', (text, hint) => {
+])('the hint names the valid values for `%s`', (text, hint) => {
   expect(parse(lines(text)).diagnostics.at(0)?.hint).toContain(hint);
 });
 
-test('`start` of a node that has not joined offers `add`', () => {
+test('`start` of a node that has not joined fails, and suggests `add`', () => {
   const { failure } = run(lines('cluster of 3; elect 0; start 3; add 4'));
   expect(failure?.why.join()).toContain('`add 3`');
 });
 
-test('a rejected `add` of a wiped node says why it has asked for a removal', () => {
+test('the failure of `add` for a wiped node explains why a `remove` was sent first', () => {
   const wiped = 'edition 0.8; cluster of 3; elect 0; tick 5; wipe 2';
   const { failure } = run(lines(`${wiped}; add 2 through 1; tick 9`));
   expect(failure?.message).toMatchInlineSnapshot(
@@ -29,7 +29,7 @@ test('a rejected `add` of a wiped node says why it has asked for a removal', () 
   );
 });
 
-test('a failure after a wait for a second new leader says how that was read', () => {
+test('a failure after `wait for a new leader` suggests working lines if the leader had changed before', () => {
   const above = 'cluster of 3; elect 0; elect 1; tick 5';
   const [fault, check] = ['transfer leadership to 2', 'check 2.state is leader'];
   const { tests } = parse(lines(`${above}; ${fault}; wait for a new leader; ${check}`));
@@ -57,7 +57,7 @@ test.each([
   'never 0.stateMachine.key is "val"',
   'never 0.stateMachine.key in {a b}',
   'never 0.stateMachine.other is 1',
-])('nothing produces what `%s` asks for', (line) => {
+])('`%s` gets a note that no client sends its command, key or value', (line) => {
   expect(isNoted(line)).toBe(true);
 });
 
@@ -68,6 +68,6 @@ test.each([
   'never client 2 got nothing',
   'check 0.stateMachine.key not in {a value}',
   'client 3 appends a to x; client 3 appends b to x; never 0.stateMachine.x is ba',
-])('something may produce what `%s` asks for', (line) => {
+])('`%s` gets no note about an unused value, because a request can produce it', (line) => {
   expect(isNoted(line)).toBe(false);
 });

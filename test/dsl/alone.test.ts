@@ -7,7 +7,7 @@ import { parse, run, runWithBrokenTimers } from './helpers.ts';
 
 const STORM = 'cluster of 5\nset 0.leaderTimeout to 0\ntick 9\nlose 30%\ncrash 4\nclient foo\n';
 
-describe('an isolated quorum that recovers', () => {
+describe('`check … recover alone` on a quorum that recovers', () => {
   it('passes without changing the tick or the hash', () => {
     const checked = run(
       `${STORM}check {1 2 3} recover alone\ntick 90\ncheck {0 2 4} recover alone\n`,
@@ -21,7 +21,7 @@ describe('an isolated quorum that recovers', () => {
     expect(checked.notes).toEqual([]);
   });
 
-  it('can also be checked in the middle of a tick', () => {
+  it('also works in the middle of a tick', () => {
     const { verdict } = run(`${STORM}when 1.applied is 2: check {1 2 3} recover alone\ntick 90\n`);
     expect(verdict).toBe('passed');
   });
@@ -37,7 +37,7 @@ describe('an isolated quorum that recovers', () => {
   });
 });
 
-describe('an isolated quorum that does not recover', () => {
+describe('`check … recover alone` on a quorum that does not recover', () => {
   it('stalls the test at that line, and the report gives the reason', () => {
     const { verdict, ticks, failure } = runWithBrokenTimers(
       'cluster of 3\ntick 20\ncheck {0 1} recover alone\ntick 50\n',
@@ -62,7 +62,7 @@ describe('an isolated quorum that does not recover', () => {
     expect(failure?.state.map(({ state }) => state).at(2)).toBe('down');
   });
 
-  it('can be expected by a test', () => {
+  it('satisfies `expect violation of convergence`', () => {
     const text =
       'expect violation of convergence\ncluster of 3\ntick 20\ncheck {0 1} recover alone\n';
     const { verdict, notes } = runWithBrokenTimers(text);
@@ -82,8 +82,8 @@ describe('an isolated quorum that does not recover', () => {
   });
 });
 
-describe('nodes that cannot be checked', () => {
-  it('are noted once, and convergence is still checked at the end', () => {
+describe('`check … recover alone` on unsuitable nodes', () => {
+  it('is skipped with a single note if they are no majority', () => {
     const { verdict, notes } = run(
       'cluster of 3\ntick until one leader\nrepeat 3 times\n  check {0} recover alone\nend\n',
     );
@@ -95,7 +95,7 @@ describe('nodes that cannot be checked', () => {
     `);
   });
 
-  it('are an error if they do not exist, or skipped in a plan', () => {
+  it('fails if no such node exists, except in a recorded run', () => {
     const text = 'cluster of 3\ncheck leader recover alone\nno convergence\n';
     const { verdict, failure } = run(text);
     expect(verdict).toBe('failed');

@@ -17,7 +17,7 @@ const rowsOf = (name: string): string[] =>
 const severities = (text: string): string[] =>
   parse(text).diagnostics.map(({ severity }) => severity);
 
-it('every word that a wording can drop has been reviewed', () => {
+it('droppable.txt lists exactly the words that the parser may ignore in a line', () => {
   expect(droppable()).toEqual(
     rowsOf('droppable')
       .flatMap((row) => row.split(' '))
@@ -25,30 +25,35 @@ it('every word that a wording can drop has been reviewed', () => {
   );
 });
 
-describe('a line with several meanings', () => {
+describe('an ambiguous line', () => {
   const rows = rowsOf('ambiguous').map((row) => row.split(/ +!(?: |$)/));
 
-  it.each(sampleOf(rows, 12))('%s', (written, choices) => {
-    const text = `${ABOVE}${lines(written)}`;
-    const { diagnostics, tests } = parse(text);
-    expect(severities(text)).toEqual(['warning']);
-    expect(tests.at(-1)?.ambiguities).toEqual(diagnostics);
-    expect(severities(`edition 0.7\n${text}`)).toEqual(['error']);
-    const formatted = formatSource('test.raft', text);
-    expect(formatted.ok && parse(formatted.text).diagnostics).toMatchObject([
-      { message: diagnostics[0].message },
-    ]);
-    const { fixes = [] } = diagnostics[0];
-    expect(fixes.map(({ text }) => text.replaceAll('\n', '; ')).join(' || ')).toBe(choices);
-    for (const fix of fixes) {
-      const codes = parse(`edition 0.7\n${fixed(text, [fix])}`).diagnostics.map(({ code }) => code);
-      expect(codes).not.toContain('ambiguous');
-    }
-  });
+  it.each(sampleOf(rows, 12))(
+    'gets a warning with unambiguous fixes, and is an error in edition 0.7: %s',
+    (written, choices) => {
+      const text = `${ABOVE}${lines(written)}`;
+      const { diagnostics, tests } = parse(text);
+      expect(severities(text)).toEqual(['warning']);
+      expect(tests.at(-1)?.ambiguities).toEqual(diagnostics);
+      expect(severities(`edition 0.7\n${text}`)).toEqual(['error']);
+      const formatted = formatSource('test.raft', text);
+      expect(formatted.ok && parse(formatted.text).diagnostics).toMatchObject([
+        { message: diagnostics[0].message },
+      ]);
+      const { fixes = [] } = diagnostics[0];
+      expect(fixes.map(({ text }) => text.replaceAll('\n', '; ')).join(' || ')).toBe(choices);
+      for (const fix of fixes) {
+        const codes = parse(`edition 0.7\n${fixed(text, [fix])}`).diagnostics.map(
+          ({ code }) => code,
+        );
+        expect(codes).not.toContain('ambiguous');
+      }
+    },
+  );
 
   const TWO = lines('cluster of 5; elect 0; crash 2; check 2 are down');
 
-  it('runs as it is read, and fails a strict run even with `keep:`', () => {
+  it('runs with the meaning that its warning names, and fails a strict run even with `keep:`', () => {
     const { passed, report } = runScenario(TWO);
     expect(passed).toBe(true);
     expect(report).toContain('this line is read as `check 2.state is down`');
@@ -65,7 +70,7 @@ describe('a line with several meanings', () => {
     expect(cluster.diagnostics).toMatchObject([{ code: 'ambiguous', severity: 'warning' }]);
   });
 
-  it('in a definition has the edition of the tests that call it', () => {
+  it('inside a definition is a warning or an error according to the edition of the calling test', () => {
     const files = { read: () => lines('define halve; split 1/2; end') };
     const found = (text: string): unknown =>
       parseFile('a.raft', lines(`use "b.raft"; ${text}`), files).diagnostics.map(
@@ -76,12 +81,12 @@ describe('a line with several meanings', () => {
     expect(severities(lines('edition 0.7; define halve; split 1/2; end'))).toEqual(['error']);
   });
 
-  it('stops no file of an older edition, however many there are', () => {
+  it('does not stop a file of an older edition from running, even beyond the limit on diagnostics', () => {
     const { tests } = parse(`cluster of 3\n${'check 2 are down\n'.repeat(5)}`, { diagnostics: 2 });
     expect(tests).toHaveLength(1);
   });
 
-  it('is told from others by the requests that a session has seen', () => {
+  it('is recognized from the keys and commands that clients used earlier in the session', () => {
     const cluster = createCluster({ edition: '0.7' });
     for (const line of ['elect 0', 'client 1 sends 7', 'client 2 writes x = 1', 'tick 1'])
       cluster.do(line);
@@ -90,7 +95,7 @@ describe('a line with several meanings', () => {
   });
 });
 
-describe('a line with one meaning has it', () => {
+describe('an unambiguous line gets the verdict of its natural meaning', () => {
   const TWO_LEADERS =
     'cluster of 3 with checkQuorum off; elect 0; isolate 0; wait until 1 or 2 is leader';
   it.each([
@@ -112,7 +117,7 @@ describe('a line with one meaning has it', () => {
   });
 });
 
-it('a check of a key that no client uses cannot fail', () => {
+it('a check of a key that no client uses gets a "cannot fail" warning', () => {
   const doubtsOf = (key: string): unknown =>
     run(
       lines(`cluster of 3; client 1 writes x = 1; check all.stateMachine.${key} is not 1; tick 60`),
@@ -121,11 +126,11 @@ it('a check of a key that no client uses cannot fail', () => {
   expect(doubtsOf('x')).toBeUndefined();
 });
 
-it('no hint turns `do not` into another statement', () => {
+it('the hint for `do not crash 0` does not suggest a statement that starts with `no`', () => {
   expect(parse(lines('cluster of 3; do not crash 0')).diagnostics[0].hint).not.toContain('`no ');
 });
 
-it('a test that is skipped for its timer is told of `elect`', () => {
+it('the skip reason suggests `elect` if the library cannot set an election timer', () => {
   const [test] = parse(lines('cluster of 3; set 1.leaderTimeout to 0')).tests;
   const { about } = new TestRun(test, {}).scope.world.raft;
   const can = new Set([...about.can].filter((one) => one !== 'timeouts'));

@@ -14,7 +14,7 @@ const outcomeOf = ({ verdict, failure, skipped }: TestResult) =>
 describe.each([
   ['the core', () => undefined],
   ['an adapter', () => coreAdapter()],
-])('on %s', (_, raft) => {
+])('statements for reproducing public bug reports, on %s', (_, raft) => {
   test.each([
     [
       'voters and learners change in one step',
@@ -65,12 +65,12 @@ test.each([
   'disk 1 completes 1 write',
   'crash 1\nrestart 1 with shorter log',
   'reconfigure to {0 1} with learners {1}',
-])('`%s` says why it cannot be done', (lines) => {
+])('`%s` fails, and explains its unmet precondition', (lines) => {
   const { failure } = run(LED + lines);
   expect([failure?.message, ...(failure?.why ?? [])].join()).toMatchSnapshot();
 });
 
-describe('survivors that recover each from its own disk', () => {
+describe('nodes that are force-recovered, each from its own disk,', () => {
   const AHEAD = `${LED}isolate 2\nclient b\ntick until {0 1} has applied b\nisolate 1\nclient 1 sends c to 0\ntick 3\ncrash all\nheal\n`;
   const RECOVER = 'recover {0 1 2} as voters, each from its own disk';
 
@@ -107,9 +107,12 @@ test('a request through a node that is added only later gets no answer', () => {
   );
 });
 
-test.each(['0.match', '0.match.leader', '0.match.1.2'])('`%s` names no peer', (path) => {
-  expect(problems(`cluster of 3\ncheck ${path} is 1`)).toHaveLength(1);
-});
+test.each(['0.match', '0.match.leader', '0.match.1.2'])(
+  '`%s` is an error, because `match` needs exactly one peer id',
+  (path) => {
+    expect(problems(`cluster of 3\ncheck ${path} is 1`)).toHaveLength(1);
+  },
+);
 
 describe('a library that cannot change options while it runs', () => {
   const starts: Call<'start'>[] = [];
@@ -123,22 +126,25 @@ describe('a library that cannot change options while it runs', () => {
   const runOnIt = (text: string) =>
     outcomeOf(run(text, { raft: new Adapter(() => connectionTo(create)) }));
 
-  test('gets them as it starts again', () => {
+  test('gets the changed options when the node restarts', () => {
     expect(runOnIt('cluster of 3\ncrash 1\nset 1.heartbeat to 2\nrestart 1')).toBe('passed');
     expect(starts.some(({ id, options }) => id === 1 && options.heartbeatTicks === 2)).toBe(true);
   });
 
-  test.each(['set 0.heartbeat to 2', 'set 1.maxLeaderTicks to 50'])('skips `%s`', (line) => {
-    expect(runOnIt(`cluster of 3\ncrash 1\n${line}`)).toMatchSnapshot();
-  });
+  test.each(['set 0.heartbeat to 2', 'set 1.maxLeaderTicks to 50'])(
+    'skips a test with `%s`',
+    (line) => {
+      expect(runOnIt(`cluster of 3\ncrash 1\n${line}`)).toMatchSnapshot();
+    },
+  );
 
-  test('starts with an empty disk if the test asks for it', () => {
+  test('restarts a wiped node under `unsafe rejoin`', () => {
     const text = 'cluster of 3 with unsafe rejoin\nwipe 2\nrestart 2\ncheck 2.state is follower';
     expect(runOnIt(text)).toBe('passed');
   });
 });
 
-describe('the help of a host', () => {
+describe('the simulated host’s unrequested help for a node', () => {
   /** Its members count once they are applied, as far as the host knows. */
   function countsOnApply() {
     const answer = createDesign('paper');
@@ -157,22 +163,25 @@ describe('the help of a host', () => {
       '0.snapshotIndex > marked.snapshotIndex',
     ],
     ['stops it', () => createDesign('keeps-leading'), 'remove 0\ntick 15', '0.state is not leader'],
-  ])('is named if it %s, and can be turned off', (help, create, lines, effect) => {
-    const runWith = (text: string) =>
-      run(`${LED}no convergence\n${text}`, {
-        raft: new Adapter(() => connectionTo(create)),
-        trace: true,
-      });
-    const helped = runWith(`${lines}\ncheck ${effect}`);
-    expect(outcomeOf(helped)).toBe('passed');
-    expect(helped.notes.join()).toMatchSnapshot();
-    expect(helped.trace?.some(({ text }) => text.includes(`the host of n0 ${help}`))).toBe(true);
-    const alone = runWith(`no host help\n${lines}\ncheck not ${effect}`);
-    expect([outcomeOf(alone), alone.notes.join()]).toEqual([
-      'passed',
-      expect.not.stringContaining('host'),
-    ]);
-  });
+  ])(
+    'is reported when the host %s, and `no host help` turns it off',
+    (help, create, lines, effect) => {
+      const runWith = (text: string) =>
+        run(`${LED}no convergence\n${text}`, {
+          raft: new Adapter(() => connectionTo(create)),
+          trace: true,
+        });
+      const helped = runWith(`${lines}\ncheck ${effect}`);
+      expect(outcomeOf(helped)).toBe('passed');
+      expect(helped.notes.join()).toMatchSnapshot();
+      expect(helped.trace?.some(({ text }) => text.includes(`the host of n0 ${help}`))).toBe(true);
+      const alone = runWith(`no host help\n${lines}\ncheck not ${effect}`);
+      expect([outcomeOf(alone), alone.notes.join()]).toEqual([
+        'passed',
+        expect.not.stringContaining('host'),
+      ]);
+    },
+  );
 });
 
 test('`compact` gets a note if the library never drops its log', () => {

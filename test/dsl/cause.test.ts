@@ -32,29 +32,35 @@ slow.describe.each(readdirSync(CAUSES))('%s', (file) => {
   const texts = readFileSync(join(CAUSES, file), 'utf8')
     .split(/^(?=test )/m)
     .slice(1);
-  test.each(sampleOf(texts, 1).map((text) => [text.split('\n')[0], text]))('%s', (_name, text) => {
-    const lines = text.split('\n');
-    const marked = lines.flatMap((line, at) => (line.endsWith('# cause') ? at + 1 : []));
-    const cause = causeOf(text);
-    expect(cause.steps.length).toBeLessThanOrEqual(5);
-    expect(cause.untried).toEqual([]);
-    if (cause.lines.length > 0) {
-      expect(new Set(cause.lines.map(({ line }) => line))).toEqual(new Set(marked));
-    }
-    for (const { line, text } of cause.lines)
-      expect(cause.sentence.includes(text) || cause.sentence.includes(` ${line}`)).toBe(true);
+  test.each(sampleOf(texts, 1).map((text) => [text.split('\n')[0], text]))(
+    'the cause analysis blames the lines marked `# cause`, and its edit makes the test pass: %s',
+    (_name, text) => {
+      const lines = text.split('\n');
+      const marked = lines.flatMap((line, at) => (line.endsWith('# cause') ? at + 1 : []));
+      const cause = causeOf(text);
+      expect(cause.steps.length).toBeLessThanOrEqual(5);
+      expect(cause.untried).toEqual([]);
+      if (cause.lines.length > 0) {
+        expect(new Set(cause.lines.map(({ line }) => line))).toEqual(new Set(marked));
+      }
+      for (const { line, text } of cause.lines)
+        expect(cause.sentence.includes(text) || cause.sentence.includes(` ${line}`)).toBe(true);
 
-    // Editing the text as the report says must make the test pass.
-    const gone = [...cause.lines.slice(0, cause.remove === 'any' ? 1 : undefined), ...cause.broken];
-    for (const { line } of gone)
-      lines[line - 1] = /^cluster of \d/.exec(lines[line - 1])?.[0] ?? '';
-    if (gone.length === 0 && cause.later !== null) lines[marked[0] - 1] = cause.later.line;
-    else if (gone.length === 0) return;
-    expect(run(lines.join('\n')).verdict).toBe('passed');
-  });
+      // Editing the text as the report says must make the test pass.
+      const gone = [
+        ...cause.lines.slice(0, cause.remove === 'any' ? 1 : undefined),
+        ...cause.broken,
+      ];
+      for (const { line } of gone)
+        lines[line - 1] = /^cluster of \d/.exec(lines[line - 1])?.[0] ?? '';
+      if (gone.length === 0 && cause.later !== null) lines[marked[0] - 1] = cause.later.line;
+      else if (gone.length === 0) return;
+      expect(run(lines.join('\n')).verdict).toBe('passed');
+    },
+  );
 });
 
-test('the steps lead from the line to the failure, and repeated events are counted', () => {
+test('a cause lists the events from the blamed line to the failure, and counts repeated events', () => {
   const { sentence, steps, divergence } = causeOf(`${ELECTED}crash 0 1\neventually one leader`);
   expect(sentence).toMatchInlineSnapshot(
     `"there is no leader (only 1 of 3 voters is running, but 2 are needed): the test passes without \`crash 0 1\` (line 4)"`,
@@ -66,7 +72,7 @@ test('the steps lead from the line to the failure, and repeated events are count
   expect(divergence?.passing).toMatch(/n0/);
 });
 
-slow.test('a leader of an old term is named as such', () => {
+slow.test('a cause points out that the leader is in an older term than the other nodes', () => {
   const text = `cluster of 3 with checkQuorum off, preVote off\ncampaign 0\nsettle\nisolate 0
     tick until 1.state is leader or 2.state is leader\ncrash leader\nheal\nclient foo\ntick 2\ncheck 0 has committed foo`;
   expect(causeOf(text).sentence).toMatchInlineSnapshot(
@@ -74,7 +80,7 @@ slow.test('a leader of an old term is named as such', () => {
   );
 });
 
-test('a refusal names its own line, and the operation that was in the way', () => {
+test('the cause of a rejected membership change names the earlier change that was still in progress', () => {
   expect(causeOf(`${ELECTED}add 3\nadd 4`).sentence).toMatchInlineSnapshot(
     `"n0 rejected \`add n4\` with change-in-progress: another change of the members, at entry 2, is not finished; the test passes without \`add 3\` (line 4)"`,
   );
@@ -98,12 +104,12 @@ slow.test('a search that runs out of budget says what it has not tried, and blam
   expect(causeOf(text, { budget: 4_000, trace: true })).toEqual(cause);
 });
 
-test('a budget for one run goes to the test without faults', () => {
+test('with a budget for one rerun, the cause analysis tries the test without its faults', () => {
   const cause = causeOf(`${ELECTED}crash 1 2\ntick 500\ncheck one leader`, { budget: 600 });
   expect(cause.lines.map(({ line }) => line)).toEqual([4]);
 });
 
-test('of a random run, the statements that matter are named', () => {
+test('the cause of a failure in `run random` names the generated statements that are responsible', () => {
   const text = `${ELECTED}never 1.state is down\nrun random 2000 ticks with crashes`;
   const { lines, plan } = causeOf(text, { random: createRandomPort() });
   expect(lines.map(({ line }) => line)).toEqual([5]);
@@ -119,7 +125,7 @@ slow.describe('with a planted bug', () => {
     return engine.withCause(item, engine.runTest(item), { twin }).failure?.cause;
   };
 
-  test('the first wrong decision is named', async () => {
+  test('the cause names the first step that differs from a run without the bug', async () => {
     const divergence = (await plantedCause('up-to-date-uses-wrong-term'))?.reference?.divergence;
     expect(divergence?.failing).toMatchInlineSnapshot(`"n0 votes for n2 in term 2"`);
     expect(divergence?.passing).toMatchInlineSnapshot(
@@ -127,7 +133,7 @@ slow.describe('with a planted bug', () => {
     );
   });
 
-  test('the steps to a wrong answer end with that answer', async () => {
+  test('the timeline of a wrong read result ends with the response to the client', async () => {
     const cause = await plantedCause('uncommitted-visible');
     expect(cause?.steps.at(-1)?.text).toMatchInlineSnapshot(
       `"n0 answers c2.1: the value is 1 as of entry 1"`,

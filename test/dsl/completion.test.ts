@@ -44,7 +44,7 @@ test.each([
   ['show ', 'state', 'log', 'trace'],
   ['show log ', '2'],
   ['expect violation of elec', 'election-safety'],
-])('after `%s`', (line, ...expected) => {
+])('completion offers the expected words after `%s`', (line, ...expected) => {
   const { candidates, word } = complete(line, around);
   expect(line.endsWith(word)).toBe(true);
   for (const each of expected) expect(candidates).toContain(each);
@@ -57,11 +57,11 @@ test.each([
   ['check 0.state ', 'has'],
   ['check 0.state is not ', 'and'],
   ['check one leader ', 'within'],
-])('after `%s` not `%s`', (line, word) => {
+])('completion after `%s` does not offer `%s`', (line, word) => {
   expect(complete(line, around).candidates).not.toContain(word);
 });
 
-test('of an invalid line is empty', () => {
+test('completion offers nothing for an invalid line', () => {
   const lines = ['tikc ', 'crash 0 xyz', '# cr', 'heal zz', 'check stateMachine.st'];
   for (const line of lines) {
     expect(complete(line, around).candidates, line).toEqual([]);

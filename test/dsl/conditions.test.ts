@@ -11,7 +11,7 @@ test.each([
   'check quorum of {0 7} has committed foo',
   'tick until event stepped-down on 7',
   'check one leader and not (0.term is 1 or 7 has foo)',
-])('%s', (line) => {
+])('a condition that names a nonexistent node is a parse error: %s', (line) => {
   const { diagnostics } = parseFile('a.raft', `cluster of 3\n${line}\n`);
   expect(diagnostics.map(({ message }) => message)).toMatchInlineSnapshot(`
     [
@@ -20,7 +20,10 @@ test.each([
   `);
 });
 
-test.each(['0 has commited', 'quorum of all has commited'])('%s is probably misspelt', (line) => {
-  const { diagnostics } = parseFile('a.raft', `cluster of 3\ncheck ${line}\n`);
-  expect(diagnostics.map(({ code }) => code)).toEqual(['has-stage']);
-});
+test.each(['0 has commited', 'quorum of all has commited'])(
+  '`%s` gets a warning about the misspelt `committed`',
+  (line) => {
+    const { diagnostics } = parseFile('a.raft', `cluster of 3\ncheck ${line}\n`);
+    expect(diagnostics.map(({ code }) => code)).toEqual(['has-stage']);
+  },
+);

@@ -56,17 +56,20 @@ slow.test.each([
   ['disk 1 fails next snapshot load', WRITE, `isolate 1; ${WRITE}; compact 0; heal; tick 30`],
   ['corrupt 1 vote', WRITE, 'crash 1; restart 1'],
   ['disk 1 loses 1 entry', 'tick 9', 'crash 1; restart 1'],
-])('`%s` gets a note before `%s`, but not before `%s`', (fault, idle, effective) => {
-  for (const edition of ['0.8', '0.9']) {
-    const result = run(edition, `${fault}; ${idle}`);
-    expect(notesOn(fault, result)).toEqual([expect.stringContaining('never took effect')]);
-    expect((result.doubts ?? []).some((one) => one.statement === fault)).toBe(edition === '0.9');
-    const other = run(edition, `${fault}; ${effective}`);
-    expect([other.verdict, notesOn(fault, other)]).toEqual(['passed', []]);
-  }
-});
+])(
+  '`%s` gets the note "never took effect" if followed by `%s`, but not if followed by `%s`',
+  (fault, idle, effective) => {
+    for (const edition of ['0.8', '0.9']) {
+      const result = run(edition, `${fault}; ${idle}`);
+      expect(notesOn(fault, result)).toEqual([expect.stringContaining('never took effect')]);
+      expect((result.doubts ?? []).some((one) => one.statement === fault)).toBe(edition === '0.9');
+      const other = run(edition, `${fault}; ${effective}`);
+      expect([other.verdict, notesOn(fault, other)]).toEqual(['passed', []]);
+    }
+  },
+);
 
-slow.test('an idle fault fails a strict run only from edition 0.9 on', () => {
+slow.test('a fault that never takes effect fails a strict run only from edition 0.9 on', () => {
   const torn = 'crash 1 with torn tail';
   const verdict = (edition: string, lines: string) => run(edition, lines, { strict: true }).verdict;
   expect(notesOn(torn, run('0.8', torn))).toHaveLength(1);
@@ -75,12 +78,12 @@ slow.test('an idle fault fails a strict run only from edition 0.9 on', () => {
   expect(verdict('0.9', `disk 1 full; ${WRITE}; ${torn}`)).toBe('passed');
 });
 
-test('a fault in a loop needs to take effect only once', () => {
+test('a fault in a loop gets no note if it takes effect in at least one iteration', () => {
   const lines = 'client b; repeat 3 times; disk 1 full; tick 9; disk 1 works; tick 2; end';
   expect(run('0.9', lines).notes).toEqual([]);
 });
 
-test('the compiler asks a fault for its effect', () => {
+test('declaring a fault statement without `effect` is a type error', () => {
   // @ts-expect-error It has none.
   const jam = statement({ family: 'network', syntax: ['jam'], help: '', example: '' });
   expect(jam.effect).toBeUndefined();
@@ -96,23 +99,29 @@ slow.test.each([
   ['drop all vote-request from all to 2', JOIN, 'add 3; tick 20'],
   ['disk all slow 1', JOIN, `${WRITE}; disk all works; ${JOIN}`],
   ['disk 1 fails next snapshot load', 'compact 1; crash 1; restart 1', 'crash 1; restart 1'],
-])('an older edition says that `%s` does less before `%s`', (fault, matters, harmless) => {
-  const notes = (edition: string, lines: string) =>
-    notesOn(fault, run(edition, `${fault}; ${lines}`)).filter((note) => note.includes('edition'));
-  expect(notes('0.8', matters)).toHaveLength(1);
-  expect([notes('0.8', harmless), notes('0.9', matters)]).toEqual([[], []]);
-  expect(run('0.9', `${fault}; ${matters}`).verdict).toBe('passed');
-});
+])(
+  'edition 0.8 notes that `%s` has a narrower effect than in 0.9, if followed by `%s`',
+  (fault, matters, harmless) => {
+    const notes = (edition: string, lines: string) =>
+      notesOn(fault, run(edition, `${fault}; ${lines}`)).filter((note) => note.includes('edition'));
+    expect(notes('0.8', matters)).toHaveLength(1);
+    expect([notes('0.8', harmless), notes('0.9', matters)]).toEqual([[], []]);
+    expect(run('0.9', `${fault}; ${matters}`).verdict).toBe('passed');
+  },
+);
 
 test.each([
   ['0.8', 1, [expect.stringContaining('ignores `snapshot.keep`')]],
   ['0.9', 1, []],
   ['0.9', 5, [expect.stringContaining('never took effect')]],
-])('the notes of `compact` in edition %s, with %i entries to keep', (edition, keep, notes) => {
-  expect(run(edition, `set snapshot.keep to ${keep}; compact 0`).notes).toEqual(notes);
-});
+])(
+  '`compact` notes if it ignores `snapshot.keep` or drops nothing: edition %s, keeping %i',
+  (edition, keep, notes) => {
+    expect(run(edition, `set snapshot.keep to ${keep}; compact 0`).notes).toEqual(notes);
+  },
+);
 
-slow.test('a load says that it overwrites a key of the test', () => {
+slow.test('`keep … clients busy` gets a note if it overwrites a key that the test uses', () => {
   const load = 'keep 3 clients busy';
   const using = (key: string) =>
     run('0.9', `${load}; client 1 writes ${key} = 5; tick 20; client 1 reads ${key} expecting 5`);
@@ -120,7 +129,7 @@ slow.test('a load says that it overwrites a key of the test', () => {
   expect([using('y').verdict, using('y').notes]).toEqual(['passed', []]);
 });
 
-describe('a storage error at a start', () => {
+describe('a storage error injected into a node’s startup', () => {
   const FAULT = 'disk 1 fails next snapshot load';
   const STARTS = 'restart 1; check 1.state is down; tick 1; check 1.state is follower';
   const [BEFORE, STOPPED] = [`compact 1; ${FAULT}; crash 1`, `compact 1; crash 1; ${FAULT}`];
@@ -159,7 +168,7 @@ describe('a storage error at a start', () => {
     expect(run('0.9', lines)).toMatchObject({ verdict: 'passed', notes: [] });
   });
 
-  test('is not passed over by an adapter without `start-errors`', () => {
+  test('skips the test or gets a warning if the adapter lacks `start-errors`', () => {
     expect(run('0.9', STOPPED, behind([])).verdict).toBe('skipped');
     expect(run('0.9', `${BEFORE}; restart 1`, behind([])).doubts).toMatchObject([
       { kind: 'unknown-outcome', statement: FAULT },
@@ -178,22 +187,25 @@ test.each([
   ['compact 0', 3, 'kept entry 2 until a later snapshot'],
   ['snapshot 0', null, 'stored no snapshot'],
   ['snapshot 0', 3, 'ended at entry 3 instead of 2'],
-])('`%s` says so if the node ignores it, and then compacts up to %s', (line, upTo, note) => {
-  const lines = `edition 0.9; ${LED}; ${line}; ${WRITE}; tick 1`.replaceAll('; ', '\n');
-  const running = new TestRun(parse(lines).tests[0]);
-  const { world } = running.scope;
-  const { raft } = world;
-  const takeSnapshot: typeof raft.takeSnapshot = (node, data) =>
-    raft.takeSnapshot(raft.copyNode(node), data, new Output());
-  Object.assign(world, { raft: { ...raft, takeSnapshot } });
-  const server = world.node(0);
-  while (!running.advance(1)) {
-    const { log, lastApplied } = server.core!;
-    if (upTo === null || log.lastIndex < 3 || lastApplied < upTo || world.raft === raft) continue;
-    Object.assign(world, { raft });
-    faults.compact(world, 0, upTo);
-    server.toldToDrop = 0;
-  }
-  const { notes, doubts } = running.result();
-  expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);
-});
+])(
+  '`%s` gets a warning if the node ignores it, and later compacts up to %s',
+  (line, upTo, note) => {
+    const lines = `edition 0.9; ${LED}; ${line}; ${WRITE}; tick 1`.replaceAll('; ', '\n');
+    const running = new TestRun(parse(lines).tests[0]);
+    const { world } = running.scope;
+    const { raft } = world;
+    const takeSnapshot: typeof raft.takeSnapshot = (node, data) =>
+      raft.takeSnapshot(raft.copyNode(node), data, new Output());
+    Object.assign(world, { raft: { ...raft, takeSnapshot } });
+    const server = world.node(0);
+    while (!running.advance(1)) {
+      const { log, lastApplied } = server.core!;
+      if (upTo === null || log.lastIndex < 3 || lastApplied < upTo || world.raft === raft) continue;
+      Object.assign(world, { raft });
+      faults.compact(world, 0, upTo);
+      server.toldToDrop = 0;
+    }
+    const { notes, doubts } = running.result();
+    expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);
+  },
+);

@@ -23,7 +23,7 @@ const TURNS =
   'crash 2; client b; tick until 0 has committed b; restart 2; elect 2; tick 40; check 2.state is leader';
 
 slow.test.each([...sampleOf(DESIGNS, 4), 'no-timers+always-pre-vote+always-check-quorum'])(
-  'each node is elected in turn: %s',
+  '`elect` makes each node the leader in turn on the design %s',
   (design) => {
     for (const seed of SEEDS) {
       const { verdict, failure } = run(`cluster of 3; ${TURNS}`, design, seed);
@@ -39,12 +39,15 @@ test.each([
   '3 with preVote off, electionTimeout 10..10',
   '3 with checkQuorum off, 1 learners',
   '5; set disk.latency to 0..2; set network.latency to 1..2',
-])('each node is elected in turn, and every check stays on: cluster of %s', (cluster) => {
-  for (const seed of SEEDS) {
-    const { verdict, notes, gaps = [] } = run(`cluster of ${cluster}; ${TURNS}`, undefined, seed);
-    expect([verdict, notes, gaps], `seed ${seed}`).toEqual(['passed', [], []]);
-  }
-});
+])(
+  '`elect` makes each node the leader in turn, without disabling a check: cluster of %s',
+  (cluster) => {
+    for (const seed of SEEDS) {
+      const { verdict, notes, gaps = [] } = run(`cluster of ${cluster}; ${TURNS}`, undefined, seed);
+      expect([verdict, notes, gaps], `seed ${seed}`).toEqual(['passed', [], []]);
+    }
+  },
+);
 
 test.each([
   '3; crash 0; elect 0',
@@ -54,12 +57,12 @@ test.each([
   '3 with logs [1] [1 1] [1 1]; elect 0',
   '2 with checkQuorum off; elect 1; elect 0 within 200',
   '3; elect 0 within 2',
-])('it says why the node does not win: cluster of %s', (lines) => {
+])('a failed `elect` says why the node cannot win: cluster of %s', (lines) => {
   const { failure } = run(`cluster of ${lines}`);
   expect([failure?.message, ...(failure?.why ?? [])].join('; ')).toMatchSnapshot();
 });
 
-test("it leaves the scenario's rules, and none of its own", () => {
+test('`elect` removes its temporary message filters, and keeps those of the scenario', () => {
   const running = new TestRun(testOf('cluster of 3; drop all from 1 to 2; elect 0'), {
     open: true,
   });
@@ -67,14 +70,14 @@ test("it leaves the scenario's rules, and none of its own", () => {
   expect(running.scope.world.network.rules).toMatchObject([{ filter: { from: [1], to: [2] } }]);
 });
 
-test('a run that is copied in the middle of it comes to the same hash', () => {
+test('copying a run at every tick of `elect` does not change its hash', () => {
   const lines = `no convergence; cluster of 3 with preVote off; ${TURNS}`;
   let running = new TestRun(testOf(lines));
   while (!running.advance(1)) running = running.copy();
   expect(running.hash).toBe(run(lines).hash);
 });
 
-test('a cluster goes on after a lost election, and its scenario repeats that', () => {
+test('a cluster of the API stays usable after a failed `elect`, and its saved scenario has the same hash', () => {
   const cluster = createCluster();
   cluster.isolate(0);
   expect(() => cluster.elect(0, { within: 50 })).toThrowErrorMatchingSnapshot();
@@ -87,8 +90,11 @@ test.each([
   ['', 'paper', 'failed'],
   [' for core', 'paper', 'passed'],
   [' for core', undefined, 'failed'],
-])('wrong golden lines of `show state%s` on %s: %s', (ending, design, verdict) => {
-  expect(run(`seed 1; cluster of 3; show state${ending}; > nonsense`, design).verdict).toBe(
-    verdict,
-  );
-});
+])(
+  'wrong expected output of `show state%s` on the design %s gives the verdict %s',
+  (ending, design, verdict) => {
+    expect(run(`seed 1; cluster of 3; show state${ending}; > nonsense`, design).verdict).toBe(
+      verdict,
+    );
+  },
+);

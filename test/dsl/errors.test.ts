@@ -24,12 +24,12 @@ function rendered(name: string): string {
   return `${texts.join('\n\n')}\n`;
 }
 
-describe('messages about mistakes', () => {
-  it('have at least forty cases', () => {
+describe('the invalid scenarios in fixtures/errors', () => {
+  it('number at least forty', () => {
     expect(names.length).toBeGreaterThanOrEqual(40);
   });
 
-  it.each(names)('%s', (name) => {
+  it.each(names)('%s gets exactly the message in its .error file', (name) => {
     const place = `${FOLDER}/${name.replace(/\.raft$/, '.error')}`;
     const text = rendered(name);
     if (process.env['UPDATE_ERRORS'] === '1') writeFileSync(place, text);
@@ -37,7 +37,7 @@ describe('messages about mistakes', () => {
     expect(text).toContain('error:');
   });
 
-  it.each(names)('%s offers no test to run', (name) => {
+  it.each(names)('%s yields no runnable test', (name) => {
     const parsed = parseFile(name, readFileSync(`${FOLDER}/${name}`, 'utf8'), files);
     expect(parsed.tests).toEqual([]);
   });

@@ -38,7 +38,7 @@ function stoppingLibrary(): Adapter {
 describe.each([
   ['the built-in Raft', () => undefined],
   ['a library that stops', stoppingLibrary],
-])('on %s', (_, raft) => {
+])('`disk … fails all writes` on %s', (_, raft) => {
   test.each([
     'crash 1; disk 2 fails all writes; client b; tick 30; check 0 has not applied b; disk 2 works; eventually 2 has applied b',
     'crash 1; disk 2 fails all writes for 30; client b; tick 29; check 0 has not applied b; eventually 2 has applied b',
@@ -46,18 +46,18 @@ describe.each([
     'crash 1; pause 2; disk 2 fails all writes; client b; tick 3; resume 2; tick 30; check 0 has not applied b',
     'crash 1; disk 2 fails all writes for 5; disk 2 fails all writes; client b; tick 30; check 0 has not applied b',
     'disk 0 fails all writes; client b; eventually {1 2} has applied b',
-  ])('%s', (lines) => {
+  ])('blocks the node’s writes until the fault ends: %s', (lines) => {
     const { verdict, failure } = ran(`${LED}; ${lines}`, { raft: raft() });
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
 
-  test('an explanation names the disk', () => {
+  test('is named in the explanation of a failed check', () => {
     const lines = `${LED}; crash 1; disk 2 fails all writes; client b; tick 9; check 2 has applied b`;
     expect(ran(lines, { raft: raft() }).failure?.why.join()).toContain('fails all writes since');
   });
 });
 
-test('a library that keeps running gets the next error after each', () => {
+test('a library that survives a write error gets a new error injected each time, until the disk works', () => {
   const calls: Call[] = [];
   const create = () => {
     const answer = answerer();
@@ -90,7 +90,7 @@ test('a library that keeps running gets the next error after each', () => {
   expect(calls.filter(({ call }) => call === 'failStorage')).toHaveLength(5);
 });
 
-test('an adapter that does not report its errors skips the test', () => {
+test('a test with `disk … fails all writes` is skipped if the adapter lacks `start-errors`', () => {
   const { skipped } = ran(`${LED}; disk 2 fails all writes`, { raft: coreAdapter() });
   expect(skipped?.reason).toContain('start-errors');
 });

@@ -28,9 +28,12 @@ test.each([
   ['', 'expect error refused: forget leader 1', 'passed', 0],
   ['', 'allow error refused: forget leader 1', 'passed', 0],
   ['', 'expect error no-change: forget leader 1', 'failed', 0],
-])('with "%s", `%s` has %s with %i notes', (head, order, expected, count) => {
-  const { verdict, notes, gaps } = run(head, order);
-  expect([verdict, notes.length]).toEqual([expected, count]);
-  // The follower keeps its leader, so lease reads stay checked.
-  expect(gaps).toBeUndefined();
-});
+])(
+  'a follower under a lease keeps its leader: with the header "%s", `%s` has %s with %i notes',
+  (head, order, expected, count) => {
+    const { verdict, notes, gaps } = run(head, order);
+    expect([verdict, notes.length]).toEqual([expected, count]);
+    // The follower keeps its leader, so lease reads stay checked.
+    expect(gaps).toBeUndefined();
+  },
+);

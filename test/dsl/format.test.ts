@@ -36,7 +36,7 @@ function comments(text: string): string[] {
 }
 
 describe('formatting', () => {
-  it('twice changes nothing', () => {
+  it('is idempotent', () => {
     fc.assert(
       fc.property(program, (text) => {
         const once = formatted(text);
@@ -127,7 +127,7 @@ describe('formatting', () => {
     expect(result).toMatchObject({ ok: false, diagnostics: [{ code: 'unknown-command' }] });
   });
 
-  it('does not read used files', () => {
+  it('does not read the files that `use` imports', () => {
     expect(formatted('USE "gone.raft"\ncluster of 1\nelect  0\n')).toBe(
       'use "gone.raft"\ncluster of 1\nelect 0\n',
     );

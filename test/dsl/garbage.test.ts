@@ -8,12 +8,12 @@ import { NO_FILES } from './helpers.ts';
 import { sweep } from '../setup/sweep.ts';
 import { full, slow } from '../setup/tier.ts';
 
-slow.describe('garbage', () => {
-  it('made of random characters is refused with a message', () => {
+slow.describe('garbage input', () => {
+  it('made of random characters does not crash the parser', () => {
     for (let seed = 0; seed < 20; seed += 1) exercise(noise(seed), `noise ${seed}`);
   });
 
-  it('made of damaged files is refused or runs', () => {
+  it('made of damaged scenario files is rejected or runs, without a crash', () => {
     let ran = 0;
     for (let seed = 0; seed < 20; seed += 1) ran += exercise(mutation(seed), `mutation ${seed}`);
     expect(ran).toBeGreaterThan(3);
@@ -24,7 +24,7 @@ describe('huge input', () => {
   const within = (text: string): readonly string[] =>
     parseFile('huge.raft', text, NO_FILES).diagnostics.map(({ message }) => message);
 
-  it('of fifty megabytes is refused because of its size', () => {
+  it('of fifty megabytes is rejected because of its size', () => {
     expect(within('tick\n'.repeat(10_000_000))[0]).toMatchInlineSnapshot(
       `"the file has 50,000,000 characters; at most 10,000,000 are read"`,
     );

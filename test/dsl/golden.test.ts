@@ -27,11 +27,14 @@ it.each([
     after: ['1', '2', '3', '4', '5', 'b', '6', '7', '8', '9'],
     diff: ['  …', '  3', '  4', '  5', '- a', '+ b', '  6', '  7', '  8', '  …'],
   },
-])('$what', ({ before, after, diff }) => {
-  expect(goldenDifference(golden(...before), after)).toEqual(diff);
-});
+])(
+  'the diff of expected and actual `show` output marks the changed lines: $what',
+  ({ before, after, diff }) => {
+    expect(goldenDifference(golden(...before), after)).toEqual(diff);
+  },
+);
 
-it('every line of both texts is shown, however long they are', () => {
+it('the diff of two entirely different texts of 1,100 lines omits no line', () => {
   const before = Array.from({ length: 1100 }, (_, at) => `old ${at}`);
   const after = Array.from({ length: 1100 }, (_, at) => `new ${at}`);
   const lines = goldenDifference(golden(...before), after);

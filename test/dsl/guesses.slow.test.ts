@@ -14,16 +14,19 @@ it.each(
     1,
     'long',
   ),
-)('%s', async (round) => {
-  const fates = readdirSync(`${FOLDER}/${round}`)
-    .filter((name) => name.endsWith('.raft'))
-    .map((name) => `${name}: ${fateOf(readFileSync(`${FOLDER}/${round}/${name}`, 'utf8'))}\n`);
-  expect(fates.filter((fate) => fate.includes('never'))).toEqual([]);
-  expect(fates.filter((fate) => fate.includes('at once')).length).toBeGreaterThanOrEqual(24);
-  await expect(fates.join('')).toMatchFileSnapshot(`../../${FOLDER}/${round}/fates.txt`);
-});
+)(
+  'scenarios that a model wrote from the README run at once, or after following the hints: %s',
+  async (round) => {
+    const fates = readdirSync(`${FOLDER}/${round}`)
+      .filter((name) => name.endsWith('.raft'))
+      .map((name) => `${name}: ${fateOf(readFileSync(`${FOLDER}/${round}/${name}`, 'utf8'))}\n`);
+    expect(fates.filter((fate) => fate.includes('never'))).toEqual([]);
+    expect(fates.filter((fate) => fate.includes('at once')).length).toBeGreaterThanOrEqual(24);
+    await expect(fates.join('')).toMatchFileSnapshot(`../../${FOLDER}/${round}/fates.txt`);
+  },
+);
 
-it('no guessed line is misread without a warning', async () => {
+it('each line that a model guessed is parsed as intended, warned about or rejected', async () => {
   const fates = sampleOf(GUESSED_LINES, 10, 'long').map(
     (one) => `${fateOfLine(one)}: ${one.line}\n`,
   );

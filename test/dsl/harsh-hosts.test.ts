@@ -38,7 +38,7 @@ test.each([
   `${LED}; disk 1 fails next snapshot save; compact 1; check 1.snapshotIndex is 0; compact 1; check 1.snapshotIndex is 2`,
   `${LED}; isolate 2; client b; tick 9; compact 0; disk 2 fails next snapshot load; heal; tick until 2.state is down; check 2 has not b; eventually 2 has applied b`,
   `${LED}; keep 3 clients busy for 30; tick 40; check 0.lastIndex > 9; mark 0; tick 20; check 0.lastIndex is marked.lastIndex`,
-])('%s', (lines) => {
+])('a shutdown, storage error or client load has its documented effect: %s', (lines) => {
   const { verdict, failure } = ran(lines);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
@@ -48,7 +48,7 @@ test('before edition 0.8, a note says that `shut down` is a crash', () => {
   expect(ran(`edition 0.8; ${LED}; shut down 2`).notes).toEqual([]);
 });
 
-test('a shutdown behind a full disk is not judged, and says so', () => {
+test('a clean shutdown that a full disk blocks passes, with a note that it is not checked', () => {
   const { verdict, notes } = ran(`${LED}; disk 2 full; client b; tick 3; shut down 2 cleanly`);
   expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('is not checked')]);
 });
@@ -62,13 +62,13 @@ describe('behind an adapter', () => {
     ['disk 2 fails next snapshot load', { access: 'load' }],
   ] as const;
 
-  test.each(LINES)('`%s` is a call of protocol 4', (line, call) => {
+  test.each(LINES)('`%s` sends the matching call to an adapter of protocol 4', (line, call) => {
     const { raft, calls } = adapter(4, NEW);
     expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).verdict).toBe('passed');
     expect(calls).toContainEqual(expect.objectContaining(call));
   });
 
-  test.each(LINES)('`%s` skips the test on an older one', (line, call) => {
+  test.each(LINES)('`%s` skips the test on an adapter of protocol 3', (line, call) => {
     const { raft, calls } = adapter(3, []);
     expect(ran(`edition 0.8; ${LED}; ${line}`, { raft }).skipped?.reason).toMatch(/cannot/);
     expect(calls).not.toContainEqual(expect.objectContaining(call));
@@ -78,12 +78,15 @@ describe('behind an adapter', () => {
     ['0.8', NEW, 'late'],
     ['0.7', NEW, undefined],
     ['0.8', [], undefined],
-  ])('in edition %s, with %j, a write fails %s', (edition, more, when) => {
-    const { raft, calls } = adapter(4, more);
-    ran(`edition ${edition}; ${LED}; disk 2 fails next write`, { raft });
-    const orders = calls.filter((call) => call.call === 'failStorage');
-    expect(orders.map((order) => order.when)).toEqual([when]);
-  });
+  ])(
+    'in edition %s, with the capabilities %j, a write error is injected with `when` set to %s',
+    (edition, more, when) => {
+      const { raft, calls } = adapter(4, more);
+      ran(`edition ${edition}; ${LED}; disk 2 fails next write`, { raft });
+      const orders = calls.filter((call) => call.call === 'failStorage');
+      expect(orders.map((order) => order.when)).toEqual([when]);
+    },
+  );
 
   test.each(NEW)('protocol 3 cannot declare `%s`', (capability) => {
     expect(() => adapter(3, [capability])).toThrow('answer with `"protocol": 4`');

@@ -73,21 +73,24 @@ function verdictOf(scenario: string, written: string): string {
 }
 
 describe('following a hint', () => {
-  it('is tested for many mistakes', () => {
+  it('is covered by more than 50 suggested fixes in fixtures/errors', () => {
     expect(cases.length).toBeGreaterThan(50);
   });
 
-  it.each(sampleOf(cases, 15))('$title', ({ name, file, text, rest }) => {
-    const left = problemsOf(name, file, text).map(({ message }) => message);
-    expect(left.toSorted()).toEqual(rest.toSorted());
-  });
+  it.each(sampleOf(cases, 15))(
+    'removes its error and adds no other: $title',
+    ({ name, file, text, rest }) => {
+      const left = problemsOf(name, file, text).map(({ message }) => message);
+      expect(left.toSorted()).toEqual(rest.toSorted());
+    },
+  );
 
   it.each(
     sampleOf(
       cases.filter(({ code }) => !OF_STRUCTURE.includes(code)),
       10,
     ),
-  )('does what was meant: $title', ({ wrong, written, choice }) => {
+  )('gives a line with the intended behaviour: $title', ({ wrong, written, choice }) => {
     const meaning = MEANINGS.get(wrong)?.[choice];
     if (meaning === undefined)
       throw new Error(`add what \`${wrong}\` means to meanings.ts; the hint is \`${written}\``);
@@ -95,10 +98,12 @@ describe('following a hint', () => {
   });
 });
 
-describe('a line that needs no hint does what was meant', () => {
+describe('a loosely worded line that is accepted without a hint', () => {
   const forgiven = [...MEANINGS].filter(([line]) => !cases.some(({ wrong }) => wrong === line));
 
-  it.each(sampleOf(forgiven, 10))('%s', (line, [meaning]) => expectMeaning(meaning, line));
+  it.each(sampleOf(forgiven, 10))('has the intended behaviour: %s', (line, [meaning]) =>
+    expectMeaning(meaning, line),
+  );
 });
 
 function expectMeaning(

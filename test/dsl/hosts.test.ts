@@ -69,7 +69,7 @@ test.each([
   'pause apply on 1\napply next 1 entry on 1',
   'crash 1 keeping term',
   'disk 0 full\nclient b\ntick 2\ncrash 0 keeping 2 entries',
-])('`%s` says why it cannot be done', (lines) => {
+])('`%s` fails, and explains its unmet precondition', (lines) => {
   const { failure } = run(LED + lines);
   expect([failure?.message, ...(failure?.why ?? [])].join()).toMatchSnapshot();
 });
@@ -82,12 +82,15 @@ test.each([
   ['cluster of 3\nreport 1 unreachable to 0', 2],
   ['cluster of 3\nleave joint', 2],
   [`${LED}disk 1 full\ncampaign 1\ntick 20\nelect 2\ncrash 1 keeping term`, 9],
-])('`%s` is skipped where it is not offered', (text, line) => {
-  const raft = new Adapter(() => connectionTo(() => createDesign('never-pre-vote')));
-  const { skipped } = run(text, { raft });
-  expect(skipped?.line).toBe(line);
-  expect(skipped?.reason).toMatchSnapshot();
-});
+])(
+  '`%s` is skipped, with its line and reason, on a library that lacks the capability',
+  (text, line) => {
+    const raft = new Adapter(() => connectionTo(() => createDesign('never-pre-vote')));
+    const { skipped } = run(text, { raft });
+    expect(skipped?.line).toBe(line);
+    expect(skipped?.reason).toMatchSnapshot();
+  },
+);
 
 describe('a crash in a write of a term, a vote, a commit index and two entries', () => {
   const all = { term: true, vote: true, commit: true, entries: 2 };
@@ -106,12 +109,15 @@ describe('a crash in a write of a term, a vote, a commit index and two entries',
     ['entries-first', '0 1 2 tvc2'],
     ['state-first', '0 tv0 tv1 tv2 tvc2'],
     ['any', '0 1 2 t0 t1 t2 c0 c1 c2 tv0 tv1 tv2 tc0 tc1 tc2 tvc0 tvc1 tvc2'],
-  ] as const)('leaves with %s: %s', (order, left) => {
-    expect(every.filter((one) => canLeave(order, all, partsIn(one))).join(' ')).toBe(left);
-  });
+  ] as const)(
+    'with the write order %s, can persist exactly these combinations of parts: %s',
+    (order, left) => {
+      expect(every.filter((one) => canLeave(order, all, partsIn(one))).join(' ')).toBe(left);
+    },
+  );
 });
 
-test('a library starts with the parts that were kept, and a commit index that they cover', () => {
+test('after a partial write, a library restarts with the surviving entries and a commit index within them', () => {
   const { raft, calls } = twisted({ writeOrder: 'any' });
   const lines =
     'isolate 2\nclient b c\ntick until 0 has applied c\ndisk 2 full\nheal\ntick until 2 has c\ncrash 2 keeping commit, 1 entry\ndisk 2 works\nrestart 2';
@@ -130,13 +136,13 @@ test('a durable state machine is never ahead of the log on its disk', () => {
 });
 
 describe('a library that answers `stopped`', () => {
-  test('has crashed if it was given an error, and starts again', () => {
+  test('counts as crashed if a storage error was injected, and is restarted', () => {
     const lines =
       'disk 1 fails next write\nclient b\ntick until 1.state is down\neventually 1 has b';
     expect(outcomeOf(run(LED + lines, { raft: coreAdapter() }))).toBe('passed');
   });
 
-  test('has panicked otherwise', () => {
+  test('counts as a panic if no storage error was injected', () => {
     const { raft } = twisted({}, (call, answer) =>
       call.call === 'propose' ? { stopped: 'tired' } : answer(call),
     );
@@ -144,7 +150,7 @@ describe('a library that answers `stopped`', () => {
   });
 });
 
-describe('settings', () => {
+describe('library-specific settings', () => {
   const settings = [
     { name: 'asyncWrites', min: 0, max: 1, usual: 0 },
     { name: 'trailing', min: 2, max: 20, usual: 5, shared: true },
@@ -156,7 +162,7 @@ describe('settings', () => {
         : [],
     );
 
-  test('are left out `if possible`, one by one', () => {
+  test('with `if possible` are ignored if unknown, while the known ones still apply', () => {
     const { raft, calls } = twisted({ settings });
     const text = 'cluster of 1 with setting trailing 7 if possible, setting other 1 if possible';
     expect(outcomeOf(run(text, { raft }))).toBe('passed');
@@ -164,7 +170,7 @@ describe('settings', () => {
     expect(outcomeOf(run(text))).toBe('passed');
   });
 
-  test('reach a library as it starts', () => {
+  test('are passed to the library when a node starts or restarts', () => {
     const { raft, calls } = twisted({ settings });
     const text =
       'cluster of 3 with setting trailing 7\ncrash 1\nsetting asyncwrites is on on 1\nrestart 1';
@@ -177,7 +183,7 @@ describe('settings', () => {
     'cluster of 3 with setting trailing 1',
     'cluster of 3 with setting tail 3',
     'cluster of 3\nsetting trailing is 3 on 1',
-  ])('skip `%s`', (text) => {
+  ])('skip the test if their name, value or scope is unsupported: `%s`', (text) => {
     expect(run(text, twisted({ settings })).skipped?.reason).toMatchSnapshot();
   });
 
@@ -191,22 +197,25 @@ describe('settings', () => {
     ).toThrowErrorMatchingSnapshot();
   });
 
-  slow.test('vary in random runs of edition 0.6 only, and are in their recordings', () => {
-    const { raft } = twisted({ settings });
-    const runsOf = (edition: '0.5' | '0.6') =>
-      ['1', '2', '3', '4', '5', '6'].map((seed) => {
-        const spec = { seed, profile: 'clients', overrides: { ticks: 5 }, edition } as const;
-        const random = new RandomRun(spec, { raft });
-        while (!random.advance(1000)) continue;
-        return { text: random.planText(), hash: random.result().hash };
-      });
-    expect(runsOf('0.5').filter(({ text }) => text.includes('setting'))).toEqual([]);
-    const varied = runsOf('0.6').filter(({ text }) => text.includes('setting trailing'));
-    expect(varied.length).toBeGreaterThan(0);
-    for (const { text, hash } of varied) expect(run(text, { raft }).hash).toBe(hash);
-  });
+  slow.test(
+    'vary in random runs of edition 0.6 but not 0.5, and replay from the recorded run',
+    () => {
+      const { raft } = twisted({ settings });
+      const runsOf = (edition: '0.5' | '0.6') =>
+        ['1', '2', '3', '4', '5', '6'].map((seed) => {
+          const spec = { seed, profile: 'clients', overrides: { ticks: 5 }, edition } as const;
+          const random = new RandomRun(spec, { raft });
+          while (!random.advance(1000)) continue;
+          return { text: random.planText(), hash: random.result().hash };
+        });
+      expect(runsOf('0.5').filter(({ text }) => text.includes('setting'))).toEqual([]);
+      const varied = runsOf('0.6').filter(({ text }) => text.includes('setting trailing'));
+      expect(varied.length).toBeGreaterThan(0);
+      for (const { text, hash } of varied) expect(run(text, { raft }).hash).toBe(hash);
+    },
+  );
 
-  slow.test('keep their usual value in random runs if they are scripted', () => {
+  slow.test('keep their default in random runs if they are declared `scripted`', () => {
     const { raft, calls } = twisted({ settings: [{ ...settings[1], scripted: true }] });
     for (const seed of ['1', '2', '3', '4', '5', '6']) {
       const spec = { seed, profile: 'clients', overrides: { ticks: 5 }, edition: '0.6' } as const;
@@ -217,7 +226,7 @@ describe('settings', () => {
   });
 });
 
-slow.test('a random run goes on after a `configure` that is refused', () => {
+slow.test('a random run still passes if the library rejects a `configure` call', () => {
   const { raft, calls } = twisted({}, (call, answer) =>
     call.call === 'configure' ? { refused: 'not now' } : answer(call),
   );
@@ -231,14 +240,14 @@ slow.test('a random run goes on after a `configure` that is refused', () => {
   expect([...verdicts]).toEqual(['passed']);
 });
 
-describe('a change that must be refused', () => {
+describe('an illegal membership change is a violation', () => {
   const members = { voters: [0, 1], learners: [2] };
   const changing =
     (edit: (call: Call<'change'>) => Call): Twist =>
     (call, answer) =>
       answer(call.call === 'change' ? edit(call) : call);
 
-  test('is noticed if it leaves members that are not joint', () => {
+  test('if the library accepts `leave joint` outside a joint configuration', () => {
     const { raft } = twisted(
       {},
       changing(({ node }) => ({ call: 'change', node, members })),
@@ -247,7 +256,7 @@ describe('a change that must be refused', () => {
     expect(failure?.finding?.rule).toBe('nothing-to-leave');
   });
 
-  test('is noticed if a joint configuration ends unasked', () => {
+  test('if the library leaves a joint configuration that it was told to stay in', () => {
     const { raft } = twisted({}, (call, answer) =>
       call.call === 'propose' && call.data.endsWith('b')
         ? answer({ call: 'change', node: call.node, members, joint: 'leave' })
@@ -259,7 +268,7 @@ describe('a change that must be refused', () => {
     expect(failure?.finding?.rule).toBe('joint-left-unasked');
   });
 
-  test('is noticed if it leaves no voter', () => {
+  test('if the library appends a configuration without voters', () => {
     const { raft } = twisted({}, (call, answer) => {
       if (call.call !== 'change') return answer(call);
       const entry = {
@@ -288,7 +297,7 @@ test('a library that asks for a snapshot waits until its state machine has caugh
   expect(outcomeOf(run(text, { raft: new Adapter(() => connectionTo(create)) }))).toBe('passed');
 });
 
-test('a stopped clock excuses every read of a library that uses its lease for all', () => {
+test('a stale read after a pause is exempt if the library serves all reads by lease', () => {
   const { can } = answerer()({ call: 'hello', protocol: 2 }) as HelloAnswer;
   const { raft } = twisted({ can: can.filter((one) => one !== 'lease-reads') }, (call, answer) =>
     answer(call.call === 'read' ? { ...call, lease: true } : call),
@@ -301,7 +310,7 @@ test('a stopped clock excuses every read of a library that uses its lease for al
   expect(result.gaps?.map(({ code }) => code)).toContain('lease-reads/broken-lease');
 });
 
-test('a finding names the kind of host that its run had, and a test that passes does not', () => {
+test('a failing test notes its apply lag and durable state machines, and a passing test does not', () => {
   const { raft } = twisted({}, (call, answer) =>
     // It forgets how far its state machine has come.
     call.call === 'start'
@@ -339,17 +348,20 @@ test.each<[string, Twist]>([
     (call, answer) =>
       call.call === 'start' && call.settings?.[0].value === 9 ? { refused: 'no' } : answer(call),
   ],
-])('`check-adapter` holds the conversation "%s"', (name, twist) => {
-  const hello = { settings: [{ name: 'trailing', min: 0, max: 9, usual: 2 }] };
-  expect([...checkConformance(twisted(hello).connect(), name)]).toMatchObject([
-    { outcome: 'passed' },
-  ]);
-  expect(
-    [...checkConformance(twisted(hello, twist).connect(), name)][0].answered,
-  ).toMatchSnapshot();
-});
+])(
+  'the conformance check "%s" passes a correct adapter and catches a faulty one',
+  (name, twist) => {
+    const hello = { settings: [{ name: 'trailing', min: 0, max: 9, usual: 2 }] };
+    expect([...checkConformance(twisted(hello).connect(), name)]).toMatchObject([
+      { outcome: 'passed' },
+    ]);
+    expect(
+      [...checkConformance(twisted(hello, twist).connect(), name)][0].answered,
+    ).toMatchSnapshot();
+  },
+);
 
-test('a vote that waits behind many others for a full disk was still asked for', () => {
+test('votes that a full disk delays over 40 elections cause no false alarm', () => {
   const text =
     'cluster of 3 with preVote off, checkQuorum off\ncrash 0\ndisk 2 full\nclock 2 runs 0%\nrepeat 40 times\ncampaign 1\ntick 2\nend\ndisk 2 works\ntick 3';
   expect(outcomeOf(run(text))).toBe('passed');

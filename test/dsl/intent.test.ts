@@ -25,13 +25,13 @@ function passes(lines: string, design?: string): TestResult {
 
 const codesOf = ({ gaps = [] }: TestResult) => gaps.map(({ code }) => code);
 
-describe('timeouts', () => {
-  test('are the longest election timeout', () => {
+describe('a duration in `timeouts`', () => {
+  test('is a multiple of the longest election timeout in the cluster', () => {
     const text = 'cluster of 2; set 1.electionTimeout to 30..50; tick 3 timeouts; no convergence';
     expect(passes(text).ticks).toBe(150);
   });
 
-  test('can be a variable, and end a fault', () => {
+  test('can come from a variable, and limit how long a fault lasts', () => {
     passes(
       'for $n in 2; cluster of 2; isolate 0 for $n timeouts; tick 39; check 0 -> 1 is cut; tick; check 0 -> 1 is not cut',
     );
@@ -40,13 +40,13 @@ describe('timeouts', () => {
   test.each([
     ['paper', 20],
     ['rpc', 40],
-  ])('of a bound allow for a lost RPC: %s', (design, ticks) => {
+  ])('is longer after `within` if the library must wait out a lost RPC: %s', (design, ticks) => {
     const text = 'cluster of 3; crash 1 2; eventually one leader within 1 timeout';
     expect(run(text, design)).toMatchObject({ verdict: 'failed', ticks });
   });
 });
 
-describe('follow', () => {
+describe('the condition `follow`', () => {
   test.each(['core', 'no-no-op', ...LIBRARIES])('holds once nodes have caught up: %s', (design) => {
     passes(
       `${LED}; isolate 2; client a; tick until {0 1} has committed a; check {0 1} follow 0 and not 2 follows 0`,
@@ -59,38 +59,41 @@ describe('follow', () => {
     'crash 2; check all follow 0',
     'client a; tick until 0 has a; check 1 follows 0',
     'client a; tick until 1 has a; check 1 follows 0',
-  ])('says why not: %s', (lines) => {
+  ])('reports why it is false: %s', (lines) => {
     expect(run(`${LED}; ${lines}`).failure?.observed).toMatchSnapshot();
   });
 
-  test('does not mind compaction, unlike `match`', () => {
+  test('stays true after log compaction, unlike `all.log match`', () => {
     passes(`${LED}; compact 1; check 1.firstIndex is 2 and all follow 0 and not all.log match`);
   });
 });
 
-describe('has', () => {
-  test('acknowledged is true only when the answer has arrived', () => {
+describe('the condition `has`', () => {
+  test('`has acknowledged` is true only once the follower’s response has reached the leader', () => {
     passes(
       `${LED}; client a; tick until 1 has a; check 1 has not acknowledged a; tick; check 1 has acknowledged a`,
     );
   });
 
-  test('committed counts a snapshot', () => {
+  test('`has committed` includes entries that were compacted into a snapshot', () => {
     passes(
       `${LED}; client a; tick until all has applied a; compact 1; check 1 has not a and 1 has committed a and 1 has not committed b`,
     );
   });
 });
 
-describe('mark', () => {
-  test.each(['core', ...LIBRARIES])('keeps values until the next one: %s', (design) => {
-    passes(
-      `${LED}; mark 0; check all.term is marked.term; elect 1; check 1.term > marked.term; mark 1; check 1.term is marked.term`,
-      design,
-    );
-  });
+describe('the statement `mark`', () => {
+  test.each(['core', ...LIBRARIES])(
+    'saves a node’s values in `marked` until the next `mark`: %s',
+    (design) => {
+      passes(
+        `${LED}; mark 0; check all.term is marked.term; elect 1; check 1.term > marked.term; mark 1; check 1.term is marked.term`,
+        design,
+      );
+    },
+  );
 
-  test('is named in a failure', () => {
+  test('has its saved value shown in the report of a failed check', () => {
     const { failure } = run(`${LED}; mark 0; check 1.term > marked.term`);
     expect(failure?.observed).toBe('n1.term is 1; marked.term is 1');
   });
@@ -104,32 +107,38 @@ describe('mark', () => {
   });
 });
 
-describe('time out and nominate', () => {
-  test('differ in the pre-vote, and let no time pass', () => {
+describe('`time out` and `nominate`', () => {
+  test('make a node a pre-candidate and a candidate respectively, without a tick passing', () => {
     const text = 'cluster of 3; time out 0; check 0.state is pre-candidate; nominate 1';
     expect(passes(`${text}; check 1.state is candidate; no convergence`).ticks).toBe(0);
   });
 
-  test.each(LIBRARIES)('need no order to the library: %s', (design) => {
-    passes('cluster of 3; nominate 1; check 1.state is candidate and 2.votedFor is not 1', design);
-  });
+  test.each(LIBRARIES)(
+    '`nominate` also makes a node a candidate behind an adapter: %s',
+    (design) => {
+      passes(
+        'cluster of 3; nominate 1; check 1.state is candidate and 2.votedFor is not 1',
+        design,
+      );
+    },
+  );
 
-  test('refuse a leader', () => {
+  test('`time out` fails on a node that is the leader', () => {
     expect(run(`${LED}; time out 0`).failure?.message).toMatchInlineSnapshot(
       `"this needs a node that runs and does not lead, but n0 is a leader"`,
     );
   });
 });
 
-describe('aim for', () => {
+describe('the statement `aim for`', () => {
   const aim = 'aim for one leader within 5 timeouts else "No leader, alas"';
 
-  test('leaves no remark and no doubt if the state is there', () => {
+  test('reports nothing if its condition is reached', () => {
     const result = passes(`${LED}; ${aim}`);
     expect([codesOf(result), result.doubts ?? []]).toEqual([[], []]);
   });
 
-  test('goes on without the state, and says so', () => {
+  test('lets the test pass if its condition is never reached, and reports that as not checked', () => {
     const { gaps } = passes(`cluster of 3; crash 1 2; ${aim}; check no leader`);
     expect(gaps).toEqual([
       { kind: 'unchecked', code: 'state/no-leader-alas', text: 'No leader, alas' },
@@ -137,20 +146,20 @@ describe('aim for', () => {
   });
 });
 
-describe('for the core only', () => {
-  test('a check fails there, and is a gap elsewhere, whatever it needs', () => {
+describe('lines for the built-in Raft only', () => {
+  test('a false `check … for core` fails on the built-in Raft, and is not checked on a library', () => {
     const text = `${LED}; check 0.term is 7 and 0.staleness is 0 for core`;
     expect(run(text).verdict).toBe('failed');
     expect(codesOf(passes(text, 'mapped-terms'))).toContain('checks/for-core');
   });
 
-  test('a test is skipped elsewhere', () => {
+  test('a test with `needs core` is skipped on a library', () => {
     passes(`needs core; ${LED}`);
     expect(run(`needs core; ${LED}`, 'paper').verdict).toBe('skipped');
   });
 });
 
-test('a setting `if possible` holds where it can, and skips nothing', () => {
+test('a setting with `if possible` applies where it is supported, and does not skip the test elsewhere', () => {
   const lines = (setting: string, state: string): string =>
     `cluster of 3 with ${setting}; time out 0; check 0.state is ${state}`;
   passes(lines('preVote off if possible', 'candidate'), 'paper');
@@ -158,20 +167,20 @@ test('a setting `if possible` holds where it can, and skips nothing', () => {
   expect(run(lines('preVote off', 'candidate'), 'always-pre-vote').verdict).toBe('skipped');
 });
 
-test('a message is on its way while it is in flight or held', () => {
+test('`message … is on its way` is true while the message is in flight or held', () => {
   const asked = 'message pre-vote-request to 1 is on its way';
   passes(
     `cluster of 3; check not ${asked}; hold pre-vote-request to 1; time out 0; check ${asked}; tick 3; check ${asked}; release; tick; check not ${asked}`,
   );
 });
 
-test('settledConfig is empty during a change', () => {
+test('`settledConfig` is empty during a membership change', () => {
   passes(
     `${LED}; add 3; tick until 3 in 0.config; check 0.settledConfig is {}; eventually 0.settledConfig is {0 1 2 3}`,
   );
 });
 
-test('source belongs to one test', () => {
+test('a `source` line applies only to the next test', () => {
   const { tests } = parse('source "paper 5.2"\ncluster of 1\ntick\ncluster of 1\ntick\n');
   expect(tests.map(({ source }) => source)).toEqual(['paper 5.2', undefined]);
 });

@@ -8,7 +8,7 @@ import { parse, run, runAll, runWithBrokenTimers } from './helpers.ts';
 
 const ELECTED = 'cluster of 3\nset 0.leaderTimeout to 0\ntick until 0.state is leader\n';
 
-describe('time', () => {
+describe('simulated time', () => {
   it('passes only in statements that wait', () => {
     const result = run(
       'cluster of 3\nno convergence\ntick 5\ncrash 0\nclient foo\ntick to 9\nsettle\n',
@@ -36,7 +36,7 @@ describe('time', () => {
   });
 });
 
-describe('waiting', () => {
+describe('a statement that waits', () => {
   it('ends after 1,000 ticks, and reports the expected and observed state with a reason', () => {
     const { failure, ticks } = run('cluster of 2\ncrash 0\ntick until 1.state is leader\n');
     expect(ticks).toBe(1_000);
@@ -49,11 +49,11 @@ describe('waiting', () => {
     expect(failure?.why.join(' ')).toContain('n0');
   });
 
-  it('ends after its own limit', () => {
+  it('ends at the limit given with `within`', () => {
     expect(run('cluster of 2\ntick until 0.term is 99 within 7\n').ticks).toBe(7);
   });
 
-  it('names every value in its condition', () => {
+  it('reports every value in its condition when it times out', () => {
     const text = `${ELECTED}crash 2\neventually all.commitIndex is 9 and 1.votedFor is 0 within 30\n`;
     expect(run(text).failure?.observed).toMatchInlineSnapshot(
       `"commitIndex is 1 at n0 and n1, unknown (it is down) at n2; n1.votedFor is n0"`,
@@ -118,12 +118,12 @@ describe('conditions', () => {
     ['not learners.term > 0', true],
   ];
 
-  it.each(claims)('%s: %s', (condition, isTrue) => {
+  it.each(claims)('after an election and two commands, `%s` is %s', (condition, isTrue) => {
     const text = `${ELECTED}client foo bar\ntick 12\ncheck ${condition}\n`;
     expect(run(text).verdict).toBe(isTrue ? 'passed' : 'failed');
   });
 
-  it('about no node are false for `check`, and hold for `always` and `never`', () => {
+  it('about an empty group of nodes fail `check`, but pass `always` and `never`', () => {
     expect(run('cluster of 2\nno convergence\ncheck leader.term >= 0\n').verdict).toBe('failed');
     expect(run('cluster of 2\nno convergence\nalways leader.term > 99\ntick 2\n').verdict).toBe(
       'passed',
@@ -155,20 +155,20 @@ describe('conditions', () => {
   });
 });
 
-describe('acting between events', () => {
-  it('happens once, the first time the condition holds', () => {
+describe('an action triggered by `when` or `at event`', () => {
+  it('runs once, the first time its condition holds', () => {
     const text =
       'cluster of 3\nno convergence\nwhen 0.state is leader: crash 0\nset 0.leaderTimeout to 0\ntick 9\ncheck 0.state is down\nrestart 0\nset 0.leaderTimeout to 0\ntick 40\ncheck one leader and 0.state is not down\n';
     expect(run(text).verdict).toBe('passed');
   });
 
-  it('drops exactly one message', () => {
+  it('can drop the message of its event with `drop it`', () => {
     const base = 'cluster of 2\nset 0.leaderTimeout to 0\nat event 1 of tick 2: drop it\ntick 3\n';
     const { failure } = run(`${base}check 1.term is 7\n`);
     expect(failure?.events.some(({ kind, tick }) => kind === 'lose' && tick === 2)).toBe(true);
   });
 
-  it('is reported if the event never happens', () => {
+  it('fails the test if its event never happens', () => {
     const { failure } = run('cluster of 1\nat event 500 of tick 3: crash 0\ntick 5\n');
     expect(failure?.message).toMatchInlineSnapshot(`"event 500 of tick 3 never happened"`);
     expect(
@@ -185,18 +185,18 @@ describe('impossible actions', () => {
     'deliver vote-request',
     'client 1 retries',
     'set 0.heartbeat to 15',
-  ])('%s', (line) => {
+  ])('fail the test at their line, with a reason: %s', (line) => {
     const { verdict, failure } = run(`cluster of 3\n${line}\n`);
     expect(verdict).toBe('failed');
     expect(failure?.message).toMatchSnapshot();
     expect(failure?.span.line).toBe(2);
   });
 
-  it('are skipped in a generated plan', () => {
+  it('are skipped in a recorded run', () => {
     expect(run('cluster of 3\ncrash leader\nrestart 0\n', { plan: true }).verdict).toBe('passed');
   });
 
-  it('are skipped and noted below a `plan` line, which holds for one test', () => {
+  it('are skipped and traced under a `plan` header, which applies to one test only', () => {
     const text = 'cluster of 3\ntick 5\ntick to 2\ncrash leader\n';
     const [plan, other] = runAll(`plan\n${text}${text}`, { trace: true });
     expect([plan.verdict, other.verdict]).toEqual(['passed', 'failed']);
@@ -209,14 +209,14 @@ describe('impossible actions', () => {
     `);
   });
 
-  it('leave no trace in the hash when they are skipped', () => {
+  it('do not change the run’s hash when they are skipped', () => {
     const end = 'tick 30\n';
     const { hash } = run(`plan\ncluster of 3\n${end}`);
     expect(run(`plan\ncluster of 3\ncrash leader\ntick to 0\nresume 1\n${end}`).hash).toBe(hash);
     expect(run(`plan\ncluster of 3\ncrash 0\n${end}`).hash).not.toBe(hash);
   });
 
-  it('do not end the other waits of a plan', () => {
+  it('do not cut a `tick` short when `when` triggers them in a recorded run', () => {
     const text = 'plan\ncluster of 3\nno convergence\nwhen 0.state is leader: resume 1\n';
     expect(run(`${text}set 0.leaderTimeout to 0\ntick 30\n`).ticks).toBe(30);
   });
@@ -266,7 +266,7 @@ describe('expected violations', () => {
     expect(failure?.message).toMatchInlineSnapshot(`"election safety was not violated"`);
   });
 
-  it('are not required in the clean engine during a hunt for planted bugs', () => {
+  it('are not required with the option `ignoreExpectedViolation`', () => {
     const text = 'expect violation of election safety\ncluster of 1\ntick\n';
     expect(run(text, { ignoreExpectedViolation: true }).verdict).toBe('passed');
   });
@@ -280,8 +280,8 @@ describe('expected violations', () => {
   });
 });
 
-describe('golden lines', () => {
-  it('are compared, and every difference can be updated', () => {
+describe('golden lines (the expected output of `show`)', () => {
+  it('fail the test if they differ, and the result has the edits that update them', () => {
     const text =
       'seed 1\ncluster of 1\nno convergence\n  show state\n  > n0@9 king\nshow log 0\n> n0 empty\nshow config\n';
     const { verdict, failure, golden, output } = run(text);
@@ -297,7 +297,7 @@ describe('golden lines', () => {
     expect(output.map(({ line }) => line)).toEqual([4, 6, 8]);
   });
 
-  it('pass once updated', () => {
+  it('pass if they match the output', () => {
     const text =
       'seed 1\ncluster of 1\nno convergence\nshow state\n> n0@0 follower  log -  commit 0\n';
     expect(run(text)).toMatchObject({ verdict: 'passed', golden: [] });
@@ -363,7 +363,7 @@ describe('a test run', () => {
     );
   });
 
-  it('adds the events that led to a failure', () => {
+  it('reports the preceding events and the nodes’ states with a failure', () => {
     const { failure } = run(`${ELECTED}check 0.term is 5\n`);
     expect(failure?.events.length).toBeGreaterThan(10);
     expect(failure?.state.map(({ node }) => node)).toEqual(['n0', 'n1', 'n2']);

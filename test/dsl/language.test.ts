@@ -19,8 +19,8 @@ function shape(value: unknown): unknown {
   return JSON.parse(text);
 }
 
-describe('every form of the language', () => {
-  it.each(RUNNING_LINES)('%s', (line) => {
+describe('the parser', () => {
+  it.each(RUNNING_LINES)('accepts `%s`', (line) => {
     expect(problems(HEAD + line)).toEqual([]);
   });
 
@@ -61,7 +61,7 @@ describe('every form of the language', () => {
   it.each([
     ...['1 sent foo', '1 SEND', '2 write x', '1 retried', '1 reads2', '1 wriets x'],
     ...['one writes x', 'expect cas'],
-  ])('refuses `client %s`, which almost names a client', (rest) => {
+  ])('rejects `client %s` as a mistyped client request', (rest) => {
     expect(parse(`cluster of 3\nclient ${rest}\n`).diagnostics).toMatchObject([
       { severity: 'error', code: expect.stringMatching(/^client-(verb|number)$/) as string },
     ]);
@@ -92,13 +92,16 @@ describe('every form of the language', () => {
   it.each([
     ...['check 0 has commited', 'check 0 has committed', 'tick until not 1 has not aplied'],
     ...['always one leader and all has comitted'],
-  ])('warns if `has` is followed by a misspelt stage: %s', (line) => {
-    const { diagnostics, tests } = parse(`cluster of 3\n${line}\n`);
-    expect(diagnostics).toMatchObject([{ severity: 'warning', code: 'has-stage' }]);
-    expect(tests).toHaveLength(1);
-  });
+  ])(
+    'warns if `has` is followed only by `committed`, `applied` or a misspelling of them: %s',
+    (line) => {
+      const { diagnostics, tests } = parse(`cluster of 3\n${line}\n`);
+      expect(diagnostics).toMatchObject([{ severity: 'warning', code: 'has-stage' }]);
+      expect(tests).toHaveLength(1);
+    },
+  );
 
-  it('warns of a stage in a definition once, at its own line', () => {
+  it('warns once of a misspelt `applied` in a definition that is called twice', () => {
     const text = 'define look\n  check 0 has aplied\nend\ncluster of 3\nlook\nlook\n';
     expect(parse(text).diagnostics).toMatchObject([{ code: 'has-stage', span: { line: 2 } }]);
   });
@@ -108,9 +111,12 @@ describe('every form of the language', () => {
     ...['client 1 sends commited\ncheck 0 has committed commited\ncheck 0 has commited'],
     ...['when one leader: client commited\ncheck 0 has commited'],
     ...['define say $word\n  client $word\nend\ncluster of 3\nsay applied\ncheck 0 has applied'],
-  ])('does not warn of a command that is sent or quoted: %s', (lines) => {
-    expect(problems(lines.startsWith('define') ? lines : `cluster of 3\n${lines}`)).toEqual([]);
-  });
+  ])(
+    'suspects no typo after `has` if the word is quoted, sent by a client or unlike a keyword: %s',
+    (lines) => {
+      expect(problems(lines.startsWith('define') ? lines : `cluster of 3\n${lines}`)).toEqual([]);
+    },
+  );
 
   it('reads the right side of `is` as a path only if it has a dot', () => {
     const word = actionOf('check 0.data is leader');
@@ -179,7 +185,7 @@ describe('the tests of a file', () => {
     );
   });
 
-  it('refuse settings that contradict each other', () => {
+  it('are rejected if their cluster settings contradict each other', () => {
     expect(problems('cluster of 3 with heartbeat 20\ntick')[0]).toMatchInlineSnapshot(
       `"heartbeatTicks must be smaller than electionTimeoutTicksMin (got 20 and 10)"`,
     );
@@ -219,16 +225,19 @@ describe('the list of commands', () => {
   );
 });
 
-describe('the options in help', () => {
+describe('the help of a statement', () => {
   const explained = [...kinds].filter(([, { options }]) => options !== undefined);
 
-  it.each(explained)('%s', (_, { syntax, options = {} }) => {
-    const forms = allForms(syntax.form);
-    const names = Object.keys(options);
-    for (const name of names) expect(forms.join('\n')).toContain(name.replace(/, …$/, ''));
-    // Every word that the plainest form does not have belongs to an option.
-    const known = new Set([forms[0], ...names].join(' ').split(' '));
-    const words = forms.join(' ').match(/\b[a-z]{2,}\b/g) ?? [];
-    expect(words.filter((word) => !known.has(word))).toEqual([]);
-  });
+  it.each(explained)(
+    'documents exactly the options in the syntax of `%s`',
+    (_, { syntax, options = {} }) => {
+      const forms = allForms(syntax.form);
+      const names = Object.keys(options);
+      for (const name of names) expect(forms.join('\n')).toContain(name.replace(/, …$/, ''));
+      // Every word that the plainest form does not have belongs to an option.
+      const known = new Set([forms[0], ...names].join(' ').split(' '));
+      const words = forms.join(' ').match(/\b[a-z]{2,}\b/g) ?? [];
+      expect(words.filter((word) => !known.has(word))).toEqual([]);
+    },
+  );
 });

@@ -55,15 +55,18 @@ slow.test.each<[string, string, (world: World) => boolean]>([
   ['clock all stops 9', 'calm', ({ nodes, now }) => nodes[4].clock.stoppedUntil > now],
   ['pause apply on all for 9', 'resume apply on all', ({ nodes }) => nodes[4].applier.isSlow],
   ['apply on all lags 2 for 9', 'resume apply on all', ({ nodes }) => nodes[4].applier.isSlow],
-])('`%s` covers a later node until it ends, or until `%s`', (fault, repair, isCovered) => {
-  const after = (lines: string, edition = '0.9') => isCovered(worldAfter(edition, lines));
-  expect(after(`${fault}; ${JOIN}; tick 3`)).toBe(true);
-  expect(after(`check 4.state is absent; ${fault}; ${JOIN}; tick 3`)).toBe(true);
-  expect(after(`${fault}; ${JOIN}; tick 3`, '0.8')).toBe(false);
-  expect(after(`${fault}; ${JOIN}; tick 10`)).toBe(false);
-  expect(after(`${fault}; tick 10; ${JOIN}; tick 3`)).toBe(false);
-  expect(after(`${fault}; ${repair}; ${JOIN}; tick 3`)).toBe(false);
-});
+])(
+  'the fault `%s` also affects a node that joins later, until it expires or until `%s`',
+  (fault, repair, isCovered) => {
+    const after = (lines: string, edition = '0.9') => isCovered(worldAfter(edition, lines));
+    expect(after(`${fault}; ${JOIN}; tick 3`)).toBe(true);
+    expect(after(`check 4.state is absent; ${fault}; ${JOIN}; tick 3`)).toBe(true);
+    expect(after(`${fault}; ${JOIN}; tick 3`, '0.8')).toBe(false);
+    expect(after(`${fault}; ${JOIN}; tick 10`)).toBe(false);
+    expect(after(`${fault}; tick 10; ${JOIN}; tick 3`)).toBe(false);
+    expect(after(`${fault}; ${repair}; ${JOIN}; tick 3`)).toBe(false);
+  },
+);
 
 test.each([
   ['isolate 2; partition 1 for 3; add 3; tick 4', [2]],
@@ -79,7 +82,7 @@ test.each([
   expect([0, 1, 2].filter((id) => network.isCut(3, id))).toEqual(peers);
 });
 
-test('the trace shows the cuts that a node inherits', () => {
+test('the trace shows the links that an earlier `isolate` cuts for a newly added node', () => {
   const { trace = [] } = run(text('0.9', 'isolate 2; add 3'), { trace: true });
   expect(trace.map(({ change }) => change)).toContainEqual({
     kind: 'fault',
@@ -91,14 +94,17 @@ test.each([
   ['0.9', 'compact 0', 3],
   ['0.9', 'compact 0 to 4', 4],
   ['0.8', 'compact 0', 5],
-])('in edition %s, with two entries to keep, `%s` drops %i of 5', (edition, line, dropped) => {
-  const lines = `client a b c d; tick until 0 has applied d; set snapshot.keep to 2; ${line}`;
-  const { snapshot, log } = worldAfter(edition, lines).nodes[0].core!;
-  expect([snapshot?.index, log.baseIndex]).toEqual([5, dropped]);
-});
+])(
+  'in edition %s, with `snapshot.keep` at 2, `%s` drops %i of 5 entries',
+  (edition, line, dropped) => {
+    const lines = `client a b c d; tick until 0 has applied d; set snapshot.keep to 2; ${line}`;
+    const { snapshot, log } = worldAfter(edition, lines).nodes[0].core!;
+    expect([snapshot?.index, log.baseIndex]).toEqual([5, dropped]);
+  },
+);
 
 test.each(['no host help', 'set network.latency to 2'])(
-  '`%s` may stand above the cluster',
+  '`%s` has the same effect above `cluster of` as below it',
   (line) => {
     const { hash } = run(`cluster of 3\n${line}\nelect 0`);
     expect(run(`test "a"\n${line}\ncluster of 3\nelect 0`).hash).toBe(hash);
@@ -107,7 +113,7 @@ test.each(['no host help', 'set network.latency to 2'])(
   },
 );
 
-test('another statement above the cluster is blamed itself', () => {
+test('`crash` above `cluster of` gets one error, which says where the cluster begins', () => {
   expect(problems('test "a"\ncrash 0\ncluster of 3')).toEqual([
     expect.stringContaining('in line 3'),
   ]);

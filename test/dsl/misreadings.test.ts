@@ -36,24 +36,27 @@ slow.it.each([
   ['check 2 is not in the configuration', 'demote 2; tick 30; _', false],
   ['check 0.preVote is not true', '_', false],
   ['check 2 is follower for 9 ticks', 'after 5 ticks: crash 2; after 5 ticks: restart 2; _', false],
-])('`%s` in `%s`', (words, scenario, isTrue) => {
-  const old = runScenario(filled(scenario, words, '0.9').text);
-  expect(old.tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'failed' : 'passed']);
-  expect(old.report).toContain('this line is read as');
+])(
+  'edition 0.9 misreads `%s` in `%s`, and 1.0 rejects it with a fix that has the natural meaning',
+  (words, scenario, isTrue) => {
+    const old = runScenario(filled(scenario, words, '0.9').text);
+    expect(old.tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'failed' : 'passed']);
+    expect(old.report).toContain('this line is read as');
 
-  const { text, line } = filled(scenario, words);
-  const { diagnostics } = parse(text);
-  expect(diagnostics).toMatchObject([{ severity: 'error', code: 'ambiguous', span: { line } }]);
-  const { tests } = runScenario(fixed(text, diagnostics[0].fixes?.slice(0, 1) ?? []));
-  expect(tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'passed' : 'failed']);
-});
+    const { text, line } = filled(scenario, words);
+    const { diagnostics } = parse(text);
+    expect(diagnostics).toMatchObject([{ severity: 'error', code: 'ambiguous', span: { line } }]);
+    const { tests } = runScenario(fixed(text, diagnostics[0].fixes?.slice(0, 1) ?? []));
+    expect(tests.map(({ verdict }) => verdict)).toEqual([isTrue ? 'passed' : 'failed']);
+  },
+);
 
 it.each([
   ['never leader changes', '_; isolate 2; tick 60'],
   ['always leader is unchanged', '_; isolate 2; tick 60'],
   ['eventually 0 steps down', 'isolate 0; _'],
   ['check 1 is the new leader', 'elect 1; _'],
-])('the fix of `%s` passes in `%s`', (words, scenario) => {
+])('the fix suggested for the ambiguous `%s` passes in `%s`', (words, scenario) => {
   const { text } = filled(scenario, words);
   const [{ fixes = [] }] = parse(text).diagnostics;
   expect(runScenario(fixed(text, fixes.slice(0, 1))).passed).toBe(true);
@@ -69,18 +72,21 @@ it.each([
   ['repeat 2 times; transfer leadership to a follower; _; end', 1],
   ['run random 50 ticks; crash 0; _', 1],
   ['define upset; elect 1; end; cluster of 3; elect 0; upset; crash 2; _', 1],
-])('a wait for a new leader in `%s` has %i errors', (scenario, count) => {
-  expect(problems(filled(scenario, 'wait for a new leader').text)).toHaveLength(count);
-});
+])(
+  '`wait for a new leader` is an error only if the leader may have changed before: `%s` has %i',
+  (scenario, count) => {
+    expect(problems(filled(scenario, 'wait for a new leader').text)).toHaveLength(count);
+  },
+);
 
-it('the warning fails no strict run of an older edition', () => {
+it('the warning about an ambiguous wording does not fail a strict run in edition 0.9', () => {
   const text = 'edition 0.9\ncluster of 3\nelect 0\nisolate 0\neventually 0 steps down';
   const { passed, report } = runScenario(text, { strict: true });
   expect(report).toContain('this line is read as');
   expect(passed).toBe(true);
 });
 
-it('a session knows of its earlier leaders', () => {
+it('a session rejects a second `wait for a new leader`, because the leader has changed before', () => {
   const cluster = createCluster({ edition: '1.0' });
   for (const line of ['elect 0', 'isolate 0', 'wait for a new leader', 'heal']) cluster.do(line);
   expect(() => cluster.do('wait for a new leader')).toThrow(/may have changed earlier/);

@@ -21,20 +21,23 @@ const ORDERED = [
   REPEATED,
 ];
 
-it.each(ORDERED)('`%s` passes in edition 1.1, and fails with a note in 1.0', (lines) => {
-  expect(run(textOf(lines))).toMatchObject({ verdict: 'passed', notes: [] });
-  const older = run(textOf(lines, '1.0'));
-  expect(older.verdict).toBe('failed');
-  expect(older.notes.join()).toContain('in edition 1.1');
-});
+it.each(ORDERED)(
+  'membership changes run in the order of their lines in edition 1.1, and fail with a note in 1.0: %s',
+  (lines) => {
+    expect(run(textOf(lines))).toMatchObject({ verdict: 'passed', notes: [] });
+    const older = run(textOf(lines, '1.0'));
+    expect(older.verdict).toBe('failed');
+    expect(older.notes.join()).toContain('in edition 1.1');
+  },
+);
 
-it('a test that waits for each change has the same run in both editions, without a note', () => {
+it('a test that waits for each membership change runs identically in editions 1.0 and 1.1', () => {
   const lines = `add 5; ${settled('0 1 2 3 4 5')}; remove 1; ${settled('0 2 3 4 5')}`;
   expect(run(textOf(lines, '1.0'))).toMatchObject({ hash: run(textOf(lines)).hash, notes: [] });
 });
 
 it.each([1, 2, 3, 4, 5, 6])(
-  'late copies and retries undo no later change, with seed %i',
+  'duplicated and retried membership requests do not undo a later change, with seed %i',
   (seed) => {
     const faults = 'duplicate 40%; lose 5%; delay 1..4; duplicate next client-request after 150';
     const lines = `${faults}; remove 4; add 4; demote 3; remove 2; ${settled('0 1 4')}; always 4 in voters; tick 160`;
@@ -42,19 +45,19 @@ it.each([1, 2, 3, 4, 5, 6])(
   },
 );
 
-describe('an overlapping line', () => {
-  it('is sent as soon as the earlier lines are', () => {
+describe('a membership change that may overlap an earlier one', () => {
+  it('is sent under `expect error` once the earlier changes are sent, without waiting for their commit', () => {
     const lines =
       'add 5; add 6; expect error change-in-progress: remove 1; check 5 in voters and 6 not in voters';
     expect(run(textOf(lines)).failure?.observed).toBeUndefined();
   });
 
-  it('is not retried', () => {
+  it('is not retried after a rejection that `allow error` permits', () => {
     const lines = 'add 5; allow error change-in-progress: remove 1; tick 60; check 6 voters';
     expect(run(textOf(lines)).failure?.observed).toBeUndefined();
   });
 
-  it('is any line of a recorded run', () => {
+  it('is neither queued nor retried in a recorded run', () => {
     expect(
       run(`plan\n${textOf('add 5; remove 1; tick 60; check 6 voters')}`).failure?.observed,
     ).toBeUndefined();
@@ -71,7 +74,7 @@ it.each([
   expect(failure?.message).toContain(message);
 });
 
-it('a learner that is cut off is rejected at once', () => {
+it('promoting an isolated learner fails at once with `not-caught-up`', () => {
   const { failure, ticks } = run(textOf('add 5 as learner; isolate 5; promote 5; tick 99'));
   expect(failure?.refusal).toBe('not-caught-up');
   expect(ticks).toBeLessThan(40);
@@ -83,7 +86,7 @@ it('removing a learner cancels its promotion for good', () => {
   expect(run(textOf(lines)).failure?.observed).toBeUndefined();
 });
 
-it('a failure names the lines that were still waiting', () => {
+it('a failure notes the membership changes that were queued but not yet sent', () => {
   const { notes } = run(textOf('add 5; remove 4; tick; check 4 not in 0.config'));
   expect(notes).toContainEqual(expect.stringContaining('line 5 had not been sent'));
 });

@@ -21,7 +21,7 @@ const printed = (text: string): string => `${printStatements(tree(text)).join('\
 describe('the printer', () => {
   const lines = RUNNING_LINES;
 
-  it.each(lines)('%s', (line) => {
+  it.each(lines)('prints a statement that parses to the same syntax tree: %s', (line) => {
     expect(shape(printed(line))).toEqual(shape(line));
   });
 
@@ -30,7 +30,7 @@ describe('the printer', () => {
     'cluster of 3 with 2 learners',
     'check at least 1 node has committed a',
     'check at least 2 nodes have committed a',
-  ])('keeps the number of nouns and verbs: %s', (line) => {
+  ])('keeps singular and plural forms: %s', (line) => {
     expect(printed(line)).toBe(`${line}\n`);
   });
 
@@ -48,7 +48,7 @@ describe('the printer', () => {
     'hold',
     'heal',
     'elect $n 5 "x"',
-  ])('%s', (line) => {
+  ])('preserves the syntax tree of an edge case: %s', (line) => {
     expect(shape(printed(line))).toEqual(shape(line));
   });
 

@@ -74,7 +74,7 @@ describe('a recorded run', () => {
     fc.assert(property, { seed: 1, numRuns: sweep(1_000, 60) });
   });
 
-  test('is no place for loose words with several meanings', () => {
+  test('only warns of an ambiguous line in canonical syntax, but rejects an ambiguous alternative wording', () => {
     const severities = (head: string, line: string): string[] =>
       parse(`edition 0.7\n${head}\ncluster of 3\nclient 1 writes x = 7\n${line}`).diagnostics.map(
         (one) => one.severity,
@@ -84,7 +84,7 @@ describe('a recorded run', () => {
     expect(severities('plan', '2 are killed')).toEqual(['error']);
   });
 
-  test('cannot have a seed that no `seed` line can hold', async () => {
+  test('cannot have a seed with a control character, which `shrink --seed` rejects', async () => {
     const folder = folderWith({ 'a.raft': 'cluster of 1\n' });
     expect((await whitewater(folder, ['shrink', 'a.raft', '--seed', 'a\u0001'])).err).toContain(
       'cannot be a seed',
@@ -92,32 +92,35 @@ describe('a recorded run', () => {
   });
 });
 
-describe.each(['0.6.0', '0.7.0'])('a message of several lines that %s saved', (version) => {
-  const saved = readFileSync(`fixtures/stored/${version}.panic.plan.raft`, 'utf8');
-  const codesOf = (text: string): string[] => parse(text).diagnostics.map(({ code }) => code);
+describe.each(['0.6.0', '0.7.0'])(
+  'a multi-line failure message in a run saved by release %s',
+  (version) => {
+    const saved = readFileSync(`fixtures/stored/${version}.panic.plan.raft`, 'utf8');
+    const codesOf = (text: string): string[] => parse(text).diagnostics.map(({ code }) => code);
 
-  test.each(['\n', '\r\n'])('is a comment, with line ends %j', async (ending) => {
-    const folder = folderWith({ 'a.raft': saved.replaceAll('\n', ending) });
-    for (const command of ['check', 'run']) {
-      const { status, out, err } = await whitewater(folder, [command, 'a.raft']);
-      expect([status, /warning|error:/.test(out + err)]).toEqual([0, false]);
-    }
-  });
+    test.each(['\n', '\r\n'])('is parsed as a comment, with line ends %j', async (ending) => {
+      const folder = folderWith({ 'a.raft': saved.replaceAll('\n', ending) });
+      for (const command of ['check', 'run']) {
+        const { status, out, err } = await whitewater(folder, [command, 'a.raft']);
+        expect([status, /warning|error:/.test(out + err)]).toEqual([0, false]);
+      }
+    });
 
-  test('keeps its lines, and its seal through `fmt`', () => {
-    const formatted = formatSource('a.raft', saved);
-    expect(parse(saved).tests[0].clusterSpan.line).toBe(10);
-    expect(formatted.ok && formatted.text).toMatch(/\n# +left: 1\n/);
-    expect(formatted.ok && brokenSeal('a.raft', formatted.text)).toBeUndefined();
-  });
+    test('keeps the line numbers, and the file’s checksum survives `fmt`', () => {
+      const formatted = formatSource('a.raft', saved);
+      expect(parse(saved).tests[0].clusterSpan.line).toBe(10);
+      expect(formatted.ok && formatted.text).toMatch(/\n# +left: 1\n/);
+      expect(formatted.ok && brokenSeal('a.raft', formatted.text)).toBeUndefined();
+    });
 
-  test('hides no line of a file that was changed or cut off', () => {
-    const changed = [
-      saved.replace('\n', '\nseed 5\n'),
-      saved.replace(/.*\n$/, ''),
-      saved.replace(/ +# saved by.*/, ''),
-      `stray\n${saved}`,
-    ];
-    for (const text of changed) expect(codesOf(text)).toContain('unknown-command');
-  });
-});
+    test('is a syntax error once the file was edited or truncated', () => {
+      const changed = [
+        saved.replace('\n', '\nseed 5\n'),
+        saved.replace(/.*\n$/, ''),
+        saved.replace(/ +# saved by.*/, ''),
+        `stray\n${saved}`,
+      ];
+      for (const text of changed) expect(codesOf(text)).toContain('unknown-command');
+    });
+  },
+);

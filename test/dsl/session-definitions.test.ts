@@ -13,7 +13,7 @@ function type(session: Session, ...texts: string[]): string | undefined {
   return undefined;
 }
 
-test('the statements that a line is parsed with do not grow with the definitions', () => {
+test('the REPL parses at most four statements for a new line, even after 200 definitions', () => {
   const definitions = Array.from({ length: 200 }, (_, at) => `define d${at}\ntick\nend`);
   let above = NOTHING_ABOVE;
   const counts = ['cluster of 1', ...definitions, 'define top\nd7\nend', 'top'].map((text) => {
@@ -24,7 +24,7 @@ test('the statements that a line is parsed with do not grow with the definitions
   expect(Math.max(...counts)).toBe(4);
 });
 
-test('a fork and an undo have their own definitions', () => {
+test('a forked session has its own definitions, and undo removes a definition', () => {
   const session = new Session({ name: 'prompt', isInteractive: true });
   type(session, 'cluster of 1', 'define first\ntick\nend');
   const fork = session.fork();
@@ -39,7 +39,7 @@ test('a fork and an undo have their own definitions', () => {
   );
 });
 
-test('a variable of `let` lasts for its test', () => {
+test('a `let` variable stays defined across REPL lines, until the next test begins', () => {
   const session = new Session({ name: 'prompt' });
   type(session, 'cluster of 3', 'elect 1', 'let old = leader', 'tick', 'tick', 'crash old');
   expect(session.status.leader).toBeNull();

@@ -60,7 +60,7 @@ function expectSaved(session: Session): void {
   expect(hashOfScenario(session, 'another')).toBe(session.status.hash);
 }
 
-describe('a session', () => {
+describe('a REPL session', () => {
   test('runs statements one by one and waits for more', () => {
     const session = sessionWith(ELECT);
     expect(session.status).toMatchObject({ leader: 0, hasEnded: false, nodes: [0, 1, 2] });
@@ -110,7 +110,7 @@ describe('a session', () => {
     expect(session.scenario()).toMatch(/expect violation of election safety\n$/);
   });
 
-  test('knows a definition made in the middle of a test', () => {
+  test('can call a definition that was typed in the middle of a test', () => {
     const session = sessionWith(ELECT);
     feed(session, 'define lead $node\n  campaign $node\n  tick 12\nend');
     feed(session, 'lead 1');
@@ -124,7 +124,7 @@ describe('a session', () => {
     feed(session, 'check all.state is follower');
   });
 
-  test('refuses invalid input and keeps nothing of it', () => {
+  test('rejects invalid input, and keeps its text and state', () => {
     const session = sessionWith(ELECT);
     const { text, status } = session;
     expect(session.offer('tick 5\ntikc 6')).toMatchObject({
@@ -139,7 +139,7 @@ describe('a session', () => {
     });
   });
 
-  test('checks a block before it is complete', () => {
+  test('finds syntax errors in a block before its `end` is typed', () => {
     const session = sessionWith(ELECT);
     expect(session.mistakesIn('repeat 3 times')).toEqual([]);
     expect(session.mistakesIn('repeat 3 times\n  repeat 2 times\n tick')).toEqual([]);
@@ -166,7 +166,7 @@ describe('undo', () => {
     expectSaved(session);
   });
 
-  test('also undoes comments and `show`', () => {
+  test('removes trailing comments and `show` lines together with the last statement', () => {
     const session = sessionWith(ELECT);
     const before = session.status;
     for (const line of ['tick 4', '# a thought', 'show state']) feed(session, line);
@@ -175,7 +175,7 @@ describe('undo', () => {
     expect(session.text).toBe(ELECT);
   });
 
-  slow.test('can undo statements older than its copies, and those of earlier tests', () => {
+  slow.test('reaches back beyond the session’s checkpoints, and into earlier tests', () => {
     const lines = Array.from({ length: 90 }, (_, at) => (at % 9 === 4 ? 'client foo' : 'tick 3'));
     const session = sessionWith(`${ELECT}\n${lines.join('\n')}`);
     expect(undo(session, 85)).toHaveLength(85);
@@ -190,7 +190,7 @@ describe('undo', () => {
     expect(undo(session)).toEqual([]);
   });
 
-  test('can start with header lines already typed', () => {
+  test('removes a pending `seed` line first, and then the statement before it', () => {
     const session = sessionWith(ELECT);
     const { status } = session;
     feed(session, 'tick 5');
@@ -213,7 +213,7 @@ describe('undo', () => {
   });
 });
 
-describe('a failure', () => {
+describe('in the REPL, a failure', () => {
   test.each([
     ['check 1.state is leader', '# check 1.state is leader'],
     ['restart 0', '# restart 0'],
@@ -258,7 +258,7 @@ describe('a failure', () => {
     feed(session, 'tick 5');
   });
 
-  test('of a property ends the test, and a new cluster starts a new test', () => {
+  test('of a `never` condition ends the test, and a new cluster starts a new test', () => {
     const session = sessionWith('cluster of 3\nnever 0.state is leader');
     const events = feed(session, 'set 0.leaderTimeout to 0\ntick 20\nclient foo');
     expect(events).toMatchObject([{ kind: 'failed', standsIn: null, left: 1 }]);
@@ -268,7 +268,7 @@ describe('a failure', () => {
     expectSaved(session);
   });
 
-  test('of golden lines changes nothing', () => {
+  test('to match the expected output of `show` does not end the test', () => {
     const session = sessionWith(`seed 1\n${ELECT}`);
     const events = feed(session, 'show log 0\n> n0 empty');
     expect(events).toMatchObject([{ kind: 'shown' }, { kind: 'failed' }]);
@@ -277,7 +277,7 @@ describe('a failure', () => {
   });
 });
 
-describe('a file', () => {
+describe('a file opened in the REPL', () => {
   const file = `test "a"\ncluster of 1\ntick 5\n\nseed 3\ntest "b"\n${ELECT}\ntick 4\ncheck one leader\n\ntest "c"\ncluster of 5\ntick 9\n`;
 
   test('runs to the end of its last test', () => {
@@ -325,7 +325,7 @@ describe('a watched condition', () => {
   });
 });
 
-test('the end of a test is checked on a copy', () => {
+test('the final convergence check runs on a copy, and leaves the session unchanged', () => {
   const session = sessionWith(`${ELECT}\ncrash 0`);
   const { status } = session;
   const run = session.toTheEnd();
@@ -372,7 +372,7 @@ slow.test('whatever is typed, fails or is undone, the saved scenario has the sam
   );
 });
 
-test('a line is parsed without the earlier tests, but with their last definitions', () => {
+test('a new line is parsed without the session’s earlier tests, but sees their latest definitions', () => {
   const session = sessionWith('define wait\ntick 2\nend\ncluster of 3');
   for (const ticks of [1, 2, 3])
     feed(session, `define go\ntick ${ticks}\nend\nseed ${ticks}\ncluster of 3\ngo`);

@@ -133,19 +133,22 @@ slow.test.each(
     near,
     edition,
   })),
-)('$row: $line', ({ library, before, line, note, near, edition }) => {
-  const notesOf = (last: string): readonly string[] => {
-    const { verdict, failure, skipped, notes } = run(`${before}; ${last}`, library, edition);
-    expect(verdict, failure?.message ?? skipped?.reason).toBe('passed');
-    return notes.filter((text) => OF_STAND_IN.test(text));
-  };
-  const notes = notesOf(line);
-  expect(notes).toEqual([expect.stringMatching(note)]);
-  expect(notes[0]).toContain(`line ${6 + before.split('; ').length}: \`${line.split('; ')[0]}\``);
-  expect(notesOf(near)).toEqual([]);
-});
+)(
+  'a line gets a note if Whitewater supplied its result in place of the library ($row): $line',
+  ({ library, before, line, note, near, edition }) => {
+    const notesOf = (last: string): readonly string[] => {
+      const { verdict, failure, skipped, notes } = run(`${before}; ${last}`, library, edition);
+      expect(verdict, failure?.message ?? skipped?.reason).toBe('passed');
+      return notes.filter((text) => OF_STAND_IN.test(text));
+    };
+    const notes = notesOf(line);
+    expect(notes).toEqual([expect.stringMatching(note)]);
+    expect(notes[0]).toContain(`line ${6 + before.split('; ').length}: \`${line.split('; ')[0]}\``);
+    expect(notesOf(near)).toEqual([]);
+  },
+);
 
-test('each row of the manual has a case', () => {
+test('each row of the manual’s table "Where Whitewater answers for a library" has a test case', () => {
   const [section] = /### Where Whitewater answers[^]*?\n## /.exec(
     read('docs/reference/protocol.md'),
   )!;
@@ -153,7 +156,7 @@ test('each row of the manual has a case', () => {
   expect([...new Set(CASES.map(([row]) => row))]).toEqual(rows);
 });
 
-test('a line that fails by a corrected value has the note too', () => {
+test('a failing check also gets the note that Whitewater corrected the library’s commit index', () => {
   const { verdict, notes } = run(`${RESTARTED}; check 1.commitIndex is 0`, forgetful);
   expect(verdict).toBe('failed');
   expect(notes).toMatchInlineSnapshot(`
@@ -163,7 +166,7 @@ test('a line that fails by a corrected value has the note too', () => {
   `);
 });
 
-test('the note fails no strict run, `keep` removes it, and the built-in Raft has none', () => {
+test('the note that the host answered for a library is no warning, and is absent with `keep:` or the built-in Raft', () => {
   const line = 'expect error no-change: add 1 as learner';
   const { doubts, notes } = run(line, answerer, '1.0');
   expect(doubts).toBeUndefined();

@@ -26,27 +26,36 @@ function sticky(excludes: ExcludableFault[] = []): Adapter {
   return new Adapter(() => connectionTo(create), amend);
 }
 
-test.each(['0.5', '0.9'])('edition %s: it learns the higher term, and never stops', (edition) => {
-  const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
-  expect(run(edition, lines, sticky(['crashes'])).verdict).toBe('passed');
-});
+test.each(['0.5', '0.9'])(
+  'edition %s: without pre-vote, `elect` deposes a sticky leader without crashing it',
+  (edition) => {
+    const lines = `cluster of 3 with preVote off; never 0.state is down; ${TAKEOVER}`;
+    expect(run(edition, lines, sticky(['crashes'])).verdict).toBe('passed');
+  },
+);
 
-test.each(['0.5', '0.9'])('edition %s: with pre-vote, it steps down or restarts', (edition) => {
-  const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
-  expect(run(edition, `${lines}; check event stepped-down on 0`).verdict).toBe('passed');
-  expect(run(edition, lines, sticky()).verdict).toBe('passed');
-});
+test.each(['0.5', '0.9'])(
+  'edition %s: with pre-vote, `elect` makes a sticky leader step down, or restarts it',
+  (edition) => {
+    const lines = `cluster of 3 with preVote on, checkQuorum off; ${TAKEOVER}`;
+    expect(run(edition, `${lines}; check event stepped-down on 0`).verdict).toBe('passed');
+    expect(run(edition, lines, sticky()).verdict).toBe('passed');
+  },
+);
 
 test.each([
   ['model', '', ['crashes']],
   ['stage', 'stage elections; ', []],
-] as const)('a Raft whose %s has no restarts is not restarted', (_, stage, excludes) => {
-  const lines = `${stage}cluster of 3 with preVote on; ${TAKEOVER}`;
-  const { failure } = run('0.9', lines, sticky([...excludes]));
-  expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
-});
+] as const)(
+  '`elect` fails rather than restart a sticky leader whose %s excludes restarts',
+  (_, stage, excludes) => {
+    const lines = `${stage}cluster of 3 with preVote on; ${TAKEOVER}`;
+    const { failure } = run('0.9', lines, sticky([...excludes]));
+    expect(failure?.why).toContainEqual(expect.stringContaining('nor restart it'));
+  },
+);
 
-test('only edition 0.9 deposes it within a bound, or in a recorded run', () => {
+test('with `within` or in a recorded run, `elect` deposes a sticky leader in edition 0.9, but not in 0.8', () => {
   const lines = `cluster of 3 with preVote off; ${TAKEOVER}`;
   const verdicts = (text: string) => ['0.8', '0.9'].map((one) => run(one, text, sticky()).verdict);
   expect(verdicts(`${lines} within 5 timeouts`)).toEqual(['failed', 'passed']);

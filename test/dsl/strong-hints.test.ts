@@ -31,48 +31,54 @@ test.each([
   ['add 3 fails with no-change', 'add 3; tick 20', LEARNER],
   ['never followers.lastIndex > 1 for 9 ticks', 'tick', 'isolate 2; client a'],
   ['check event snapshot-received on 2', INSTALLED, `${WRITTEN}; snapshot 2`],
-])('the hint for `%s` tells right from wrong', (line, right, wrong) => {
-  expect(followed(`${right}; ${line}`)).toBe('passed');
-  expect(followed(`${wrong}; ${line}`)).toBe('failed');
-});
+])(
+  'the fix suggested for `%s` passes where the claim is true, and fails where it is false',
+  (line, right, wrong) => {
+    expect(followed(`${right}; ${line}`)).toBe('passed');
+    expect(followed(`${wrong}; ${line}`)).toBe('failed');
+  },
+);
 
 test.each([
   'eventually event transfer-completed',
   'check 0.term is 1.term + 1',
   'eventually event learner-promoted',
   'eventually event configuration-committed',
-])('`%s` is not corrected to a line that asks for less', (line) => {
+])('`%s` is rejected without a suggested fix, which would be a weaker check', (line) => {
   const [{ code, fixes = [] }] = parse(textOf(line)).diagnostics;
   expect(code).toBe('unclear');
   expect(fixes).toEqual([]);
 });
 
-test('the skip for `learner-caught-up` names a condition that runs', () => {
+test('the skip reason for `event learner-caught-up` suggests a condition that works on a library', () => {
   const waitingFor = (condition: string) =>
     run(textOf(`add 3 as learner; eventually ${condition}; promote 3`), { raft: coreAdapter() });
   expect(waitingFor('event learner-caught-up').skipped?.reason).toContain('`3 follow leader`');
   expect(waitingFor('3 follow leader').verdict).toBe('passed');
 });
 
-slow.test('a follower whose pre-votes are rejected is no reason to accept any leader', () => {
-  const rejecting = () => {
-    const answer = answerer();
-    return (call: Call): unknown =>
-      JSON.parse(
-        JSON.stringify(answer(call))
-          .replaceAll('"pre-candidate"', '"follower"')
-          .replaceAll('"refused":false', '"refused":true')
-          .replaceAll('"granted":true', '"granted":false'),
-      );
-  };
-  const raft = new Adapter(() => connectionTo(rejecting));
-  const { failure } = run('fail on outcome\ncluster of 3\nelect 1', { raft });
-  expect(failure?.message).toContain('n1 was not elected');
-  expect(failure?.why.join()).not.toContain('one leader');
-});
+slow.test(
+  'an `elect` that fails on rejected pre-votes does not suggest waiting for any leader instead',
+  () => {
+    const rejecting = () => {
+      const answer = answerer();
+      return (call: Call): unknown =>
+        JSON.parse(
+          JSON.stringify(answer(call))
+            .replaceAll('"pre-candidate"', '"follower"')
+            .replaceAll('"refused":false', '"refused":true')
+            .replaceAll('"granted":true', '"granted":false'),
+        );
+    };
+    const raft = new Adapter(() => connectionTo(rejecting));
+    const { failure } = run('fail on outcome\ncluster of 3\nelect 1', { raft });
+    expect(failure?.message).toContain('n1 was not elected');
+    expect(failure?.why.join()).not.toContain('one leader');
+  },
+);
 
-describe('an event that does not come', () => {
-  test('may have come before its wait, which `check` accepts', () => {
+describe('the report of a missing event', () => {
+  test('suggests `check event` if the event happened before the wait', () => {
     const event = 'event snapshot-installed on 2';
     const { failure } = run(textOf(`${INSTALLED}; eventually ${event} within 9`));
     expect(failure?.why).toEqual([expect.stringContaining(`write \`check ${event}\``)]);
@@ -82,13 +88,16 @@ describe('an event that does not come', () => {
   test.each([
     ['crash 0 1', false],
     ['crash 0; tick until one leader', true],
-  ])('gets no `check` that an older event would satisfy: %s', (lines, cameEarly) => {
-    const why = run(textOf(`${lines}; eventually event elected within 50`)).failure!.why.join();
-    expect(why).not.toContain('`check');
-    expect(why.includes('before this wait')).toBe(cameEarly);
-  });
+  ])(
+    'does not suggest `check event` if an unrelated older event would satisfy it: %s',
+    (lines, cameEarly) => {
+      const why = run(textOf(`${lines}; eventually event elected within 50`)).failure!.why.join();
+      expect(why).not.toContain('`check');
+      expect(why.includes('before this wait')).toBe(cameEarly);
+    },
+  );
 
-  test('is explained by the follower that is stuck, and not by the log that its leader keeps', () => {
+  test('blames the lagging follower, not the leader’s uncompacted log, if no snapshot is installed', () => {
     const can = new Set([...CORE.about.can].filter((name) => name !== 'exact-snapshots'));
     const { failure, notes } = runCase(
       {
@@ -107,7 +116,7 @@ describe('an event that does not come', () => {
   test.each([
     `${LEARNER}; check event learner-caught-up on 3`,
     `${INSTALLED}; check event snapshot-sent on 2`,
-  ])('may have happened on another node: %s', (lines) => {
+  ])('says if the event happened on another node: %s', (lines) => {
     const { failure } = run(textOf(lines));
     expect(failure?.observed).toContain('only at n0');
     expect(failure?.reasons?.[0][0].code).toBe('counted-elsewhere');

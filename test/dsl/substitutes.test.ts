@@ -119,10 +119,13 @@ test.each<[lines: string, note: RegExp, nearest: string]>([
     /only one of the nodes in `\$f`/,
     'let $f = a follower; remove $f',
   ],
-])('`%s` gets a note', (lines, note, nearest) => {
-  expect(substitutesIn(lines)).toEqual([expect.stringMatching(note)]);
-  expect(substitutesIn(nearest)).toEqual([]);
-});
+])(
+  '`%s` gets a note that the run did something other than the line says',
+  (lines, note, nearest) => {
+    expect(substitutesIn(lines)).toEqual([expect.stringMatching(note)]);
+    expect(substitutesIn(nearest)).toEqual([]);
+  },
+);
 
 test('`by index` gets a note if the library uses its lease for every read', () => {
   const read = 'client 1 reads x by index expecting 1';
@@ -133,7 +136,7 @@ test('`by index` gets a note if the library uses its lease for every read', () =
   expect(substitutesIn(`with leaseReads on; ${read}`)).toEqual([]);
 });
 
-test('a note appears once in every edition, and fails a strict run since 1.0', () => {
+test('a lease read that uses no lease gets one note in every edition, and fails a strict run since 1.0', () => {
   for (const edition of ['0.5', '0.9', '1.0']) expect(run(edition, LEASE).notes).toHaveLength(1);
   expect(run('0.9', LEASE, { strict: true }).verdict).toBe('passed');
   expect(run('1.0', LEASE, { strict: true }).failure?.doubt).toBe('substitute');
@@ -144,7 +147,7 @@ describe('a stale read', () => {
   const READ = 'client 1 reads x stale from 2';
   const MISSED = 'isolate 2; client 1 writes x = 2; tick until client 1 is answered';
 
-  slow.test('leaves a dead node only before edition 1.0', () => {
+  slow.test('falls back from a crashed node to another node only before edition 1.0', () => {
     const lines = `crash 2; ${READ} expecting 1`;
     expect(run('1.0', lines).verdict).toBe('failed');
     expect(run('1.0', lines, { plan: true }).verdict).toBe('failed');
@@ -157,25 +160,25 @@ describe('a stale read', () => {
   test.each([
     `drop next client-request; ${READ} expecting 1`,
     `set client.timeout to 5; pause 2; ${READ}; tick 9; resume 2; tick 5; client 1 retries; eventually client 1 got 1`,
-  ])('asks its node again: %s', (lines) => {
+  ])('is retried at the same node: %s', (lines) => {
     expect(substitutesIn(`${MISSED}; ${lines}`)).toEqual([]);
   });
 
-  test('stays at its node in a recorded run too', () => {
+  test('does not fall back to another node in a recorded run of edition 1.0 either', () => {
     const hashIn = (edition: string, plan = true) =>
       run(edition, `crash 2; ${READ}; tick 50`, { plan }).hash;
     expect(hashIn('1.0')).toBe(hashIn('1.0', false));
     expect(hashIn('1.0')).not.toBe(hashIn('0.9'));
   });
 
-  test('of a recorded run is still left out behind an adapter', () => {
+  test('is skipped when a recorded run is replayed behind an adapter', () => {
     const hashOf = (line: string, plan: boolean) =>
       runScenario(`cluster of 3\n${line}\ntick 5`, { adapter: partialAdapter([]), plan }).tests[0]
         .hash;
     expect(hashOf(READ, true)).not.toBe(hashOf(READ, false));
   });
 
-  test('returns the node’s own state in a black box', () => {
+  test('returns the node’s local state behind a black-box adapter', () => {
     const lines = `edition 1.0; cluster of 3; ${WRITTEN.replace('elect 0; ', '')}; ${MISSED}; ${READ} expecting 1`;
     const { passed, report } = runScenario(lines.replaceAll('; ', '\n'), {
       adapter: partialAdapter([]),
@@ -188,13 +191,13 @@ describe('a stale read', () => {
   });
 });
 
-test('`show trace` blames the host for a node that stays out, since edition 1.0', () => {
+test('since edition 1.0, `show trace` says that the host, not the node, keeps a wiped node out', () => {
   const shown = (edition: string) =>
     run(edition, 'wipe 1; restart 1; show trace 1').output[0].text[0];
   expect(shown('1.0')).toContain('is kept out by its host: its disk');
   expect(shown('0.9')).toContain('refuses to serve: its disk');
 });
 
-test('`start 3` in a cluster of three offers `add 3`', () => {
+test('the error for `start 3` in a cluster of three suggests `add 3`', () => {
   expect(parse('cluster of 3\nstart 3').diagnostics[0].hint).toContain('`add 3`');
 });

@@ -25,13 +25,13 @@ function run(text: string, { knownLines = [], isOwn, prepare, ...options }: Opti
   return running.result();
 }
 
-describe('a line that cannot be done', () => {
+describe('in a suite test, a setup line that cannot be carried out', () => {
   test.each([
     STUCK,
     'crash candidates',
     'client 1 sends bar to 1 without redirects\ntick 5',
     'when 0 has bar: crash candidates\nclient bar\ntick 5',
-  ])('leaves out the lines below, and what is still watched: %s', (line) => {
+  ])('skips the rest of the test as inconclusive, including its `never` conditions: %s', (line) => {
     const result = run(
       `${LED}never 0.lastApplied > 9 or 0.data is converged\n${line}\ncheck no leader`,
     );
@@ -40,26 +40,26 @@ describe('a line that cannot be done', () => {
     expect([isInconclusive(result), isOnlyOfSuite(result)]).toEqual([true, true]);
   });
 
-  test('does not hide a stall', () => {
+  test('still lets the final check report a stalled cluster', () => {
     const result = run('cluster of 3\ntick until one leader within 5', { prepare: breakTimers });
     expect(result).toMatchObject({ verdict: 'stalled', failure: { evidence: 'outcome' } });
     expect([isInconclusive(result), isOnlyOfSuite(result)]).toEqual([false, true]);
   });
 
-  test('ends the run with `convention`, as in any other test', () => {
+  test('fails the test under `--fail-on convention`, as it does outside the suite', () => {
     const { unreached, ...result } = run(LED + STUCK, { failOn: 'convention' });
     expect(unreached?.statement).toBe(STUCK);
     expect(result.verdict).toBe('failed');
     expect(result).toEqual(run(LED + STUCK, { isOwn: true }));
   });
 
-  test('ends the run if it is known', () => {
+  test('fails the test at that line if it matches a known bug', () => {
     const knownLines = [{ property: 'statement', rule: STUCK, facts: [], after: [] }];
     expect(run(LED + STUCK, { knownLines }).failure?.statement).toBe(STUCK);
   });
 });
 
-describe('a claim about the status', () => {
+describe('in a suite test, a false check of a node’s role or term', () => {
   test.each(['check 1.state is leader', 'eventually 0.term > 5 within 2', 'never 0.term > 0'])(
     'warns once, and the test goes on: %s',
     (claim) => {
@@ -69,7 +69,7 @@ describe('a claim about the status', () => {
     },
   );
 
-  test('fails with `convention`, and in a test of the user', () => {
+  test('fails under `--fail-on convention`, as it does outside the suite', () => {
     for (const options of [{ failOn: 'convention' }, { isOwn: true }] as const) {
       const result = run(`${LED}check no leader`, options);
       expect(result).toMatchObject({ verdict: 'failed', failure: { evidence: 'convention' } });
@@ -77,13 +77,13 @@ describe('a claim about the status', () => {
     }
   });
 
-  test('leaves later outcomes red, but makes a later claim about logs inconclusive', () => {
+  test('lets a later false check of data fail, but makes a later false check of logs inconclusive', () => {
     expect(run(`${LED}check no leader\ncheck 0.data is bar`).verdict).toBe('failed');
     expect(isInconclusive(run(`${LED}check no leader\ncheck 0 has bar`))).toBe(true);
   });
 });
 
-test('a wait that ends while the cluster still commits only warns', () => {
+test('in a suite test, an `eventually` that times out only warns if the cluster is still committing', () => {
   const wait = 'client a b c d e f g h\neventually all has applied h within 12';
   expect(run(LED + wait)).toMatchObject({
     verdict: 'passed',
@@ -92,7 +92,7 @@ test('a wait that ends while the cluster still commits only warns', () => {
   expect(run(`${LED}crash 1 2\n${wait}`).failure?.evidence).toBe('outcome');
 });
 
-test('a claim about logs fails with `act`, and warns with `outcome`', () => {
+test('in a suite test, a false check of a log fails under `--fail-on act`, and warns under `outcome`', () => {
   expect(run(`${LED}check 0 has bar`).verdict).toBe('failed');
   expect(run(`${LED}check 0 has bar`, { failOn: 'outcome' })).toMatchObject({
     verdict: 'passed',
@@ -122,7 +122,7 @@ test.each([
   ['client 1 reads x from 1 without redirects expecting 5', 'outcome'],
   ['expect error not-leader: client 1 sends bar', 'outcome'],
   [STUCK, undefined],
-])('the evidence of `%s` is %s', (lines, evidence) => {
+])('a failure of `%s` has the `--fail-on` level %s', (lines, evidence) => {
   const { verdict, failure } = run(LED + lines, { isOwn: true });
   expect([verdict, failure?.evidence]).toEqual(['failed', evidence]);
 });

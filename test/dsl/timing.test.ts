@@ -26,7 +26,7 @@ function effectsOf(lines: string): readonly string[] {
     .map(({ tick, node, text }) => `${tick} ${node} ${text}`);
 }
 
-slow.describe('a timed statement has the effect of its long form', () => {
+slow.describe('a statement with a duration or schedule', () => {
   it.each([
     ['crash leader', 'restart 0'],
     ['crash 0 1 with torn tail', 'restart 0 1'],
@@ -46,7 +46,7 @@ slow.describe('a timed statement has the effect of its long form', () => {
     ['disk 1 slow 4', 'disk 1 works'],
     ['disk 1 full', 'disk 1 works'],
     ['clock 0 runs 200%', 'clock 0 runs 100%'],
-  ])('%s for 20', (fault, undo) => {
+  ])('`%s for 20` equals the fault, 20 ticks and its repair', (fault, undo) => {
     expect(effectsOf(`${fault} for 20`)).toEqual(effectsOf(`${fault}; tick 20; ${undo}`));
   });
 
@@ -72,12 +72,12 @@ slow.describe('a timed statement has the effect of its long form', () => {
       'chaos leader dies every 10 ticks; tick 15; chaos leader dies every 999 ticks',
     ],
     ['every 10 ticks: pause 1 for 4; tick 16; calm', 'tick 10; pause 1 for 4'],
-  ])('%s', (timed, long) => {
+  ])('`%s` has the same trace as its steps written out', (timed, long) => {
     expect(effectsOf(timed)).toEqual(effectsOf(long));
   });
 });
 
-describe('a statement that acts later', () => {
+describe('a scheduled or triggered statement', () => {
   it('fails if its tick has passed or never comes', () => {
     expect(traced('tick 9; at tick 5: crash 0').failure?.message).toMatchInlineSnapshot(
       `"tick 5 has already passed: it is tick 9"`,
@@ -89,7 +89,7 @@ describe('a statement that acts later', () => {
     `);
   });
 
-  it('is traced with its own line', () => {
+  it('appears in the trace with the line that scheduled it', () => {
     const { trace = [] } = traced(
       'at tick 2: isolate 1 for 3; crash 2 for 7; tick 9; no convergence',
     );
@@ -101,7 +101,7 @@ describe('a statement that acts later', () => {
     ]);
   });
 
-  it('does the same in copies and recordings', () => {
+  it('gives the same hash in a copy of the run and in its recording', () => {
     const [test] = parse(
       textOf(
         'whenever one leader: isolate leader for 30; every 7 ticks: hold to 1 for 5; lose 20% for 50; tick 150',
@@ -172,7 +172,7 @@ describe('a condition', () => {
     ],
     ['hold to 1; client a; tick 5; deliver with entries', '1 has a', '1 has not a'],
     ['hold to 1 for 5; hold to 2; client a; tick 8', '1 has a', '2 has a'],
-  ])('after %s: %s, but not %s', (lines, truth, falsehood) => {
+  ])('after `%s`, `%s` is true and `%s` is false', (lines, truth, falsehood) => {
     const { failure } = traced(`${lines}; check ${truth}; check ${falsehood}`);
     expect(failure?.statement).toBe(`check ${falsehood}`);
     expect(failure?.observed).not.toBe('');
@@ -192,7 +192,7 @@ it('`show links` names the links that a random run cut', () => {
   );
 });
 
-it.each(Object.keys(CONDITION_HELP))('the example `%s` in help is a condition', (example) => {
+it.each(Object.keys(CONDITION_HELP))('the help’s example `%s` parses as a condition', (example) => {
   expect(parse(`cluster of 5\ncheck ${example}`).diagnostics).toEqual([]);
 });
 

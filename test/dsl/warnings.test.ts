@@ -24,7 +24,7 @@ function marked(lines: string): [statement: string, lines: string] {
 
 const lineIn = (hint = ''): string => /write `(.*?)`/.exec(hint)?.[1] ?? '';
 
-slow.describe('a refused operation', () => {
+slow.describe('a rejected operation', () => {
   it.each(
     sampleOf(
       [
@@ -56,13 +56,19 @@ slow.describe('a refused operation', () => {
       ],
       5,
     ),
-  )('fails with %s, but not in a plan or with the line of its hint: %s', (refusal, text) => {
-    const [statement, lines] = marked(text);
-    const { failure } = run(lines);
-    expect(failure).toMatchObject({ statement, refusal });
-    expect(run(text.replace(/«.*»/, lineIn(failure?.why.at(-1)))).failure?.message).toBeUndefined();
-    if (!statement.startsWith('expect')) expect(run(lines, { plan: true }).verdict).toBe('passed');
-  });
+  )(
+    'fails the test with %s, except in a recorded run or after following the hint: %s',
+    (refusal, text) => {
+      const [statement, lines] = marked(text);
+      const { failure } = run(lines);
+      expect(failure).toMatchObject({ statement, refusal });
+      expect(
+        run(text.replace(/«.*»/, lineIn(failure?.why.at(-1)))).failure?.message,
+      ).toBeUndefined();
+      if (!statement.startsWith('expect'))
+        expect(run(lines, { plan: true }).verdict).toBe('passed');
+    },
+  );
 });
 
 it.each([
@@ -72,11 +78,11 @@ it.each([
   'heal candidates',
   'drop all from candidates',
   'expect error no-change: snapshot 0',
-])('`%s` fails', (statement) => {
+])('`%s` fails the test at its line, because it cannot do what it says', (statement) => {
   expect(run(statement).failure).toMatchObject({ statement });
 });
 
-describe('a doubt', () => {
+describe('a warning about a line that tests nothing', () => {
   slow.it.each(
     sampleOf(
       [
@@ -137,7 +143,7 @@ describe('a doubt', () => {
       ],
       2,
     ),
-  )('of kind %s is found by reruns: %s', (kind, text) => {
+  )('of kind %s is found only by the reruns of a strict run: %s', (kind, text) => {
     const [statement, lines] = marked(text);
     expect(run(lines).doubts).toBeUndefined();
     expect(run(lines, { strict: true })).toMatchObject({

@@ -17,22 +17,25 @@ import { fixed } from './wordings.ts';
 /** Each file defines `greet` in its own way. */
 const FILES = { read: (path: string): string => `define greet\nclient 1 sends "${path}"\nend` };
 
-describe('a family of wordings', () => {
-  it.each(sampleOf(FAMILIES, 12, 'long'))('$meaning', (family) => {
-    const scenarios = scenariosOf(family);
-    const acceptedIn = (words: string): string[] =>
-      scenarios.filter((scenario) => !isRefused(scenario, words));
-    for (const words of family.accepted) expectMeaning(family, words, scenarios);
-    for (const words of family.refused) expect(acceptedIn(words), words).toEqual([]);
-    for (const words of family.partlyRefused) {
-      const accepted = acceptedIn(words);
-      expect(accepted, words).not.toEqual(scenarios);
-      expectMeaning(family, words, accepted);
-    }
-  });
+describe('alternative wordings of a statement', () => {
+  it.each(sampleOf(FAMILIES, 12, 'long'))(
+    'have the same meaning, or are rejected with a fix: $meaning',
+    (family) => {
+      const scenarios = scenariosOf(family);
+      const acceptedIn = (words: string): string[] =>
+        scenarios.filter((scenario) => !isRefused(scenario, words));
+      for (const words of family.accepted) expectMeaning(family, words, scenarios);
+      for (const words of family.refused) expect(acceptedIn(words), words).toEqual([]);
+      for (const words of family.partlyRefused) {
+        const accepted = acceptedIn(words);
+        expect(accepted, words).not.toEqual(scenarios);
+        expectMeaning(family, words, accepted);
+      }
+    },
+  );
 });
 
-it('every pattern is in a family', () => {
+it('every wording pattern of the parser has an example in fixtures/wordings/meanings', () => {
   const used = new Set<string>();
   const visit = (phrase: string, { notation, parts }: Reading): void => {
     if (notation !== undefined) used.add(`${phrase}: ${notation}`);

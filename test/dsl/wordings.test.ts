@@ -25,13 +25,13 @@ function passes(text: string): void {
   expect([verdict, failure?.statement]).toEqual(['passed', undefined]);
 }
 
-describe('a line in other words', () => {
+describe('an alternative wording of a statement', () => {
   it.each(
     sampleOf(
       WORDINGS.filter(({ runs }) => runs),
       20,
     ),
-  )('$line', ({ line, meant }) => {
+  )('is formatted to the canonical syntax: $line', ({ line, meant }) => {
     expect([below(formatted(`${ABOVE}${line}`))]).toEqual(meant);
   });
 
@@ -40,7 +40,7 @@ describe('a line in other words', () => {
       WORDINGS.filter(({ runs }) => !runs),
       20,
     ),
-  )('$line ?', ({ line, meant }) => {
+  )('is rejected with valid fixes if it is unclear: $line', ({ line, meant }) => {
     const text = `${ABOVE}${line}`;
     const [{ fixes = [] }, ...more] = parse(text).diagnostics;
     expect(more).toEqual([]);
@@ -58,7 +58,7 @@ describe('a line in other words', () => {
     expect(span).toMatchObject({ line: 2, column: 11, endColumn: 12 });
   });
 
-  it('never takes the place of a definition or of a valid line', () => {
+  it('never overrides a user’s definition or a line in canonical syntax', () => {
     const own = 'define kill $node; pause $node; end; define elect $node; end; cluster of 3';
     passes(`${own}; kill 0; check one node is paused`);
     expect(problems(lines(`${own}; kill the leader`))).toHaveLength(1);
@@ -68,7 +68,7 @@ describe('a line in other words', () => {
     expect(runTest(tests[0]).verdict).toBe('passed');
   });
 
-  it('names only phrases that exist', () => {
+  it('refers in its pattern only to phrases that the grammar defines', () => {
     const phrases = allPhrases();
     const leaves = [...phrases.values()]
       .flatMap(({ groups = [] }) => groups.flat())
@@ -79,14 +79,14 @@ describe('a line in other words', () => {
   });
 });
 
-describe('one mistake gets one error', () => {
+describe('a file with one mistake', () => {
   it.each([
     'cluster of 3; ad 3; crash 3',
     'cluster of 3; add 3 if you can; crash 3',
     'test "a"; clustr of 3; tick',
     'test "a"; cluster of many; crash 4',
     'cluster of 3; repeat often; tick; end',
-  ])('%s', (text) => expect(problems(lines(text))).toHaveLength(1));
+  ])('gets exactly one error: %s', (text) => expect(problems(lines(text))).toHaveLength(1));
 
   it.each([
     'tick',
@@ -94,20 +94,20 @@ describe('one mistake gets one error', () => {
     'cluster of 5; tick; test "b"; crash 4',
     'cluster of 3; repeat 2 times:;   tick; crash 0',
     'cluster of 3; tick; end',
-  ])('and its fix mends the file: %s', (text) => {
+  ])('gets one suggested fix, which makes it valid: %s', (text) => {
     const fixes = parse(lines(text)).diagnostics.flatMap(({ fixes = [] }) => fixes);
     expect(fixes).toHaveLength(1);
     expect(problems(fixed(lines(text), fixes))).toEqual([]);
   });
 });
 
-it('a seed can be the first line inside its test', () => {
+it('`seed` also works right below `cluster of`, and the formatter moves it above', () => {
   const text = lines('cluster of 3; seed 7; tick; ');
   expect(run(text).seed).toBe('7');
   expect(formatted(text)).toBe(lines('seed 7; cluster of 3; tick; '));
 });
 
-describe('words for nodes', () => {
+describe('node selectors', () => {
   it.each([
     'crash a follower; check crashed in {1} and 4 nodes',
     'isolate a follower; isolate a follower; check 0 -> {1 2} is cut and 0 -> 3 is not cut',
@@ -116,9 +116,9 @@ describe('words for nodes', () => {
     'isolate leader; check not old-leader in all; wait for a new leader; check old-leader in {0} and leader is not 0',
     'crash leader; wait for a new leader; isolate leader; check leader hears no quorum; wait for a new leader',
     'check stateMachine.x is nothing; client 1 writes x = 1; eventually all.stateMachine.x is not nothing; check all.stateMachine.x is 1',
-  ])('%s', (text) => passes(`${LED}; ${text}`));
+  ])('select the intended nodes: %s', (text) => passes(`${LED}; ${text}`));
 
-  it('`follower` is all of them with a warning, and one in edition 0.6', () => {
+  it('`follower` selects all followers with a warning, but only one in edition 0.6', () => {
     const { tests, diagnostics } = parse(lines(`${LED}; crash follower; check 1 node`));
     expect(diagnostics.map(({ fixes }) => fixes?.map(({ text }) => text))).toEqual([
       ['a follower', 'followers'],
@@ -127,22 +127,24 @@ describe('words for nodes', () => {
     passes(`edition 0.6; ${LED}; crash follower; check 4 nodes; check not follower in {2}`);
   });
 
-  it('`2 followers` are n2 and all followers, with a warning', () => {
+  it('`crash 2 followers` gets a suggested fix that crashes two of the followers', () => {
     const text = lines(`${LED}; crash 2 followers`);
     const [{ fixes = [] }] = parse(text).diagnostics;
     passes(`${fixed(text, fixes.slice(0, 1))}; check 3 nodes`);
   });
 });
 
-describe('let', () => {
+describe('the statement `let`', () => {
   it.each([
     'let old = leader; let t = leader.term; crash old; wait for a new leader; check leader is not old and leader.term > t; restart old; eventually old.term > t',
     'let $rest = followers; let $log = 0.log; let $x = stateMachine.x; crash $rest; check 1 node and 0.log is $log and stateMachine.x is $x',
     'client 1 writes x = 5; tick 9; let v = stateMachine.x; client 1 writes x = 6; eventually x is not v; check x is 6',
     'repeat 2 times; let $one = a follower; crash $one; end; check {1 2}.state is down and $one in {2}',
-  ])('%s', (text) => passes(`${LED}; ${text}`));
+  ])('keeps the value or the nodes from the moment it ran: %s', (text) =>
+    passes(`${LED}; ${text}`),
+  );
 
-  it('needs one value, and comes before its uses, outside definitions', () => {
+  it('is an error with several values, after the variable’s use, or inside a definition', () => {
     expect(run(lines(`${LED}; let $s = all.state`)).failure?.message).toMatchInlineSnapshot(
       `"this needs one value, but state is leader at n0, follower at n1, n2, n3 and n4"`,
     );
@@ -151,7 +153,7 @@ describe('let', () => {
   });
 });
 
-it('a granted vote is an event, and a refused one is not', () => {
+it('`event vote-granted` fires for a granted vote, and not for a rejected one', () => {
   passes(
     'cluster of 3; isolate 2; campaign 0; eventually event vote-granted on 1; check not event vote-granted on {0 2}',
   );
@@ -160,7 +162,7 @@ it('a granted vote is an event, and a refused one is not', () => {
   );
 });
 
-slow.describe('any mix of words', () => {
+slow.describe('a line spliced at random from known lines', () => {
   const known = [...WORDINGS.map(({ line }) => line), ...RUNNING_LINES].map((one) =>
     one.split(' '),
   );
@@ -183,7 +185,7 @@ slow.describe('any mix of words', () => {
     return [printStatements(statements), diagnostics.map(({ code }) => code)];
   };
 
-  it('is formatted with its meaning, once and for all, or gets fixes that can be read', () => {
+  it('is formatted idempotently with the same meaning, or gets only fixes that parse', () => {
     fc.assert(
       fc.property(line, (one) => {
         const text = `${ABOVE}${one}\n`;

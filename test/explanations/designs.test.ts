@@ -23,7 +23,7 @@ function failureOf(lines: string, raft?: RaftFactory) {
 }
 
 test.each(['1.config is {0 1 2 3}', '4 not in 1.config'])(
-  'an entry that counts only once it is applied explains %s',
+  'a failed `check %s` is explained by a configuration entry that is not applied yet',
   (condition) => {
     const lines = `cluster of 5; ${ELECT}; partition 0 1 | 2 3 4; remove 4; tick 5; check ${condition}`;
     const { codes, table } = failureOf(lines, design('members-on-apply'));
@@ -50,7 +50,7 @@ test('a library that keeps more of its log than it was told to is not advised to
   ]);
 });
 
-test('a transfer that was given up has not succeeded', () => {
+test('the explanation says that an accepted leadership transfer was later abandoned', () => {
   const { why } = failureOf(
     `${LED}; crash 2; allow error timed-out: transfer leadership to 2; tick 30; check 0.config is {0}`,
   );
@@ -59,7 +59,7 @@ test('a transfer that was given up has not succeeded', () => {
   );
 });
 
-describe('the table of nodes', () => {
+describe('the table of nodes in a failure report', () => {
   test('shows each configuration and its entry after a change, also of a node that is down', () => {
     const lines = `${LED}; isolate 2; reconfigure to {0 2 3}; tick until 1.oldConfig is {0 1 2}`;
     expect(failureOf(`${lines}; crash 0; check one leader`).table).toMatchInlineSnapshot(`
@@ -71,7 +71,7 @@ describe('the table of nodes', () => {
     `);
   });
 
-  test('shows configurations without a change only if the line is about them', () => {
+  test('omits unchanged configurations unless the failed check is about them', () => {
     const titles = (check: string) => failureOf(`${LED}; ${check}`).table.split('\n')[0];
     expect(titles('check 0.config is {0}')).toMatch(/ configuration$/);
     expect(titles('check no leader')).not.toContain('configuration');
@@ -83,6 +83,9 @@ test.each([
   ['n1 answers probe.1: done', 'n1 answers the final check’s write: done'],
   ['n1 answers operator2048.1: done', 'n1 answers the final check’s write: done'],
   ['n1 answers operator2.1: done', 'n1 answers operator2.1: done'],
-])('requests of the final check have plain names: %s', (inTrace, inReports) => {
-  expect(inFieldTerms(inTrace)).toBe(inReports);
-});
+])(
+  'reports replace the final check’s internal request ids with plain words: %s',
+  (inTrace, inReports) => {
+    expect(inFieldTerms(inTrace)).toBe(inReports);
+  },
+);

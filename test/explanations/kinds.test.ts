@@ -24,8 +24,8 @@ const LED = 'campaign 0; settle; tick 3';
 describe.each([
   ['directly', () => undefined],
   ['through an adapter', coreAdapter],
-])('%s', (_, raft) => {
-  test('votes that have arrived are counted', () => {
+])('the explanation of a failure on the built-in Raft, run %s,', (_, raft) => {
+  test('counts the pre-votes that each pre-candidate has received', () => {
     expect(why(`cluster of 5; ${LED}; crash 0 1 2; tick 60; settle; check one leader`, raft()))
       .toMatchInlineSnapshot(`
       "only 2 of 5 voters are running, but 3 are needed; n0 has been down since tick 3 (crashed by the scenario); n1 has been down since tick 3 (crashed by the scenario); n2 has been down since tick 3 (crashed by the scenario)
@@ -34,7 +34,7 @@ describe.each([
     `);
   });
 
-  test('a rule about entries is not blamed for an election, but a voter that does not know of its vote is', () => {
+  test('blames a missing leader on a voter that is unaware of its promotion, not on dropped AppendEntries', () => {
     const text = why(
       `cluster of 2 with 1 learners, joint off; ${LED}; drop all append-request with entries to 2; allow error timed-out: promote 2; tick 40; crash 0; tick 1; check one leader`,
       raft(),
@@ -48,7 +48,7 @@ describe.each([
     expect(later).not.toContain('rule');
   });
 
-  test('an election in the same tick is not overlooked', () => {
+  test('names both elections if two leaders were elected in one tick', () => {
     const text = why(
       'cluster of 3 with preVote off, checkQuorum off; never 2 leaders; campaign 0; settle; isolate 0; campaign 1; settle',
       raft(),
@@ -59,7 +59,7 @@ describe.each([
     `);
   });
 
-  test('a write that one node lacks is still a write', () => {
+  test('acknowledges a write that the checked node has not received', () => {
     const text = why(
       `cluster of 5; ${LED}; partition 0 1 | 2 3 4; elect 2; client 1 writes x = 1; tick 100; check 0.stateMachine.x is 1`,
       raft(),
@@ -67,7 +67,7 @@ describe.each([
     expect(text).toMatchSnapshot();
   });
 
-  test('what is in a snapshot has still happened', () => {
+  test('acknowledges a write that was compacted into a snapshot', () => {
     const text = why(
       `cluster of 1; ${LED}; client 1 writes x = 1; tick 9; compact 0 to 2; check 0.stateMachine.x is 2 or 0.lastIndex is 9 or 0 has "x = 1"`,
       raft(),
@@ -80,16 +80,19 @@ describe.each([
   });
 });
 
-slow.test('a follower that lost what it had acknowledged does not just lag', () => {
-  const text = why(
-    `cluster of 3 with unsafe rejoin; ${LED}; client a b c; tick until all has committed c; wipe 2; restart 2`,
-  );
-  expect(text).toMatchInlineSnapshot(
-    `"n2 has entries up to 0 and commitIndex 0, and the leader n0 has 5 and 5; n2 has lost entries, after it acknowledged those up to 4 to n0; the leader does not send them again, and goes on from entry 5"`,
-  );
-});
+slow.test(
+  'the explanation says that a wiped follower lost acknowledged entries, not merely that it lags',
+  () => {
+    const text = why(
+      `cluster of 3 with unsafe rejoin; ${LED}; client a b c; tick until all has committed c; wipe 2; restart 2`,
+    );
+    expect(text).toMatchInlineSnapshot(
+      `"n2 has entries up to 0 and commitIndex 0, and the leader n0 has 5 and 5; n2 has lost entries, after it acknowledged those up to 4 to n0; the leader does not send them again, and goes on from entry 5"`,
+    );
+  },
+);
 
-test('a vote that waits for its write is not refused', () => {
+test('a vote that is not yet durable is explained as waiting for the disk, not as rejected', () => {
   const blocking = new Adapter(() => connectionTo(() => createDesign('blocking')));
   const { failure } = failed(
     'cluster of 3 with preVote off\nset disk.latency to 3..3\ncampaign 0\ntick until 1.term is 1\ncheck one leader',
@@ -101,7 +104,7 @@ test('a vote that waits for its write is not refused', () => {
   expect(failure.events.filter(({ kind }) => kind === 'refuse')).toEqual([]);
 });
 
-test('a trace has no hints, sizes or reasons that an adapter does not give', () => {
+test('a trace behind an adapter omits the internal details that only the built-in Raft reports', () => {
   const text =
     `cluster of 3; ${LED}; isolate 2; client a b; tick 12; compact 0 to 3; heal; tick 30; isolate leader; tick 40; check 0.term is 99`.replaceAll(
       '; ',
@@ -120,7 +123,7 @@ test('a trace has no hints, sizes or reasons that an adapter does not give', () 
 });
 
 slow.test(
-  'the replay of a ticket has steps and a cause, in the lines of a file that it saves',
+  '`replay` of a replay id reports a timeline and a cause, whose line numbers match the saved file',
   async () => {
     const folder = folderWith({});
     const ticket = ticketOf('0.5.0', { seed: '1.2', profile: 'network', overrides: { ticks: 40 } });

@@ -50,7 +50,7 @@ const heartbeatsOnly = sendsToN2(({ from, to, id }) => ({
   leaderCommit: 0,
 }));
 
-describe('a member that stays behind', () => {
+describe('the explanation of a lagging follower', () => {
   it.each<[string, string, Bug, string[]]>([
     ['gets no snapshot', `${MISSED}; compact 0`, heartbeatsOnly, ['dropped', 'withholds']],
     ['gets no entries', MISSED, heartbeatsOnly, ['withholds']],
@@ -73,13 +73,13 @@ describe('a member that stays behind', () => {
       missends('append-request', { leaderCommit: 1 }),
       ['told-commit'],
     ],
-  ])('%s', (_name, given, bug, codes) => {
+  ])('says that the follower %s', (_name, given, bug, codes) => {
     const result = failureOf({ given, lines: 'heal; eventually 2 has applied a within 40', bug });
     expect(codesOf(result)).toEqual(expect.arrayContaining(codes));
     expect(result.failure?.why.at(-1)).toMatchSnapshot();
   });
 
-  it('is named even if its leader has forgotten it', () => {
+  it('names the follower even if the leader no longer replicates to it', () => {
     const bug = afterEachCall((node) => Object.assign(leaderIn(node) ?? {}, { targets: [1] }));
     const result = runCase({ given: MISSED, lines: 'heal; tick 30', bug });
     expect([result.verdict, codesOf(result)]).toEqual([
@@ -88,14 +88,14 @@ describe('a member that stays behind', () => {
     ]);
   });
 
-  it('gets no cause while its messages are merely under way', () => {
+  it('blames neither node while messages are merely in flight', () => {
     const given = `${LED}; client 1 sends a to 0; tick until 0 has applied a`;
     const codes = codesOf(failureOf({ given, lines: 'check 2 has applied a' }));
     expect(new Set(codes)).toEqual(new Set(['in-logs', 'behind', 'waiting']));
   });
 });
 
-it('followers that never campaign are named first', () => {
+it('the explanation of a missing leader starts with the followers that never campaign', () => {
   const bug = { tick: () => undefined };
   const { failure } = failureOf({
     given: 'cluster of 2',
@@ -108,7 +108,7 @@ it('followers that never campaign are named first', () => {
   ]);
 });
 
-it('a follower that caught up from the log is told apart from one that lacks a snapshot', () => {
+it('a failed check for a received snapshot explains that the follower caught up from the log', () => {
   const lines = (verb: string): string =>
     `crash 2; client b; tick 9; ${verb} 0; restart 2; tick 20; check 2 received a snapshot`;
   const [kept, dropped] = ['snapshot', 'compact'].map((verb) =>
@@ -118,7 +118,7 @@ it('a follower that caught up from the log is told apart from one that lacks a s
   expect(kept.failure?.why).toMatchSnapshot();
 });
 
-it('a removed leader that campaigns again was restarted by its host', () => {
+it('a removed leader’s new campaign is explained by the host’s restart in edition 0.6, and is gone in 0.7', () => {
   const lines = 'cluster of 3\nelect 2\nremove 2\ntick until 2.state is down\nisolate 2\ntick 60';
   const text = `${lines}\ncheck 2.state is follower`;
   const [old, newest] = (['0.6', '0.7'] as const).map((edition) =>

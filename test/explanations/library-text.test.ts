@@ -22,7 +22,7 @@ function failureWith(words: object) {
   ).failure;
 }
 
-test('a report has log lines beside its steps, and the last view of each running node', () => {
+test('a report shows the library’s log lines, and each running node’s last description of its state', () => {
   const failure = failureWith({ log: ['got it'], view: 'all well' });
   const report = failureSections(failure, { columns: 100 }).flat().join('\n');
   expect(report).toMatchSnapshot();
@@ -34,7 +34,7 @@ test('a report has log lines beside its steps, and the last view of each running
   expect(talking).toEqual(silent);
 });
 
-test('a line controls neither a terminal nor a CI system, and survives a trace file', () => {
+test('a library’s log line has terminal escapes and CI commands neutralized, and round-trips through a trace file', () => {
   const { events } = failureWith({ log: ['\u001b[31mred\n::error::X ##[error]\u001b]0;\u202e'] });
   const line = events.find(({ said }) => said === 'log')!;
   expect(line.text).toBe('red ∷error∷X #·[error]·]0;·');
@@ -48,7 +48,7 @@ test('the trace of a library matches the schema', () => {
   }
 });
 
-test('a flood is cut, and the trace says what to do', () => {
+test('excessive log output is truncated, and the trace advises a lower log level', () => {
   const long = 'x'.repeat(2_000);
   const { events } = failureWith({ log: Array<string>(100).fill(long), view: long });
   const said = events.filter((event) => event.said !== undefined);

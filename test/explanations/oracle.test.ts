@@ -20,7 +20,7 @@ slow.test.each([
     sweep(15, 2),
     new Adapter(() => connectionTo(() => createDesign('blocking'))),
   ],
-])('no sentence is false with %s', (_, runs, raft) => {
+])('no sentence of a failure’s explanation contradicts the trace, with %s', (_, runs, raft) => {
   for (let number = 0; number < runs; number++) {
     const judged = judge(failed(failingText(number), raft));
     expect(
@@ -42,7 +42,7 @@ test.each([
   'no key has been written at n3 yet',
   'n3 has been cut off from n4 since tick 20',
   'n3 is reachable and only needs to catch up',
-])('the oracle notices that this is false: %s', (sentence) => {
+])('the checker of explanations rejects the false reason "%s"', (sentence) => {
   expect(judgeReason(failed(MINORITY).witness, [sentence])[0].verdict).toBe('false');
 });
 
@@ -52,17 +52,17 @@ test.each([
   'n3 sends a message of term 1, which is not on its disk',
   'n3 neither answers nor refuses the read c1.1, which it received in tick 5',
   'n3 does something new in tick 5',
-])('the oracle notices that this violation is false: %s', (message) => {
+])('the checker of explanations rejects the false violation "%s"', (message) => {
   const [{ verdict }] = judgeViolation(failed(MINORITY).witness, { message, observed: '' });
   expect(verdict).toBe('false');
 });
 
-test('the oracle notices a timer that a library does not show', () => {
+test('the checker of explanations rejects a claim about a timer that the library does not report', () => {
   const { witness } = failed(MINORITY, javascript());
   expect(judgeReason(witness, ['its election timer is at 0 of 10'])[0].verdict).toBe('false');
 });
 
-test('the oracle notices each count, term and tick that is off by one', () => {
+test('the checker of explanations rejects each count, term and tick that is off by one', () => {
   const { failure, witness } = failed(MINORITY);
   const wrong = (text: string, pattern: RegExp): string[] =>
     [...text.matchAll(pattern)].map(

@@ -46,8 +46,8 @@ slow.test('the headline of a condition has only the parts that fail', () => {
   expect(shortFormOf(failure).headline).toBe('Unexpected: n0.term is 1');
 });
 
-describe('a cause', () => {
-  test('names the lines that must go with it, and marks none of them alone', () => {
+describe('the reported cause of a failure', () => {
+  test('names a line together with the lines that depend on it, not as removable alone', () => {
     const failure = failureOf(
       'cluster of 3; elect 0; isolate 0; tick until 0.state is not leader within 50; check one leader',
     );
@@ -64,12 +64,12 @@ describe('a cause', () => {
     expect(shortFormOf(failure).needs).toEqual(['NOOP  off']);
   });
 
-  test('is left out if no change helps', () => {
+  test('blames nothing if no edit makes the test pass', () => {
     const { cause } = failureOf('cluster of 1; check 0.term is 9');
     expect([cause?.blame, cause?.sentence]).toEqual([undefined, cause?.symptom]);
   });
 
-  test('does not clear the faults if the test fails in another way without them', () => {
+  test('calls the faults irrelevant only if the test fails in the same way without them', () => {
     const blameOf = (lines: string): unknown =>
       failureOf(lines, { raft: oddLibrary('hides-vote', { protocol: 3, failOn: 'convention' }) })
         .cause?.blame;
@@ -88,13 +88,16 @@ test.each([
     'plan; cluster of 1 with setting fast 1; tick',
     'passes, but skips what it does not support',
   ],
-])('after a panic at %s in `%s`, the built-in Raft %s', (call, lines, does) => {
-  const failure = failureOf(`edition 0.6; ${lines}`, { raft: panicsAt(call) });
-  expect(shortFormOf(failure)).toMatchObject({
-    headline: 'Panic: removed all voters',
-    comparison: `the built-in Raft ${does}`,
-  });
-});
+])(
+  'after a library’s panic at %s in `%s`, the report says that the built-in Raft %s',
+  (call, lines, does) => {
+    const failure = failureOf(`edition 0.6; ${lines}`, { raft: panicsAt(call) });
+    expect(shortFormOf(failure)).toMatchObject({
+      headline: 'Panic: removed all voters',
+      comparison: `the built-in Raft ${does}`,
+    });
+  },
+);
 
 test.each([
   [
@@ -106,7 +109,7 @@ test.each([
     'log.py:9, main.py:2 (--verbose shows all 4 lines)',
   ],
   ['starting\nout of memory\n', 'out of memory (--verbose shows all 2 lines)'],
-])('a stack takes one line: %#', (stack, line) => {
+])('a stack trace is summarized in one line: %#', (stack, line) => {
   expect(stackLine(stack)).toBe(line);
 });
 
@@ -141,7 +144,7 @@ test.each([
     'when the final check tries new reads, n0 neither answers nor rejects the read c1.1',
     'when new reads are tried in a copy of the world, n0 neither answers nor refuses the read c1.1',
   ],
-])('the signature of "%s" is that of 0.6', (now, then) => {
+])('the reworded message "%s" keeps its bug signature from release 0.6', (now, then) => {
   const numbered = then.replace(/\{[\d ]*\}/g, '{N}').replace(/\d+/g, 'N');
   expect(signatureOf('p', now)).toBe(`p: ${numbered}`);
 });
@@ -150,7 +153,7 @@ long.describe('with a planted bug', () => {
   const planted = async (id: string, text: string, options?: RunOptions): Promise<Failure> =>
     runText(await plantBug(loadBug(join(BUGS, id))), text.replaceAll('; ', '\n'), options).failure!;
 
-  test('a leader that has stepped down is not said to be in contact', async () => {
+  test('the report of a needless new term does not cite contact with a leader that has stepped down', async () => {
     const { message } = await planted(
       'prevote-has-side-effects',
       'cluster of 3; elect 0; tick until all follow 0; clock 0 runs 400%; cut {1 2} -> 0; tick until 0.state is not leader; crash 1 2; restart 1 2; eventually leader in {1 2} within 20 timeouts',
@@ -158,7 +161,7 @@ long.describe('with a planted bug', () => {
     expect(message).toMatch(/^n\d enters term 2 without any campaign for it$/);
   });
 
-  test('a stale read names both answers', async () => {
+  test('the report of a stale read names the acknowledged write and the stale response', async () => {
     const id = 'lease-without-checkquorum';
     const failure = await planted(id, cleanTwin(scenarioOf(id)), { failOn: 'outcome' });
     expect(shortFormOf(failure)).toMatchInlineSnapshot(`
@@ -173,7 +176,7 @@ long.describe('with a planted bug', () => {
     `);
   });
 
-  test('a read of the final check is among the steps', async () => {
+  test('the timeline includes the final check’s read if that read caused the violation', async () => {
     const failure = await planted('read-quorum-off-by-one', 'cluster of 3; elect 0; tick 10');
     expect(failure).toMatchObject({ inFinalCheck: true, finding: { rule: 'read-without-quorum' } });
     expect(stepsOf(failure).at(-1)?.text).toMatch(/^n0 receives the final check’s read, sent in/);

@@ -43,22 +43,28 @@ function plansOf(raft: Adapter, edition: EditionName): string[] {
   });
 }
 
-slow.test('an earlier edition draws no added fault, and the named edition does', () => {
-  const [before, unlisted, listed] = [{}, GAINS, ADDED].map(adapterWith);
-  const text = (edition: string) =>
-    `edition ${edition}\ncluster of 3\nrun random 200 ticks with ${KINDS}\n`;
-  expect(hashOf(unlisted, text('0.8'))).not.toBe(hashOf(before, text('0.8')));
-  expect(hashOf(listed, text('0.8'))).toBe(hashOf(before, text('0.8')));
-  expect(hashOf(listed, text('0.9'))).toBe(hashOf(unlisted, text('0.9')));
-});
+slow.test(
+  'random runs inject a fault that an adapter lists in `added` only from the listed edition on',
+  () => {
+    const [before, unlisted, listed] = [{}, GAINS, ADDED].map(adapterWith);
+    const text = (edition: string) =>
+      `edition ${edition}\ncluster of 3\nrun random 200 ticks with ${KINDS}\n`;
+    expect(hashOf(unlisted, text('0.8'))).not.toBe(hashOf(before, text('0.8')));
+    expect(hashOf(listed, text('0.8'))).toBe(hashOf(before, text('0.8')));
+    expect(hashOf(listed, text('0.9'))).toBe(hashOf(unlisted, text('0.9')));
+  },
+);
 
-slow.test('an earlier edition draws no added setting, and the named edition does', () => {
-  expect(plansOf(adapterWith(GAINS), '0.7').join()).toContain('setting kept');
-  expect(plansOf(adapterWith(ADDED), '0.7')).toEqual(plansOf(adapterWith({}), '0.7'));
-  expect(plansOf(adapterWith(ADDED), '0.9').join()).toContain('setting kept');
-});
+slow.test(
+  'random runs vary a setting that an adapter lists in `added` only from the listed edition on',
+  () => {
+    expect(plansOf(adapterWith(GAINS), '0.7').join()).toContain('setting kept');
+    expect(plansOf(adapterWith(ADDED), '0.7')).toEqual(plansOf(adapterWith({}), '0.7'));
+    expect(plansOf(adapterWith(ADDED), '0.9').join()).toContain('setting kept');
+  },
+);
 
-test('a written scenario of an earlier edition uses what was added', () => {
+test('a written scenario can use what an adapter lists in `added`, even in an earlier edition', () => {
   const text = 'edition 0.7\ncluster of 3 with setting kept 2\nshut down 0 cleanly\n';
   const [scenario] = parseFile('a.raft', text).tests;
   expect(runTest(scenario, { raft: adapterWith(ADDED) }).verdict).toBe('passed');
@@ -69,6 +75,6 @@ test.each([
   [{ added: [{ name: 'shutdown', edition: '0.9' }] }, '"shutdown" in `added`'],
   [{ added: [{ name: 'campaign', edition: '0.9' }] }, '"campaign" in `added`'],
   [{ ...GAINS, added: [{ name: 'kept', edition: 'new' }] }, 'in edition "new"'],
-])('a wrong list is an error of the adapter: %#', (hello, message) => {
+])('an invalid `added` list in `hello` is an adapter error: %#', (hello, message) => {
   expect(() => adapterWith(hello)).toThrow(message);
 });

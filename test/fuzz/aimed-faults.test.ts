@@ -27,14 +27,14 @@ function finish(run: TestRun): readonly string[] {
   return printStatements(run.recording.statements);
 }
 
-describe('the events that the host sees', () => {
+describe('events that can trigger faults, such as `elected` and `log-truncated`,', () => {
   const lines = [
     ...['elect 0', 'tick 5', 'isolate 0', 'client 1 sends lost to 0 without redirects', 'tick 2'],
     ...['elect 1', 'heal', 'tick 10', 'crash 2', 'client a b', 'tick 15', 'compact 1', 'restart 2'],
     ...['tick 20', 'client 2 reads x from 1', 'tick 5', 'transfer leadership to 0', 'tick 10'],
   ];
 
-  it('happen on the nodes that take these steps, with and without a trace', () => {
+  it('are counted on the right nodes, with and without a trace', () => {
     const places = [false, true].map((trace) => {
       const run = new TestRun(testOf('edition 0.9', 'plan', 'cluster of 3', ...lines), { trace });
       finish(run);
@@ -60,10 +60,10 @@ describe('the events that the host sees', () => {
   });
 });
 
-slow.describe('aimed faults', () => {
+slow.describe('random faults that are triggered by events', () => {
   const SEEDS = [1, 2, 3, 4];
 
-  it('are recorded as `when` lines that repeat the run', () => {
+  it('are recorded as `when event` lines that replay with the same hash', () => {
     const events = SEEDS.flatMap((seed) => {
       const run = start('aimed-faults, crossed-operations', 400, seed);
       const lines = finish(run);
@@ -74,7 +74,7 @@ slow.describe('aimed faults', () => {
     expect(events).toEqual(expect.arrayContaining(['log-truncated', 'snapshot-sent', 'elected']));
   });
 
-  it('go on alike in a copy that is made during a wait', () => {
+  it('continue identically in a copy of the run that is made while they wait', () => {
     const run = start('aimed-faults', 300, 1);
     const copies = [30, 7, 31, 13].map((ticks) => (run.advance(ticks), run.copy()));
     const lines = finish(run);
@@ -82,8 +82,8 @@ slow.describe('aimed faults', () => {
   });
 });
 
-slow.describe('overdue messages', () => {
-  it('arrive more than two timeouts after later ones on their link', () => {
+slow.describe('the random fault `overdue-messages`', () => {
+  it('delivers a message more than two timeouts after a later one on the same link', () => {
     const run = start('overdue-messages', 1_500, 1);
     const { world } = run.scope;
     const arrivals: { packet: Packet; tick: number }[] = [];
@@ -101,7 +101,7 @@ slow.describe('overdue messages', () => {
   });
 });
 
-describe('an interrupted election', () => {
+describe('the random fault `interrupted-elections`', () => {
   it('leaves a candidate behind while a later term has a leader', () => {
     const run = start('interrupted-elections', 600, 1);
     const { world } = run.scope;
@@ -118,14 +118,14 @@ describe('an interrupted election', () => {
   });
 });
 
-describe('a silent follower', () => {
-  it('is asked twice to take over, before it is back', () => {
+describe('the random fault `silent-followers`', () => {
+  it('requests two leadership transfers to the same unresponsive follower', () => {
     const lines = finish(start('silent-followers', 1_000, 1)).join('\n');
     expect(lines).toMatch(/^tick 50\n(transfer leadership to \d)\ntick 12\n\1$/m);
   });
 });
 
-describe('a long backlog', () => {
+describe('the random fault `long-backlogs`', () => {
   it('leaves a node more than 256 entries behind', () => {
     const run = start('long-backlogs', 100, 1);
     const { nodes } = run.scope.world;

@@ -22,24 +22,27 @@ function run(text: string, record = false): TestRun {
   return running;
 }
 
-long.test('continues while new situations occur, and becomes a plan with the same hash', () => {
-  const first = run(TEXT, true);
-  const result = first.result();
-  expect(result.verdict).toBe('passed');
-  expect(result.ticks).toBeGreaterThan(2_000);
-  expect(result.ticks).toBeLessThan(21_000);
-  const reached = Object.values(result.coverage?.situations ?? {}).filter((count) => count > 0);
-  expect(reached.length).toBeGreaterThan(20);
-  // The note is written before the cluster converges, which may add one more situation.
-  const ending = ` of ${SITUATIONS.length} coverage points reached`;
-  const [noted = ''] = result.notes.filter((note) => note.endsWith(ending));
-  expect(parseInt(noted, 10)).toBeGreaterThan(20);
-  expect(parseInt(noted, 10)).toBeLessThanOrEqual(reached.length);
-  const plan = recordingText(testIn(TEXT), first.recording);
-  expect(run(plan).result().hash).toBe(result.hash);
-});
+long.test(
+  '`run random until covered` runs while it reaches new coverage points, and replays with the same hash',
+  () => {
+    const first = run(TEXT, true);
+    const result = first.result();
+    expect(result.verdict).toBe('passed');
+    expect(result.ticks).toBeGreaterThan(2_000);
+    expect(result.ticks).toBeLessThan(21_000);
+    const reached = Object.values(result.coverage?.situations ?? {}).filter((count) => count > 0);
+    expect(reached.length).toBeGreaterThan(20);
+    // The note is written before the cluster converges, which may add one more situation.
+    const ending = ` of ${SITUATIONS.length} coverage points reached`;
+    const [noted = ''] = result.notes.filter((note) => note.endsWith(ending));
+    expect(parseInt(noted, 10)).toBeGreaterThan(20);
+    expect(parseInt(noted, 10)).toBeLessThanOrEqual(reached.length);
+    const plan = recordingText(testIn(TEXT), first.recording);
+    expect(run(plan).result().hash).toBe(result.hash);
+  },
+);
 
-test('works inside a loop and a definition', () => {
+test('`run random until covered` works inside a loop and a definition', () => {
   const definition = 'define cover\n  run random until covered\nend\n';
   const { verdict, coverage } = run(
     `${definition}seed 5\ncluster of 1\nrepeat 1 times\n  cover\nend\n`,

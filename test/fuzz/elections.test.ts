@@ -35,19 +35,19 @@ function finished(steps: Steps<boolean>): boolean {
   }
 }
 
-describe('explicit elections', () => {
-  it('replace the wait in which a timer expired', () => {
+describe('the shrinker’s pass that makes elections explicit', () => {
+  it('replaces a wait in which an election timer expired with `campaign`', () => {
     const lines = withExplicitElections('cluster of 3\ntick 60\n');
     expect(lines?.some((line) => /^campaign \d/.test(line))).toBe(true);
     expect(lines).not.toContain('tick 60');
   });
 
-  it('are not added where no timer expired', () => {
+  it('changes nothing if no election timer expired', () => {
     const text = 'cluster of 3\ncampaign 0 by force\nsettle\ntick 60\n';
     expect(withExplicitElections(text)).toBeNull();
   });
 
-  it('replace a wait after one of unknown length', () => {
+  it('also inserts `campaign` after a `tick until` of unknown length', () => {
     const lines = withExplicitElections('cluster of 3\ntick until 0.state is follower\ntick 60\n');
     expect(lines?.some((line) => /^campaign \d/.test(line))).toBe(true);
   });

@@ -67,18 +67,21 @@ const breaksAt = (number: number, what = 'log matching'): Story => {
   return (run) => (run === number ? what : undefined);
 };
 
-describe('a hunt', () => {
-  test.each(['halt', 'assertion'])('finds an error that the clean engine lacks: %s', (what) => {
-    const clean = engineOf(breaksAt(0, what));
-    const hunt = hunted(
-      new Hunt(
-        engineOf(() => what),
-        { seed: '4', clean },
-      ),
-    );
-    expect(hunt.find).toMatchObject({ message: `${what} breaks`, spec: { seed: '4.1' } });
-    expect(hunt.falseAlarms).toMatchObject([{ spec: { seed: '4.0' } }]);
-  });
+describe('the search for a planted bug', () => {
+  test.each(['halt', 'assertion'])(
+    'finds an error only if the engine without the bug does not have it: %s',
+    (what) => {
+      const clean = engineOf(breaksAt(0, what));
+      const hunt = hunted(
+        new Hunt(
+          engineOf(() => what),
+          { seed: '4', clean },
+        ),
+      );
+      expect(hunt.find).toMatchObject({ message: `${what} breaks`, spec: { seed: '4.1' } });
+      expect(hunt.falseAlarms).toMatchObject([{ spec: { seed: '4.0' } }]);
+    },
+  );
 
   test('finds a violated assertion only if asked to', () => {
     const engine = engineOf((_, isLenient) => (isLenient ? undefined : 'assertion'));
@@ -87,7 +90,7 @@ describe('a hunt', () => {
     expect(find).toMatchObject({ property: 'assertion' });
   });
 
-  test('starts run after run with the profile `everything`, seed by seed', () => {
+  test('tries consecutive seeds with the profile `everything` until a run fails', () => {
     const begun: RunSpec[] = [];
     const lenient: unknown[] = [];
     const hunt = hunted(
@@ -101,7 +104,7 @@ describe('a hunt', () => {
     expect(hunt.ticks).toBe(4 * LENGTH);
   });
 
-  test('starts with the given run', () => {
+  test('starts at the run number given in `first`', () => {
     const hunt = hunted(new Hunt(engineOf(breaksAt(7)), { seed: '4', clean: holds, first: 5 }));
     expect(hunt.find).toMatchObject({ spec: { seed: '4.7' } });
     expect(hunt.runs).toBe(3);
@@ -116,7 +119,7 @@ describe('a hunt', () => {
     expect(hunt.falseAlarms).toEqual([]);
   });
 
-  test('reports a run that fails on the clean engine as well as a false alarm', () => {
+  test('reports a false alarm if a run also fails without the bug', () => {
     const both: Story = (run) => (run === 1 || run === 4 ? 'exactly once' : undefined);
     const hunt = hunted(
       new Hunt(engineOf(both), { seed: '1', clean: engineOf(breaksAt(1, 'no disruption')) }),
@@ -125,7 +128,7 @@ describe('a hunt', () => {
     expect(hunt.falseAlarms).toMatchObject([{ spec: { seed: '1.1' }, property: 'no-disruption' }]);
   });
 
-  test('ignores a run that the clean engine passes only with its assertions', () => {
+  test('ignores a run that also fails without the bug once assertions are off', () => {
     const both: Story = (run) => (run === 1 || run === 4 ? 'log matching' : undefined);
     const clean = engineOf((run, lenient) => (run === 1 && lenient ? 'log matching' : undefined));
     const hunt = hunted(new Hunt(engineOf(both), { seed: '1', clean }));
@@ -133,7 +136,7 @@ describe('a hunt', () => {
     expect(hunt.falseAlarms).toEqual([]);
   });
 
-  test('runs only failures on the clean engine', () => {
+  test('repeats only the failing runs on the engine without the bug', () => {
     const asked: RunSpec[] = [];
     const clean = engineOf(() => undefined, asked);
     hunted(new Hunt(engineOf(breaksAt(5)), { seed: '1', clean }));
@@ -158,7 +161,7 @@ describe('a hunt', () => {
     expect(hunt.ticks).toBe(100_000 + LENGTH);
   });
 
-  test('does not depend on how its ticks are divided, and stops at its find', () => {
+  test('stops at the same failing run, whatever the step size of `advance`', () => {
     const ends = [1, 49, 50, 51, 100_000].map((portion) => {
       const { find, runs, ticks } = hunted(
         new Hunt(engineOf(breaksAt(3)), { seed: '1', clean: holds }),
@@ -171,7 +174,7 @@ describe('a hunt', () => {
   });
 });
 
-test('a related property counts as the wanted one', () => {
+test('a violation of elected-by-quorum counts as one of election safety, but not the reverse', () => {
   expect(isViolationOf('election-safety', 'election-safety')).toBe(true);
   expect(isViolationOf('elected-by-quorum', 'election-safety')).toBe(true);
   expect(isViolationOf('election-safety', 'elected-by-quorum')).toBe(false);

@@ -30,12 +30,15 @@ test.each([
   ['cluster of 2; elect 0', 'remove 0', 'remove 0'],
   ['cluster of 2; elect 0; remove 1', 'remove 0', null],
   ['cluster of 2; elect 0', 'reconfigure to {}', null],
-])('after %s, `%s` becomes %s', (lines, line, expected) => {
-  const valid = validPartOf(parseStatement(line), worldAfter(lines));
-  expect(valid && printStatements([valid]).join()).toBe(expected);
-});
+])(
+  'after `%s`, the generator’s filter for invalid requests reduces `%s` to %s',
+  (lines, line, expected) => {
+    const valid = validPartOf(parseStatement(line), worldAfter(lines));
+    expect(valid && printStatements([valid]).join()).toBe(expected);
+  },
+);
 
-test('one run in ten keeps them, and so do older editions and runs that ask for them', () => {
+test('invalid requests stay in a tenth of the runs, but in all runs of edition 0.7 or with `bad-requests`', () => {
   const keeping = (edition: EditionName, word: string): number => {
     const world = worldAfter(`edition ${edition}; cluster of 1`);
     const seeds = Array.from({ length: 1_000 }, (_, number) => `1.${number}`);
@@ -45,7 +48,7 @@ test('one run in ten keeps them, and so do older editions and runs that ask for 
   expect([keeping('0.7', 'everything'), keeping('0.8', 'bad-requests')]).toEqual([1_000, 1_000]);
 });
 
-test('a run is unchanged up to the first request that is left out', () => {
+test('filtering invalid requests leaves a random run unchanged up to the first such request', () => {
   const linesOf = (invalidRequestsPercent: number, seed: string): string[] => {
     Object.assign(TUNINGS['0.8'], { invalidRequestsPercent });
     const run = new RandomRun({
@@ -69,7 +72,7 @@ test('a run is unchanged up to the first request that is left out', () => {
   expect(firstDifferences.filter((word) => !others.includes(word))).toEqual([]);
 });
 
-describe('a finding follows such a request', () => {
+describe('whether a failure is attributed to an invalid request', () => {
   test.each([
     ['only-voters-campaign', 'learner-campaigns', ['candidate', 'told-to-campaign'], [], true],
     ['only-voters-campaign', 'learner-campaigns', ['candidate'], [], false],
@@ -78,7 +81,10 @@ describe('a finding follows such a request', () => {
     ['assertion', 'crash', ['removed all voters'], ['no-voters-requested'], true],
     ['assertion', 'crash', ['removed all voters'], ['one-voter-left'], false],
     ['statement', 'remove 0', ['no-voters'], [], false],
-  ])('%s/%s %j %j: %s', (property, rule, facts, details, expected) => {
-    expect(followsInvalidRequest({ property, rule, facts, details, after: [] })).toBe(expected);
-  });
+  ])(
+    '%s/%s with the facts %j and the details %j: %s',
+    (property, rule, facts, details, expected) => {
+      expect(followsInvalidRequest({ property, rule, facts, details, after: [] })).toBe(expected);
+    },
+  );
 });

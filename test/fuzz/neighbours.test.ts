@@ -19,7 +19,7 @@ function first(count: number, sequence: typeof editedScenarios, about = CORE.abo
 }
 
 slow.test(
-  'the edits of a scenario all differ, are the same each time, and include each kind of sibling',
+  'edited copies of a scenario are distinct and deterministic, and vary its faults, times and cluster',
   () => {
     const texts = first(120, editedScenarios);
     expect(new Set(texts).size).toBe(120);
@@ -35,14 +35,14 @@ slow.test(
   },
 );
 
-slow.test('no edit needs what the implementation lacks', () => {
+slow.test('edited copies of a scenario add no learners if the implementation has none', () => {
   const can = new Set([...CORE.about.can].filter((one) => one !== 'learners'));
   expect(first(60, editedScenarios, { ...CORE.about, can }).join()).not.toMatch(
     /demote|as learner/,
   );
 });
 
-test('most random runs have membership changes if the scenario has one, and half begin with its lines', () => {
+test('most random runs derived from a scenario share its membership changes, and half begin with its lines', () => {
   const texts = first(20, relatedRuns);
   const changes =
     /run random .*(reconfigurations|-changes|-members|sole-voters|joint-stays|crossed-|bad-)/;

@@ -51,7 +51,7 @@ function finished(seed: string, edition: EditionName, operations: readonly objec
   return { seen, raft, run, hash: run.result().hash };
 }
 
-test('calls keep to their range, and meet writes, shutdowns and each other', () => {
+test('random calls of an adapter’s operations have arguments in range, and overlap writes, shutdowns and each other', () => {
   const { seen, raft } = adapterWith([KEEP, SCRIPTED]);
   const text = 'edition 0.9\ncluster of 3\nrun random 600 ticks with own-operations\n';
   const [scenario] = parseFile('a.raft', text).tests;
@@ -59,7 +59,7 @@ test('calls keep to their range, and meet writes, shutdowns and each other', () 
   expect([...seen].sort()).toEqual(['a shutdown', 'a write', 'another operation', 'keep']);
 });
 
-test('a run with calls is recorded as a scenario with the same hash', () => {
+test('a random run that calls an adapter’s operations replays from its recording with the same hash', () => {
   const runs = ['1', '2', '3', '4'].map((seed) => finished(seed, '0.9', [KEEP]));
   const calling = runs.filter(({ seen }) => seen.size > 0);
   expect(calling.length).toBeGreaterThan(0);
@@ -67,12 +67,12 @@ test('a run with calls is recorded as a scenario with the same hash', () => {
     expect(runTest(parseFile('a.raft', run.planText()).tests[0], { raft }).hash).toBe(hash);
 });
 
-test('older editions make no calls', () => {
+test('an adapter’s operations do not change random runs of edition 0.8', () => {
   for (const seed of ['1', '2'])
     expect(finished(seed, '0.8', [KEEP]).hash).toBe(finished(seed, '0.8', []).hash);
 });
 
-test('the kind is drawn only for an implementation with an operation that is not scripted', () => {
+test('the fault `own-operations` is chosen only if the adapter has an operation that is not `scripted`', () => {
   const isDrawn = (operations: (typeof KEEP | typeof SCRIPTED)[]): boolean =>
     Array.from({ length: 30 }, (_, seed) =>
       drawProfile(`${seed}`, [], 3, {}, EDITIONS['0.9'], { ...CORE.about, operations }),

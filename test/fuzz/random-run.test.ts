@@ -36,7 +36,7 @@ const SEEDS = Array.from({ length: 30 }, (_, number) => `plan.${number}`);
 
 describe('a random run', () => {
   slow.it.each(RANDOM_PROFILES)(
-    'with the profile %s becomes a plan with the same hash',
+    'with the profile %s replays from its recording with the same hash',
     (profile) => {
       for (const seed of SEEDS.slice(0, sweep(3, 1))) {
         const { run, result } = finished(specOf(seed, { profile, overrides: { ticks: 120 } }));
@@ -82,7 +82,7 @@ describe('a random run', () => {
     }
   });
 
-  it('follows another seed after a branch', () => {
+  it('switches to another seed at a branch point, which is recorded as `reseed`', () => {
     const whole = specOf('branch.1', { overrides: { ticks: 200, pace: 'steady', nodes: 3 } });
     const branch = {
       ...whole,
@@ -95,7 +95,7 @@ describe('a random run', () => {
   });
 });
 
-describe('run random in a scenario', () => {
+describe('`run random` in a scenario', () => {
   it('can be mixed with other statements, also inside blocks', () => {
     const text = [
       'define trouble $ticks',
@@ -121,7 +121,7 @@ describe('run random in a scenario', () => {
     expect(kinds).not.toContain('call');
   });
 
-  it('can follow writes of any text', () => {
+  it('quotes an earlier value with spaces correctly in the compare-and-set lines that it generates', () => {
     const text = 'cluster of 1\ntick 30\nclient 9 writes x = "to be, or not"\nsettle\n';
     const { tests } = parseFile('quoted.raft', `${text}run random 60 ticks with cas`, NO_FILES);
     const plans = SEEDS.slice(0, 10).map((seed) => {
@@ -134,7 +134,7 @@ describe('run random in a scenario', () => {
     expect(plans.join()).toContain('from "to be, or not" to');
   });
 
-  it('is limited by its ticks, not by the statements of a test', () => {
+  it('does not count its generated lines towards the test’s statement limit', () => {
     const text = 'cluster of 3\nrun random 400 ticks with crashes\n';
     const { tests } = parseFile('limited.raft', text, NO_FILES, { statements: 2 });
     const result = runTest(tests[0], { random: createRandomPort() });
@@ -142,7 +142,7 @@ describe('run random in a scenario', () => {
     expect(result.ticks).toBeGreaterThan(400);
   });
 
-  it('reports that it has no generator', () => {
+  it('is an error if the caller supplies no random generator', () => {
     const { tests } = parseFile('alone.raft', 'cluster of 1\nrun random 5 ticks', NO_FILES);
     const { verdict, failure } = runTest(tests[0]);
     expect(verdict).toBe('broken');
@@ -150,7 +150,7 @@ describe('run random in a scenario', () => {
     expect(failure?.expected).toContain('createRandomPort()');
   });
 
-  slow.it.each(RANDOM_FAULTS)('runs with %s alone', (name) => {
+  slow.it.each(RANDOM_FAULTS)('passes with %s as its only kind of fault', (name) => {
     const text = `cluster of 3\nset snapshot.every to 4\nrun random ${sweep(150, 40)} ticks with ${name}`;
     const { tests } = parseFile('kind.raft', text, NO_FILES);
     const result = runTest(tests[0], { random: createRandomPort() });

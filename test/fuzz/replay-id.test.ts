@@ -55,13 +55,13 @@ const SPEC: Required<RunSpec> = {
   stage: 'replication',
 };
 
-describe('a ticket', () => {
+describe('a replay id', () => {
   it.each([
     ...Object.entries(SPEC).map(([name, value]) => [name, { [name]: value }] as const),
     ...Object.entries(OVERRIDES).map(
       ([name, value]) => [name, { overrides: { [name]: value } }] as const,
     ),
-  ])('keeps the option %s', (_, change) => {
+  ])('encodes the option %s', (_, change) => {
     const usual: RunSpec = { seed: '1', profile: 'everything', overrides: {} };
     const spec = { ...usual, ...change };
     const read = readTicket(ticketOf('0.5.0', spec));
@@ -69,7 +69,7 @@ describe('a ticket', () => {
     expect(read.ok && read.spec).toEqual(spec);
   });
 
-  it('is read back as the run it names', () => {
+  it('decodes to the run and version that it was made from', () => {
     fc.assert(
       fc.property(specs, (spec) => {
         const read = readTicket(ticketOf('0.1.0', spec));
@@ -79,7 +79,7 @@ describe('a ticket', () => {
     );
   });
 
-  it('is refused when a part of it is missing or wrong', () => {
+  it('is rejected when truncated, and never decodes to the same run when mistyped', () => {
     fc.assert(
       fc.property(specs, fc.nat(), (spec, number) => {
         const ticket = ticketOf('0.1.0', spec);
@@ -94,13 +94,16 @@ describe('a ticket', () => {
     );
   });
 
-  it.each(['', 'hello', '0.1.0:everything:4711', '0.1.0:everything:4711:0000'])('%j', (text) => {
-    const read = readTicket(text);
-    expect(read.ok).toBe(false);
-    if (!read.ok) expect(read.problem).toMatchSnapshot();
-  });
+  it.each(['', 'hello', '0.1.0:everything:4711', '0.1.0:everything:4711:0000'])(
+    'is rejected with a reason if it is malformed: %j',
+    (text) => {
+      const read = readTicket(text);
+      expect(read.ok).toBe(false);
+      if (!read.ok) expect(read.problem).toMatchSnapshot();
+    },
+  );
 
-  it('from a later version is refused with the name of the unknown part', () => {
+  it('from a later version is rejected with the name of the unknown part', () => {
     const spec = { seed: '1', profile: 'tsunami', overrides: {} } as unknown as RunSpec;
     const read = readTicket(ticketOf('9.0.0', spec));
     expect(!read.ok && read.problem).toMatchInlineSnapshot(
@@ -108,7 +111,7 @@ describe('a ticket', () => {
     );
   });
 
-  it('holds seeds of plain characters only', () => {
+  it('allows only short seeds of ASCII letters, digits, `.`, `_` and `-`', () => {
     for (const seed of ['1', 'a.7', 'x_-']) expect(isTicketSeed(seed)).toBe(true);
     for (const seed of ['', 'a:b', 'a b', 'ä', 'x'.repeat(65)])
       expect(isTicketSeed(seed)).toBe(false);

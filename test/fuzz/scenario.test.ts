@@ -21,7 +21,7 @@ function scriptOf(...lines: string[]): Script {
   return { place: 'a.raft:1', head, staysInModel: true, statements: [{ lines, tick: 0 }] };
 }
 
-test('a file keeps the lines of its scenario, even a line that is no statement', () => {
+test('writing an editable scenario back to a file keeps its lines, even an invalid one', () => {
   const script = scriptOf('elect 0', 'demote -1');
   const scenario = scenarioOf(script, (lines) => lines);
   expect(fileOf(script, scenario, 'seed 8')).toBe(
@@ -33,11 +33,11 @@ test.each([
   ['crash n1 for 1', 'crash {1 3} for 1'],
   ['after 2 ticks: cut {0 1} -> 2', 'after 2 ticks: cut {0 1 3} -> 2'],
   ['reconfigure to {} through 0', 'reconfigure to {} through 0'],
-])('a twin of node 1 turns `%s` into `%s`', (line, expected) => {
+])('cloning node 1 as node 3 turns `%s` into `%s`', (line, expected) => {
   expect(renumbered([uncheckedLine(line)], (id) => (id === 1 ? [1, 3] : id))).toEqual([expected]);
 });
 
-test('a removed node takes only the lines with it that lose their last node', () => {
+test('removing a node renumbers the others, and deletes only the lines that named no other node', () => {
   const script = scriptOf('reconfigure to {} through 2', 'reconfigure to {1}', 'isolate {1 2}');
   const smaller = removeNode(
     scenarioOf(script, (lines) => lines),
@@ -54,7 +54,7 @@ test.each([
   ['compact 4', 'compact 4'],
   ['when 4.commitIndex >= 2: crash 4', 'when 4.commitIndex >= 1: crash 4'],
   ['tick until 1.lastIndex >= 4.lastIndex', 'tick until 1.lastIndex >= 4.lastIndex'],
-])('logs with two entries less turn `%s` into `%s`', (line, expected) => {
+])('lowering log indexes by two turns `%s` into `%s`', (line, expected) => {
   expect(withLowerIndex(uncheckedLine(line), 2)).toBe(expected);
 });
 
@@ -62,7 +62,7 @@ test.each([
   ['disk 2 slow 4..8 for 9', ['disk 2 slow 1..2 for 9', 'disk 2 slow 16..32 for 9']],
   ['tick 2 8 times', []],
   ['client 1 cas x from 6 to 7', []],
-])('the siblings of `%s` are %j', (line, expected) => {
+])('edits scale only durations: `%s` gives %j', (line, expected) => {
   const edits = siblingEdits(
     scenarioOf(scriptOf(line), (lines) => lines),
     CORE.about,

@@ -8,7 +8,7 @@ import { stillAdapter } from './still-adapter.ts';
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-describe('the work of a session', () => {
+describe('the shrinking budget of a fuzz session', () => {
   const search = { runs: 1_000, failed: 0, ticks: 200_000 };
   const bug = { ticks: 100, statements: 30 };
 
@@ -19,7 +19,7 @@ describe('the work of a session', () => {
     expect([budgets[0] > 0, budgets[999]]).toEqual([true, 0]);
   });
 
-  it('grows with the search, above a floor', () => {
+  it('grows with the number of runs, above a minimum', () => {
     const [none, short, usual] = [0, 4, 1_000].map(
       (runs) => allotWork({ runs, failed: 0, ticks: 200 * runs }, [bug])[0],
     );
@@ -42,10 +42,10 @@ describe('the work of a session', () => {
   });
 });
 
-describe('the work of a bug', () => {
+describe('the shrinking budget of one bug', () => {
   const text = `cluster of 5\n${'tick 20\nclient foo\n'.repeat(20)}check 2.term is 9\n`;
 
-  slow.it('ends the search, at the same step however it is advanced', () => {
+  slow.it('stops the shrinker at the same point, whatever the step size of `advance`', () => {
     const [one, other] = [1, 50].map((runs) => {
       const shrinker = new Shrinker(dsl, text, { budgetWork: 20_000 });
       while (!shrinker.advance(runs)) continue;
@@ -57,7 +57,7 @@ describe('the work of a bug', () => {
     expect(best.length).toBeLessThan(text.length);
   });
 
-  slow.it('makes one run, or confirms one, in a step', () => {
+  slow.it('is spent in small steps: `advance(1)` starts at most three runs', () => {
     let starts = 0;
     class TestRun extends dsl.TestRun {
       constructor(...given: ConstructorParameters<typeof dsl.TestRun>) {
@@ -91,8 +91,8 @@ describe('the work of a bug', () => {
   });
 });
 
-describe('the work of a run', () => {
-  it('has a bound that also ends a copy of the cluster', () => {
+describe('a work budget', () => {
+  it('also stops the copy of the cluster that `recover alone` runs', () => {
     const text = 'cluster of 3 with electionTimeout 5000\ncheck {0 1} recover alone\n';
     const run = new dsl.TestRun(dsl.parseFile('test.raft', text).tests[0]);
     const meter = dsl.Meter.of(run.scope.world, 1_000);
@@ -100,7 +100,7 @@ describe('the work of a run', () => {
     expect(meter.work).toBeLessThan(1_010);
   });
 
-  slow.it('bounds the search for a cause, which says what it has left out', () => {
+  slow.it('limits the cause analysis, which lists what it has not tried', () => {
     const text = `cluster of 3\n${'isolate 1\ntick 30\nheal\n'.repeat(5)}check 0.term is 77\n`;
     const [test] = dsl.parseFile('test.raft', text).tests;
     const [bounded, whole] = [3_000, undefined].map(

@@ -37,25 +37,28 @@ function count(text: string): number {
   return text.split('\n').filter((line) => !/^(#|edition |test |\s*$)/.test(line)).length;
 }
 
-describe.each(sampleOf(['quorum-too-small', 'commit-index-regress'], 1))('%s', (id) => {
-  it('shrinks to at most the size of its hand-written scenario', async () => {
-    const bug = loadBug(join(BUGS, id));
-    const property = findProperty(bug.property)?.id;
-    if (property === undefined) throw new Error(`no property ${bug.property}`);
-    const engine = await plantBug(bug);
-    const plan = firstFailure(engine, property);
-    const options = { property, lenient: true, clean, expect: true, budgetRuns: 1_500 };
-    const shrinker = new Shrinker(engine, plan, options);
-    while (!shrinker.advance(100)) continue;
-    const { text, statements } = shrinker.best;
-    expect(statements).toBe(count(text));
-    expect(statements).toBeLessThanOrEqual(count(scenarioOf(id)));
-    const [test] = engine.parseFile('test.raft', text).tests;
-    expect(engine.runTest(test, { lenient: true }).verdict).toBe('passed');
-  });
-});
+describe.each(sampleOf(['quorum-too-small', 'commit-index-regress'], 1))(
+  'a random run that fails with the planted bug %s',
+  (id) => {
+    it('shrinks to at most the size of the bug’s own scenario', async () => {
+      const bug = loadBug(join(BUGS, id));
+      const property = findProperty(bug.property)?.id;
+      if (property === undefined) throw new Error(`no property ${bug.property}`);
+      const engine = await plantBug(bug);
+      const plan = firstFailure(engine, property);
+      const options = { property, lenient: true, clean, expect: true, budgetRuns: 1_500 };
+      const shrinker = new Shrinker(engine, plan, options);
+      while (!shrinker.advance(100)) continue;
+      const { text, statements } = shrinker.best;
+      expect(statements).toBe(count(text));
+      expect(statements).toBeLessThanOrEqual(count(scenarioOf(id)));
+      const [test] = engine.parseFile('test.raft', text).tests;
+      expect(engine.runTest(test, { lenient: true }).verdict).toBe('passed');
+    });
+  },
+);
 
-it('gives the candidates of a stall less time, and its result the whole deadline', async () => {
+it('shrinking a stall tries candidates with a shorter deadline, and confirms the result with the full one', async () => {
   const engine = await plantBug(loadBug(join(BUGS, 'learners-are-sent-nothing')));
   const text = `edition 0.8\ncluster of 3 with 1 learner\n${'tick 3\nclient foo\n'.repeat(4)}`;
   const ticksWith = (scenario: string, impatient: boolean): number => {

@@ -42,33 +42,36 @@ check 0.config is not {2}
     expect(dsl.runTest(testIn(text)).failure?.statement).toMatch(/^check 0\.config is not/);
   });
 
-  slow.it('parses with any message, name and value, and keeps them', () => {
-    const pieces = ['\n', '\r', '\r\n', '\u2028', '\0', '\x1b[0m', '#', '"', '\\', ' ', '\ud800'];
-    const words = ['# Failed on x', 'seed 2', 'crash 0', '$a', '//', '> a', '\ufffd'.repeat(200)];
-    const foreign = fc
-      .array(fc.oneof(fc.constantFrom(...pieces, ...words), fc.string({ unit: 'binary' })))
-      .map((parts) => parts.join(''));
-    // The language has no way to write other control characters in a value.
-    const own = foreign.map((text) => text.replace(/(?![\t\n\r])[\p{Cc}\ufffd]/gu, ''));
-    const property = fc.property(foreign, foreign, own, own, (said, name, value, seed) => {
-      const library = stillAdapter(({ call }) =>
-        call === 'campaign' ? { panic: said } : undefined,
-      );
-      const about = { ...library.about, name: `a${name}` };
-      const raft = { about, begin: () => library.begin(), end: () => library.end() };
-      const lines = `client 1 writes x = ${dsl.quoted(`v${value}`)}\ncampaign 0\n`;
-      const options = { raft, seed: `s${seed}`, budgetRuns: 0 };
-      const { text, statements } = shrunk(`edition 0.8\ncluster of 1\n${lines}`, options);
-      const test = testIn(text);
-      const result = dsl.runTest(test, { raft });
-      expect([result.seed, result.failure?.finding?.rule]).toEqual([`s${seed}`, 'crash']);
-      expect([statements, test.statements.length]).toEqual([5, 2]);
-      expect(test.statements[0].action).toMatchObject({ value: { text: `v${value}` } });
-      expect(test.name).toMatch(/^(Panic|Crash)/);
-      expect(failedOn(text)).toMatch(/^a/);
-    });
-    fc.assert(property, { numRuns: sweep(500, 40), seed: 50 });
-  });
+  slow.it(
+    'stays valid and fails alike with any characters in the panic message, library name, value and seed',
+    () => {
+      const pieces = ['\n', '\r', '\r\n', '\u2028', '\0', '\x1b[0m', '#', '"', '\\', ' ', '\ud800'];
+      const words = ['# Failed on x', 'seed 2', 'crash 0', '$a', '//', '> a', '\ufffd'.repeat(200)];
+      const foreign = fc
+        .array(fc.oneof(fc.constantFrom(...pieces, ...words), fc.string({ unit: 'binary' })))
+        .map((parts) => parts.join(''));
+      // The language has no way to write other control characters in a value.
+      const own = foreign.map((text) => text.replace(/(?![\t\n\r])[\p{Cc}\ufffd]/gu, ''));
+      const property = fc.property(foreign, foreign, own, own, (said, name, value, seed) => {
+        const library = stillAdapter(({ call }) =>
+          call === 'campaign' ? { panic: said } : undefined,
+        );
+        const about = { ...library.about, name: `a${name}` };
+        const raft = { about, begin: () => library.begin(), end: () => library.end() };
+        const lines = `client 1 writes x = ${dsl.quoted(`v${value}`)}\ncampaign 0\n`;
+        const options = { raft, seed: `s${seed}`, budgetRuns: 0 };
+        const { text, statements } = shrunk(`edition 0.8\ncluster of 1\n${lines}`, options);
+        const test = testIn(text);
+        const result = dsl.runTest(test, { raft });
+        expect([result.seed, result.failure?.finding?.rule]).toEqual([`s${seed}`, 'crash']);
+        expect([statements, test.statements.length]).toEqual([5, 2]);
+        expect(test.statements[0].action).toMatchObject({ value: { text: `v${value}` } });
+        expect(test.name).toMatch(/^(Panic|Crash)/);
+        expect(failedOn(text)).toMatch(/^a/);
+      });
+      fc.assert(property, { numRuns: sweep(500, 40), seed: 50 });
+    },
+  );
 
   it('has a title, and names the library', () => {
     const raft = stillAdapter(({ call }) => (call === 'campaign' ? { panic: 'a\nb' } : undefined));
@@ -90,8 +93,8 @@ check 0.config is not {2}
   });
 });
 
-describe('the same bug', () => {
-  it('is a panic at the same line, whatever it says', () => {
+describe('for the shrinker, the same bug', () => {
+  it('includes a panic at the same source line with another message', () => {
     let panics = 0;
     const raft = stillAdapter((call) => {
       if (call.call !== 'campaign') return undefined;
@@ -103,7 +106,7 @@ describe('the same bug', () => {
   });
 
   slow.it.each([{ function: 'early' }, { line: 2 }])(
-    'is not a panic with the same words at %j',
+    'excludes a panic with the same message at another place: %j',
     (early) => {
       const ticked = new Set<number>();
       const raft = stillAdapter((call) => {
@@ -121,8 +124,8 @@ describe('the same bug', () => {
   );
 });
 
-slow.describe('luck', () => {
-  it('in an election becomes a line', () => {
+slow.describe('a failure that only some seeds show', () => {
+  it('shrinks to a scenario that fails with every seed, if it depends on who is elected', () => {
     const text = 'cluster of 5\ntick 40\nnever 1.state is leader\ntick\n';
     expect(failuresOf(text)).toBeLessThan(10);
     const seed = SEEDS.find((one) => dsl.runTest(testIn(text), { seed: one }).failure) ?? '';
@@ -131,7 +134,7 @@ slow.describe('luck', () => {
     expect(failuresOf(small.text)).toBe(20);
   });
 
-  it('that no line can replace is tried again and again', () => {
+  it('shrinks to a `repeat` loop that fails with most seeds, if the library itself is random', () => {
     const seeds = new Map<number, number>();
     const raft = stillAdapter((call) => {
       if (call.call === 'start') seeds.set(call.node, call.seed);
@@ -149,8 +152,8 @@ slow.describe('luck', () => {
   });
 });
 
-describe('a seed that is needed', () => {
-  it('stays with a comment, even if it is the default', () => {
+describe('the seed of a shrunk file', () => {
+  it('is kept with a comment if the failure needs it, even if it is the default', () => {
     let lucky: number | undefined;
     const seeds = new Map<number, number>();
     const raft = stillAdapter((call) => {
@@ -164,7 +167,7 @@ describe('a seed that is needed', () => {
     expect(text).toMatch(/^# It needs this seed.*\nseed 1\ncluster of 1\ncampaign 0\n/m);
   });
 
-  it('is not claimed before other seeds were tried', () => {
+  it('is marked as only possibly needed if the budget ended before other seeds were tried', () => {
     const { text, needsSeed } = shrunk('cluster of 1\ncheck 0.term is 9\n', { budgetRuns: 2 });
     expect(needsSeed).toBe(true);
     expect(text).toMatch(/^# It may need this seed.*\nseed 1\n/m);

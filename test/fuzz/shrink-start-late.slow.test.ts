@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
 import { Shrinker } from '../../fuzz/index.ts';
 
-it('keeps the leader and the members of the last lines, under new numbers', () => {
+it('the shrinker replaces a long prefix with a fresh cluster that has the same leader and members, renumbered', () => {
   const text = [
     'cluster of 4 with unsafe rejoin',
     'elect 3',

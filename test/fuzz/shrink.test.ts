@@ -76,12 +76,12 @@ async function planted(id: string): Promise<{ engine: ShrinkEngine; property: Pr
   return { engine: await plantBug(bug), property };
 }
 
-describe('a random run', async () => {
+describe('a shrunk random run with a planted bug', async () => {
   const { engine, property } = await planted('meta-loss-resets-term');
   const options = { property, lenient: true, clean, expect: true };
   const { best } = shrunk(engine, RANDOM_RUN, options);
 
-  it('becomes a few lines that run as an ordinary file', () => {
+  it('is an ordinary scenario without a seed, and no longer than the bug’s own scenario', () => {
     expect(best.statements).toBeLessThanOrEqual(
       statementsOf(scenarioOf('meta-loss-resets-term')).length,
     );
@@ -109,7 +109,7 @@ describe('a random run', async () => {
     expect(run.result().verdict).toBe('passed');
   });
 
-  it('needs every line', () => {
+  it('no longer shows the bug if any one line is removed', () => {
     const lines = best.text
       .split('\n')
       .filter((line) => !/^(edition|test|expect|cluster|#|$)/.test(line));
@@ -122,14 +122,14 @@ describe('a random run', async () => {
     }
   });
 
-  slow.it('has the same result however its runs are divided', () => {
+  slow.it('is the same whatever the step size of `advance`', () => {
     const other = new Shrinker(engine, RANDOM_RUN, { ...options, budgetRuns: BUDGET });
     // Looking at the result so far changes nothing either.
     while (!other.advance(37)) expect(other.progress.statements).toBe(other.best.statements);
     expect(other.best).toEqual(best);
   });
 
-  slow.it('has a result that fails at any time', () => {
+  slow.it('violates the property at every intermediate stage of shrinking', () => {
     const shrinker = new Shrinker(engine, RANDOM_RUN, options);
     let statements = statementsOf(RANDOM_RUN).length;
     for (let round = 0; round < sweep(12, 4); round += 1) {
@@ -143,7 +143,7 @@ describe('a random run', async () => {
   });
 });
 
-slow.describe('randomness', () => {
+slow.describe('random message loss', () => {
   const text = `plan
 seed 5
 cluster of 3 with batch 1, window 1
@@ -159,7 +159,7 @@ client 1 writes x = 3
 tick to 190
 `;
 
-  it('is replaced by the one drop that matters', async () => {
+  it('shrinks to an explicit `drop next` of the message that matters', async () => {
     const { engine, property } = await planted('inflight-quota-leak');
     const { best } = shrunk(engine, text, {
       property,
@@ -174,7 +174,7 @@ tick to 190
   });
 });
 
-describe('simpler texts of a line', () => {
+describe('the shrinker’s simplifications of a line', () => {
   it.each([
     ['client 1 writes x = v3 to 0 without redirects', 'client 1 writes x = v3'],
     ['client 1 sends foo to 2 without redirects', 'client 1 sends foo'],
@@ -188,7 +188,7 @@ describe('simpler texts of a line', () => {
   });
 });
 
-describe('a budget', () => {
+describe('the shrinker’s budget', () => {
   const text = 'cluster of 5\ntick 40\nclient foo\ntick 20\ncrash 3\ntick 20\ncheck 2.term is 9\n';
 
   slow.it.each([1, 7, 30])(
@@ -220,8 +220,8 @@ describe('a budget', () => {
   });
 });
 
-describe('a failed check', () => {
-  slow.it('stays the statement that fails', () => {
+describe('shrinking a scenario with a false check', () => {
+  slow.it('keeps that check as the failing statement', () => {
     const text = `cluster of 5
 tick 40
 client 1 writes x = 5
@@ -239,7 +239,7 @@ tick 30
     );
   });
 
-  slow.it('keeps its reason', () => {
+  slow.it('keeps the reason why the check fails, such as the leader’s crash', () => {
     const text = `cluster of 5
 set 0.leaderTimeout to 0
 tick until 0.state is leader
@@ -265,7 +265,7 @@ check one leader
 `);
   });
 
-  slow.it('does not fail because nothing has been written yet', () => {
+  slow.it('keeps a write of the checked key, so that the check does not fail trivially', () => {
     const text = `cluster of 3
 tick 40
 client 1 writes x = 1
@@ -282,7 +282,7 @@ check 2.term is 50
   });
 
   slow.it.each(['tick until 0.term is 9 within 30', 'eventually 0.term is 9 within 30'])(
-    'keeps its words: %s',
+    'leaves the failing wait unchanged: %s',
     (wait) => {
       const text = `cluster of 3\ntick 40\nclient 1 writes x = 1\n${wait}\n`;
       const { best } = shrunk(language, text, { budgetRuns: sweep(200, 50) });
@@ -291,7 +291,7 @@ check 2.term is 50
     },
   );
 
-  slow.it('keeps the seed if it needs one', () => {
+  slow.it('gives a file that still fails if the failure depends on the seed', () => {
     const text =
       'cluster of 5\ntick until 3.state is leader within 30\ntick 5\ncheck 3.term is 2\n';
     const fails = sweep(['1', '2', '3'], ['1']).map((seed) => {
@@ -303,14 +303,14 @@ check 2.term is 50
     for (const [shorter, verdict] of fails) expect([shorter, verdict]).toEqual([shorter, 'failed']);
   });
 
-  it('that passes is left as it is', () => {
+  it('returns the scenario unchanged if it passes after all', () => {
     const shrinker = new Shrinker(language, 'cluster of 3\ntick 40\n');
     expect(shrinker.fails).toBe(false);
     expect(shrinker.advance(10)).toBe(true);
     expect(shrinker.best.text).toBe('cluster of 3\ntick 40\n');
   });
 
-  it('with syntax errors is refused', () => {
+  it('throws if the scenario has a syntax error', () => {
     expect(() => new Shrinker(language, 'cluster of 3\ntock 40\n')).toThrow(/tock/);
   });
 });

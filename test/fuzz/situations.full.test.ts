@@ -11,13 +11,16 @@ test.for([
   'python3 adapters/python/plain_adapter.py',
   'adapters/bin/etcd-3.7.0',
   'adapters/bin/raft-rs-0.7.0',
-])('%s', (command, { skip, onTestFinished }) => {
-  skip(command.startsWith('adapters/bin/') && !existsSync(command));
-  const adapter = startAdapter(command);
-  onTestFinished(() => void adapter.end());
-  expect(unreachedBy(adapter)).toEqual([]);
-});
+])(
+  'random runs reach every coverage point that %s supports',
+  (command, { skip, onTestFinished }) => {
+    skip(command.startsWith('adapters/bin/') && !existsSync(command));
+    const adapter = startAdapter(command);
+    onTestFinished(() => void adapter.end());
+    expect(unreachedBy(adapter)).toEqual([]);
+  },
+);
 
-test('the built-in Raft', () => {
+test('random runs reach every coverage point on the built-in Raft', () => {
   expect(unreachedBy()).toEqual([]);
 });

@@ -21,9 +21,9 @@ it.each([
   'client 2 cas x from "2 words" to v3',
   'client 1 writes y = v8 to 0 without redirects',
   'client 3 sends v9',
-])('reads `%s` as the parser does', expectParsed);
+])('the generator builds the same statement for `%s` as the parser', expectParsed);
 
-it('reads every line of random runs as the parser does', () => {
+it('the generator builds the same statement as the parser for every line of random runs', () => {
   const lines = new Set<string>();
   for (let seed = 0; seed < sweep(60, 10); seed++) {
     const spec = { seed: `lines.${seed}`, profile: 'everything', overrides: {} } as const;

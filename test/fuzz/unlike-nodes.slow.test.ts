@@ -16,7 +16,7 @@ function planOf(seed: number, edition: EditionName): string[] {
     .filter((line) => !/^(#|edition)/.test(line));
 }
 
-test('a few runs begin with other timeouts, settings and terms, and the rest are those of 0.9', () => {
+test('a few random runs of edition 1.0 start with nodes that differ in timeout, pre-vote or term, and the rest equal 0.9', () => {
   const changed = Array.from({ length: 40 }, (_, seed) => planOf(seed, '1.0')).filter(
     (lines, seed) => lines.join() !== planOf(seed, '0.9').join(),
   );

@@ -34,7 +34,7 @@ function traceOf(text: string): readonly TraceEvent[] {
   );
 }
 
-describe('a single message', () => {
+describe('a fault on a single message', () => {
   const arrivals = (line: string): number[] =>
     traceOf(`cluster of 3\nelect 0\ntick 5\n${line}\nclient a\ntick 50\n`)
       .filter(({ kind, node, text }) => kind === 'deliver' && node === 1 && text.includes('2@1'))
@@ -46,11 +46,11 @@ describe('a single message', () => {
     ['duplicate next with entries to 1', [0, 0]],
     ['duplicate next with entries to 1 after 30', [0, 30]],
     ['duplicate next with entries to 2', [0]],
-  ])('`%s`', (line, lateness) => {
+  ])('`%s` duplicates only the matching message, with the given delay', (line, lateness) => {
     expect(arrivals(line).map((tick) => tick - usual)).toEqual(lateness);
   });
 
-  test('that is delayed arrives after a later one', () => {
+  test('`delay next` lets a later message overtake the delayed one', () => {
     const ticks = arrivals('delay next with entries to 1 by 30');
     expect(ticks).not.toContain(usual);
     expect(ticks[0]).toBeLessThan(usual + 30);
@@ -58,7 +58,7 @@ describe('a single message', () => {
   });
 });
 
-test('without its assertions, a test runs as before, although they are false', () => {
+test('a variant drops the false assertions of its test, and still runs with the same hash', () => {
   const { survey, hash } = surveyed(`
     define write $value
       client 1 writes x = $value
@@ -87,7 +87,7 @@ test('without its assertions, a test runs as before, although they are false', (
 slow.test.each([
   ['between ticks', SHORT],
   ['inside `settle`', 'edition 0.9\ncluster of 2\ncampaign 0\nsettle\nclient a\nsettle\ntick 2\n'],
-])('each fault hits its step %s, and the built-in Raft bears it', (_, text) => {
+])('each variant’s extra fault takes effect %s, and the built-in Raft passes', (_, text) => {
   const signs: readonly (readonly [RegExp, RegExp])[] = [
     [/^`drop/, /a rule drops it/],
     [/^`duplicate/, /is duplicated|once more/],
@@ -109,21 +109,21 @@ slow.test.each([
   expect(met.size).toBe(signs.length);
 });
 
-test('idle time adds no moments', () => {
+test('idle ticks add no points at which variants inject a fault', () => {
   const [short, long] = [30, 300].map(
     (ticks) => new Variants([surveyed(`${SHORT}tick ${ticks}\n`).survey], '1').moments,
   );
   expect(long).toBe(short);
 });
 
-test('a kind of moment that only one test has comes first, whatever the seed', () => {
+test('variants start with the test that has the rarest kind of injection point, whatever the seed', () => {
   const rare = surveyed(`${SHORT}snapshot 1\n`).survey;
   const common = [surveyed(SHORT).survey, surveyed(SHORT).survey];
   for (const seed of ['1', '2'])
     expect(new Variants([...common, rare], seed).at(0).text).toContain('snapshot 1');
 });
 
-test('no fault leaves the model of a library', () => {
+test('variants inject no fault that the library’s fault model excludes', () => {
   const model = { excludes: ['reordering', 'duplication', 'crashes', 'disk-faults'] } as const;
   const raft = oddLibrary('no-entry', { protocol: 3, model: { excludes: [...model.excludes] } });
   const variants = variantsOf(SHORT, { raft, failOn: 'outcome' });

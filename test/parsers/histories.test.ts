@@ -32,7 +32,7 @@ function dataOf(form: Form): unknown {
   );
 }
 
-test.each(['JSON', 'EDN'])('any value comes back from %s', (name) => {
+test.each(['JSON', 'EDN'])('any value round-trips through the %s reader', (name) => {
   const isJson = name === 'JSON';
   const property = fc.property(
     fc.jsonValue({ maxDepth: 4, stringUnit: sweep('binary', 'binary-ascii') }),
@@ -117,44 +117,58 @@ const FORMS: Record<string, (all: Drawn[]) => string> = {
 };
 const histories = fc.array(operation, { minLength: 1, maxLength: 8 });
 
-test.each(Object.entries(FORMS))('%s keeps the operations and their order', (_, write) => {
-  const property = fc.property(histories, fc.constantFrom('\n', '\r\n', '\r'), (all, ending) => {
-    const read = readHistory(write(all).replaceAll('\n', ending));
-    if (!read.ok) throw new Error(read.message);
-    const found = read.operations.toSorted((a, b) => Number(a.process) - Number(b.process));
-    expect(
-      found.map(({ call, key, result, outcome, returnedAt }) => [
-        ...[call.kind, key, ('value' in call ? call.value : result)?.replaceAll('"', ''), outcome],
-        found.map((other) => returnedAt < other.invokedAt),
-      ]),
-    ).toEqual(
-      timed(all).map(({ f, key, value, isAnswered, end }) => [
-        ...[
-          f,
-          key,
-          isAnswered || f === 'write' ? String(value) : undefined,
-          isAnswered ? 'ok' : 'unknown',
-        ],
-        timed(all).map((other) => end < other.call),
-      ]),
-    );
-  });
-  fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
-});
+test.each(Object.entries(FORMS))(
+  'reading a history as %s keeps the operations and their real-time order',
+  (_, write) => {
+    const property = fc.property(histories, fc.constantFrom('\n', '\r\n', '\r'), (all, ending) => {
+      const read = readHistory(write(all).replaceAll('\n', ending));
+      if (!read.ok) throw new Error(read.message);
+      const found = read.operations.toSorted((a, b) => Number(a.process) - Number(b.process));
+      expect(
+        found.map(({ call, key, result, outcome, returnedAt }) => [
+          ...[
+            call.kind,
+            key,
+            ('value' in call ? call.value : result)?.replaceAll('"', ''),
+            outcome,
+          ],
+          found.map((other) => returnedAt < other.invokedAt),
+        ]),
+      ).toEqual(
+        timed(all).map(({ f, key, value, isAnswered, end }) => [
+          ...[
+            f,
+            key,
+            isAnswered || f === 'write' ? String(value) : undefined,
+            isAnswered ? 'ok' : 'unknown',
+          ],
+          timed(all).map((other) => end < other.call),
+        ]),
+      );
+    });
+    fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
+  },
+);
 
-test.each(Object.entries(FORMS))('damage to %s gets a place or a verdict', (name, write) => {
-  const [sample] = fc.sample(fc.array(operation, { minLength: 5, maxLength: 5 }), SEEDED);
-  const damaged = /lines|Porcupine|etcd/.test(name) ? damagedLines : damagedText;
-  const property = fc.property(
-    damaged(write(sample)),
-    fc.option(fc.string(), { nil: undefined }),
-    (text, initial) => {
-      const read = readHistory(text, { keyed: false, initial });
-      if (!read.ok) return void expect(read.line).toBeLessThanOrEqual(text.split(/[\r\n]/).length);
-      const { window } = checkHistory(read.operations);
-      if (window)
-        expect([windowSentence(window), ...windowLines(window)].join()).not.toContain('undefined');
-    },
-  );
-  fc.assert(property, SEEDED);
-});
+test.each(Object.entries(FORMS))(
+  'a damaged history in the format %s gets an error with a line, or is checked without a crash',
+  (name, write) => {
+    const [sample] = fc.sample(fc.array(operation, { minLength: 5, maxLength: 5 }), SEEDED);
+    const damaged = /lines|Porcupine|etcd/.test(name) ? damagedLines : damagedText;
+    const property = fc.property(
+      damaged(write(sample)),
+      fc.option(fc.string(), { nil: undefined }),
+      (text, initial) => {
+        const read = readHistory(text, { keyed: false, initial });
+        if (!read.ok)
+          return void expect(read.line).toBeLessThanOrEqual(text.split(/[\r\n]/).length);
+        const { window } = checkHistory(read.operations);
+        if (window)
+          expect([windowSentence(window), ...windowLines(window)].join()).not.toContain(
+            'undefined',
+          );
+      },
+    );
+    fc.assert(property, SEEDED);
+  },
+);

@@ -15,12 +15,12 @@ test.each([
   ['{}\n}', '2:1 "}" is not expected here'],
   ['{\n  "a": [\n', '2:9 the file ends too early'],
   [' \n', '1:1 the file is empty'],
-])('%j', (text, expected) => {
+])('invalid JSON gets its line, column and reason: %j', (text, expected) => {
   const read = parseJson(text);
   expect(read.ok || `${read.line}:${read.column} ${read.problem}`).toBe(expected);
 });
 
-test('a list of known bugs names the line of a trailing comma', async () => {
+test('the error for a trailing comma in a list of known bugs names its line', async () => {
   const folder = folderWith({ 'a.raft': 'cluster of 1\n', 'k.json': '{\n"findings": [\n{},\n]}' });
   const { status, err } = await whitewater(folder, ['run', 'a.raft', '--known', 'k.json']);
   expect([status, /line \d+/.exec(err)?.[0]]).toEqual([2, 'line 3']);

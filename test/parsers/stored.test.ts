@@ -43,7 +43,7 @@ function neverCrashes(
   expect(refused).toBeGreaterThan(0);
 }
 
-test('a ticket with any parts and a right checksum is read or refused', () => {
+test('a damaged replay id is decoded or rejected without a crash, even with a valid checksum', () => {
   const whole = ticketOf(VERSION, { seed: '1.7', profile: 'disk', overrides: { nodes: 3 } });
   const made = fc
     .tuple(damagedText(VERSION), damagedText('7:nodes=3:ticks=9'))
@@ -55,29 +55,32 @@ test('a ticket with any parts and a right checksum is read or refused', () => {
   fc.assert(property, SEEDED);
 });
 
-slow.test('a plan repeats its run, and a damaged one gets diagnostics with places', () => {
-  let plan = '';
-  const property = fc.property(
-    fc.nat(),
-    fc.constantFrom(...RANDOM_PROFILES),
-    texts,
-    (seed, profile, comment) => {
-      const run = new RandomRun({ seed: String(seed), profile, overrides: { ticks: 30 } }, {});
-      while (!run.advance(1_000)) continue;
-      plan = run.planText([comment]);
-      expect(runTest(parseFile('p.raft', plan, NO_FILES).tests[0], {}).hash).toBe(
-        run.result().hash,
-      );
-    },
-  );
-  fc.assert(property, { ...SEEDED, numRuns: sweep(5, 1) });
-  const damaged = fc.property(damagedText(plan), (text) =>
-    parseFile('p.raft', text, NO_FILES).diagnostics.every(({ span }) => span.line >= 1),
-  );
-  fc.assert(damaged, { ...SEEDED, numRuns: sweep(50, 10) });
-});
+slow.test(
+  'a recorded run replays with the same hash, and a damaged one gets diagnostics with line numbers',
+  () => {
+    let plan = '';
+    const property = fc.property(
+      fc.nat(),
+      fc.constantFrom(...RANDOM_PROFILES),
+      texts,
+      (seed, profile, comment) => {
+        const run = new RandomRun({ seed: String(seed), profile, overrides: { ticks: 30 } }, {});
+        while (!run.advance(1_000)) continue;
+        plan = run.planText([comment]);
+        expect(runTest(parseFile('p.raft', plan, NO_FILES).tests[0], {}).hash).toBe(
+          run.result().hash,
+        );
+      },
+    );
+    fc.assert(property, { ...SEEDED, numRuns: sweep(5, 1) });
+    const damaged = fc.property(damagedText(plan), (text) =>
+      parseFile('p.raft', text, NO_FILES).diagnostics.every(({ span }) => span.line >= 1),
+    );
+    fc.assert(damaged, { ...SEEDED, numRuns: sweep(50, 10) });
+  },
+);
 
-test('a trace keeps any name and seed, and is read up to any damage', async () => {
+test('a trace file keeps any test name and seed, and a damaged one is read or gets advice', async () => {
   const folder = folderWith({});
   const words = fc
     .string({ unit: fc.constantFrom(..."aä🌊 '{:#"), minLength: 1 })
@@ -98,7 +101,7 @@ test('a trace keeps any name and seed, and is read up to any damage', async () =
   await fc.assert(damaged, SEEDED);
 });
 
-test('a link keeps its run, and after damage says so or still has that run', async () => {
+test('a viewer link round-trips its scenario, and a damaged link never silently gives another', async () => {
   const scenarios = fc.record({
     file: texts,
     text: texts,
@@ -118,7 +121,7 @@ test('a link keeps its run, and after damage says so or still has that run', asy
   await fc.assert(property, { ...SEEDED, numRuns: sweep(50, 10) });
 });
 
-test('known findings keep their texts, and damage is named', () => {
+test('a list of known bugs round-trips any text, and damage causes at most a usage error', () => {
   const path = join(folderWith({}), 'known.json');
   const read = (text: string) => {
     writeFileSync(path, text);
@@ -138,7 +141,7 @@ test('known findings keep their texts, and damage is named', () => {
   neverCrashes(damagedLines(JSON.stringify(fileWith('a'))), read, UsageError);
 });
 
-test('progress comes back, and damage is never taken for other progress', async () => {
+test('a fuzz progress file round-trips, and a damaged one is never read as different progress', async () => {
   const { text } = await newProgress();
   const whole = readProgress(text).progress!;
   const kept = fc.property(fc.nat(), fc.array(texts), (elapsedMs, earlier) => {
@@ -161,31 +164,34 @@ test('progress comes back, and damage is never taken for other progress', async 
   );
 });
 
-slow.test('a shard comes back, and damage is named even under a right checksum', async () => {
-  const folder = folderWith({});
-  await shards(folder, 1, { runs: 1, ticks: '30' });
-  const [, text] = Object.entries(filesIn(folder, 's1')).find(([name]) =>
-    name.endsWith('.shard.json'),
-  )!;
-  const read = (each: string) => readShardFile(each, 'a.shard.json');
-  const whole = read(text);
-  const kept = fc.property(fc.nat(), (elapsedMs) => {
-    expect(read(shardFileText({ ...whole, elapsedMs }))).toEqual({ ...whole, elapsedMs });
-  });
-  fc.assert(kept, { ...SEEDED, numRuns: 20 });
-  const resealed = damagedData(whole).map((data) => {
-    const rest = { ...(data as object) };
-    return JSON.stringify({
-      format: 'whitewater shard',
-      version: 1,
-      checksum: checksumOf(rest, sorted),
-      ...rest,
+slow.test(
+  'a shard file round-trips, and damage causes at most a usage error, even with a valid checksum',
+  async () => {
+    const folder = folderWith({});
+    await shards(folder, 1, { runs: 1, ticks: '30' });
+    const [, text] = Object.entries(filesIn(folder, 's1')).find(([name]) =>
+      name.endsWith('.shard.json'),
+    )!;
+    const read = (each: string) => readShardFile(each, 'a.shard.json');
+    const whole = read(text);
+    const kept = fc.property(fc.nat(), (elapsedMs) => {
+      expect(read(shardFileText({ ...whole, elapsedMs }))).toEqual({ ...whole, elapsedMs });
     });
-  });
-  neverCrashes(fc.oneof(damagedText(text), resealed), read, UsageError);
-});
+    fc.assert(kept, { ...SEEDED, numRuns: 20 });
+    const resealed = damagedData(whole).map((data) => {
+      const rest = { ...(data as object) };
+      return JSON.stringify({
+        format: 'whitewater shard',
+        version: 1,
+        checksum: checksumOf(rest, sorted),
+        ...rest,
+      });
+    });
+    neverCrashes(fc.oneof(damagedText(text), resealed), read, UsageError);
+  },
+);
 
-test('a call is one line with its meaning', () => {
+test('a call to an adapter is encoded as one line of JSON that round-trips', () => {
   const node = fc.nat(99);
   const calls = fc.oneof(
     fc.record({
@@ -219,8 +225,11 @@ test.each<[Call, object]>([
     { ticks: 1, outputs: [{ node: 0, ...OUTPUT }] },
   ],
   [{ call: 'stop', node: 0 }, OUTPUT],
-])('a damaged answer to %j is read or named', (call, answer) => {
-  const line = JSON.stringify(answer);
-  expect(answerIn(line, call)).toEqual(answer);
-  neverCrashes(damagedLines(line), (text) => answerIn(text, call), AdapterFailure);
-});
+])(
+  'a damaged answer to %j is parsed or reported as an adapter failure, without a crash',
+  (call, answer) => {
+    const line = JSON.stringify(answer);
+    expect(answerIn(line, call)).toEqual(answer);
+    neverCrashes(damagedLines(line), (text) => answerIn(text, call), AdapterFailure);
+  },
+);

@@ -31,7 +31,7 @@ function run(violation: object = {}, options: RunOptions = {}, hello: object = {
   return runTest(scenario, { raft: new Adapter(() => connectionTo(create)), ...options });
 }
 
-test('a violation fails under a name that none of our rules can have', () => {
+test('a violation that an adapter reports fails the run under the prefix `adapter-`, which no built-in rule has', () => {
   expect(run()).toMatchObject({
     verdict: 'violated',
     failure: {
@@ -45,7 +45,7 @@ test('a violation fails under a name that none of our rules can have', () => {
   expect(RULES.filter(({ code }) => ADAPTER_RULE.test(code))).toEqual([]);
 });
 
-test('the viewer shows its name, its message and its stack, at its event', () => {
+test('the viewer shows an adapter’s violation at its event, with its name, message and stack', () => {
   const { failure, trace = [] } = run({}, { trace: true });
   const { headline, story, stacks, row } = explain(failure!, trace, 'a.raft');
   expect({ headline, story, stacks, event: trace[row].text }).toMatchInlineSnapshot(`
@@ -66,7 +66,7 @@ test('the viewer shows its name, its message and its stack, at its event', () =>
   `);
 });
 
-test('the user, the test and the adapter can waive it, and only by its full name', () => {
+test('the user, the test and the adapter can each waive an adapter’s rule by its name', () => {
   const waivers = [{ rule: 'adapter-crash', reason: 'it is harmless' }];
   const results = [
     run({}, { waive: ['adapter-crash'] }),
@@ -82,7 +82,7 @@ test('the user, the test and the adapter can waive it, and only by its full name
   ]);
 });
 
-test('it only warns with `--fail-on outcome`, and a run goes on past a known one', () => {
+test('an adapter’s violation only warns under `--fail-on outcome`, and passes if it is a known bug', () => {
   const rules = [{ rule: 'adapter-crash' }];
   expect(run({}, { failOn: 'outcome' })).toMatchObject({ verdict: 'passed', warnings: rules });
   const known = [{ property: 'assertion', rule: 'adapter-crash', facts: [], after: [] }];
@@ -90,12 +90,15 @@ test('it only warns with `--fail-on outcome`, and a run goes on past a known one
   expect(run({ rule: 'other' }, { known }).verdict).toBe('violated');
 });
 
-test.each(['', 'In Order', 'a/b', 'a-', '<b>', 'a'.repeat(61)])('%j is no name', (rule) => {
-  const { verdict, failure } = run({ rule });
-  expect([verdict, failure?.headline]).toEqual(['broken', 'Error in the adapter']);
-});
+test.each(['', 'In Order', 'a/b', 'a-', '<b>', 'a'.repeat(61)])(
+  'the invalid rule name %j is an adapter error',
+  (rule) => {
+    const { verdict, failure } = run({ rule });
+    expect([verdict, failure?.headline]).toEqual(['broken', 'Error in the adapter']);
+  },
+);
 
-test('an adapter of protocol 4 is told to raise its version', () => {
+test('reporting `violations` under protocol 4 is an error that names the version', () => {
   expect(run({}, {}, { protocol: 4 }).failure?.message).toContain('`violations`, which version 4');
 });
 
@@ -127,7 +130,7 @@ function project(hello: object = {}) {
   };
 }
 
-test('its message and its stack stay text in the terminal and in JUnit', async () => {
+test('markup and control characters in an adapter’s violation are escaped in the terminal and in JUnit', async () => {
   const { folder, type } = project();
   const { status, out } = await type(
     'run',
@@ -161,29 +164,38 @@ slow.test.each([
 slow.test.each([
   ['3.7.0', [expect.stringMatching(/--known \S*adapters\/known\/etcd-3\.7\.0\.json/)]],
   ['3.7.1', undefined],
-])('a failure of etcd raft %s names only a list of that version', async (version, notes) => {
-  const { type } = project({ name: 'etcd raft', version });
-  const { out } = await type('run', 'a.raft', '--no-cause', '--json');
-  const summary = JSON.parse(out.trim().split('\n').at(-1)!) as { optionNotes?: string[] };
-  expect(summary.optionNotes).toEqual(notes);
-});
+])(
+  'a failure on etcd raft %s suggests a list of known bugs only if one ships for that version',
+  async (version, notes) => {
+    const { type } = project({ name: 'etcd raft', version });
+    const { out } = await type('run', 'a.raft', '--no-cause', '--json');
+    const summary = JSON.parse(out.trim().split('\n').at(-1)!) as { optionNotes?: string[] };
+    expect(summary.optionNotes).toEqual(notes);
+  },
+);
 
-slow.test('a failure shrinks to its call, with the lowest number that fails', async () => {
-  const { folder, type } = project();
-  await type('shrink', 'a.raft');
-  const text = readFileSync(join(folder, 'a.shrunk.raft'), 'utf8');
-  expect(text.match(/^(?:cluster|call) .*/gm)).toEqual(['cluster of 1', 'call keep 3 on 0']);
-});
+slow.test(
+  'an adapter’s violation shrinks to one `call`, with the smallest argument that fails',
+  async () => {
+    const { folder, type } = project();
+    await type('shrink', 'a.raft');
+    const text = readFileSync(join(folder, 'a.shrunk.raft'), 'utf8');
+    expect(text.match(/^(?:cluster|call) .*/gm)).toEqual(['cluster of 1', 'call keep 3 on 0']);
+  },
+);
 
-slow.test('`fuzz` finds it by a call, and a shard can hold its waiver', async () => {
-  const { folder, adapter } = project();
-  // The threads of the built command start sooner than those of the sources.
-  const type = (...words: string[]) => runProcess(folder, [...words, ...adapter]);
-  const fuzz = ['fuzz', '--jobs', '1', '--ticks', '40', '--no-shrink', '--no-cause'];
-  const found = await type(...fuzz, '--runs', '50', '--bail');
-  expect([found.status, found.out]).toEqual([1, expect.stringContaining('adapter-keeps-few')]);
-  const waived = ['--runs', '2', '--waive', 'adapter-keeps-few', '--out', 'shards'];
-  expect((await type(...fuzz, ...waived, '--shard', '1/1')).status).toBe(0);
-  const { status, err } = await whitewater(folder, ['merge', 'shards', '--out', 'merged']);
-  expect(status, err).toBe(0);
-});
+slow.test(
+  '`fuzz` finds an adapter’s violation, and a shard that waives it can be merged',
+  async () => {
+    const { folder, adapter } = project();
+    // The threads of the built command start sooner than those of the sources.
+    const type = (...words: string[]) => runProcess(folder, [...words, ...adapter]);
+    const fuzz = ['fuzz', '--jobs', '1', '--ticks', '40', '--no-shrink', '--no-cause'];
+    const found = await type(...fuzz, '--runs', '50', '--bail');
+    expect([found.status, found.out]).toEqual([1, expect.stringContaining('adapter-keeps-few')]);
+    const waived = ['--runs', '2', '--waive', 'adapter-keeps-few', '--out', 'shards'];
+    expect((await type(...fuzz, ...waived, '--shard', '1/1')).status).toBe(0);
+    const { status, err } = await whitewater(folder, ['merge', 'shards', '--out', 'merged']);
+    expect(status, err).toBe(0);
+  },
+);

@@ -36,7 +36,7 @@ function run(adapter: Adapter, text: string): TestResult {
 const adapterOf = (answer: (call: Call) => unknown): Adapter =>
   new Adapter(() => connectionTo(still(answer)));
 
-test('a panic is a finding with its place, and the next run starts with another adapter', () => {
+test('a panic is a violation at the current statement, and does not affect the next run', () => {
   const adapter = adapterOf(({ call }) => (call === 'campaign' ? { panic: 'index 3' } : undefined));
   const { verdict, failure, ticks } = run(adapter, 'cluster of 3\ntick 5\ncampaign 1\ntick 9');
   expect({ verdict, ticks }).toEqual({ verdict: 'violated', ticks: 5 });
@@ -48,7 +48,7 @@ test('a panic is a finding with its place, and the next run starts with another 
   expect(run(adapter, 'cluster of 3\ntick 9').verdict).toBe('passed');
 });
 
-test('an exception, an unknown field and an answer for another node are findings', () => {
+test('an adapter’s exception, unknown field or answer for the wrong node fails the run with its own message', () => {
   const messageOf = (answer: (call: Call) => unknown): string | undefined =>
     run(adapterOf(answer), 'cluster of 1\ntick 9').failure?.message;
   const thrown = messageOf(({ call }) => {
@@ -89,13 +89,13 @@ function installing(change: (data: string) => string, ...indexes: readonly numbe
   );
 }
 
-test('entries that a snapshot of the same answer covers come before it', () => {
+test('committed entries are applied before a snapshot in the same answer that covers them', () => {
   const asGiven = (data: string): string => data;
   expect(installing(asGiven, 1, 2).verdict).toBe('passed');
   expect(installing(asGiven, 2).failure?.property?.name).toBe('commit and applied monotonicity');
 });
 
-test('an implementation that acts differently when a test is repeated is named', () => {
+test('an implementation that behaves differently in a rerun is reported as not deterministic', () => {
   let term = 0;
   const adapter = adapterOf(({ call }) => {
     if (call !== 'campaign') return undefined;
@@ -109,13 +109,13 @@ test('an implementation that acts differently when a test is repeated is named',
   );
 });
 
-test('a snapshot comes back as it was given', () => {
+test('installing a snapshot whose data was altered fails the run', () => {
   expect(installing((data) => data.slice(0, -1), 1, 2).failure?.message).toMatchInlineSnapshot(
     `"n1 loads a snapshot up to entry 2 with content that no node took there"`,
   );
 });
 
-test('a refused start skips the test', () => {
+test('a test is skipped if the adapter rejects `start`', () => {
   const adapter = adapterOf(({ call }) => (call === 'start' ? { refused: 'too few' } : undefined));
   const { verdict, skipped } = run(adapter, 'test "one"\ncluster of 1');
   expect({ verdict, skipped }).toEqual({
@@ -124,7 +124,7 @@ test('a refused start skips the test', () => {
   });
 });
 
-test('a plan is skipped for what its `needs` lines name, but not for its statements', () => {
+test('a recorded run is skipped for an unmet `needs` line, but not for an unsupported statement', () => {
   const adapter = adapterOf(() => undefined);
   const plan = 'plan\ncluster of 1\nremove 0\ntick 1';
   expect(run(adapter, plan).verdict).toBe('passed');
@@ -135,7 +135,7 @@ test('a plan is skipped for what its `needs` lines name, but not for its stateme
   );
 });
 
-test('a node that starts uses the members that it already knows to be committed', () => {
+test('a starting node uses the configuration that it reports as committed', () => {
   const members = { voters: [0] };
   const committed = [{ index: 1, term: 1, kind: 'configuration', members }];
   const adapter = adapterOf(({ call }) => (call === 'start' ? { committed } : undefined));
@@ -160,7 +160,7 @@ function silentIn(processes: readonly number[]): Adapter {
   });
 }
 
-test('silence is repeated once in another process, and breaks no property', () => {
+test('an adapter’s timeout is retried in a new process, and a repeated one is a stall, not a violation', () => {
   const text = 'cluster of 3\ntick 20';
   const undisturbed = run(silentIn([]), text);
   expect(undisturbed.verdict).toBe('passed');
@@ -187,7 +187,7 @@ function restless(): (call: Call) => unknown {
   })();
 }
 
-test('clusters can take turns, although an adapter has only one at a time', () => {
+test('two runs can be interleaved on one adapter without affecting each other', () => {
   const adapter = new Adapter(() => connectionTo(restless));
   const [found] = parseFile('test.raft', 'cluster of 2\ntick 12\nno convergence\n').tests;
   if (found === undefined) throw new Error('there is no test');
@@ -203,7 +203,7 @@ test('clusters can take turns, although an adapter has only one at a time', () =
   }
 });
 
-test('a node gets a duplicated message twice, and not a third time ahead of its turn', () => {
+test('the look-ahead delivers a duplicated message exactly twice', () => {
   // A copy of the node gets everything once more, under another number.
   const requests = new Map<number, number>();
   const adapter = adapterOf((call) => {
@@ -231,7 +231,7 @@ function withoutLookAhead(factory: RaftFactory): RaftFactory {
   return { about: factory.about, begin, end: () => factory.end() };
 }
 
-long.test('looking ahead changes nothing', () => {
+long.test('sending adapter calls ahead of time changes no hash of a random run', () => {
   const hashOf = (seed: string, raft: RaftFactory): string => {
     const spec = { seed, profile: 'everything', overrides: { nodes: 5 } } as const;
     const run = new RandomRun(spec, { raft });
@@ -244,7 +244,7 @@ long.test('looking ahead changes nothing', () => {
   expect(seeds.map((seed) => hashOf(seed, adapter))).toEqual(expected);
 });
 
-test('a node that reports its log gets no needless `written`, whose lines would be lost', () => {
+test('a traced run sends no speculative `written` calls, whose log lines would be lost', () => {
   const needlessIn = (trace: boolean): number => {
     let needless = 0;
     const create = () => {
@@ -270,7 +270,7 @@ test('a node that reports its log gets no needless `written`, whose lines would 
   expect(needlessIn(true)).toBe(0);
 });
 
-test('only a read that is not confirmed yet is repeated by the same name', () => {
+test('a retried read keeps its request id only while it is unconfirmed', () => {
   const names: string[] = [];
   const status = { role: 'leader', term: 1, vote: 0, leader: 0, commit: 0 };
   const answer = (call: Call): unknown => {

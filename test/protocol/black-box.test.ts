@@ -34,7 +34,7 @@ function changed(
 
 const BEHIND_SNAPSHOT = 'tick 40; crash 2; client a b c d e f g h; tick 60; restart 2; tick 20';
 
-describe('a black box', () => {
+describe('a black-box adapter, which reports no status, messages or writes,', () => {
   it('serves writes and reads, and catches up from its own snapshots', () => {
     const lines = `client 1 writes x = 1; ${BEHIND_SNAPSHOT}; check 2 has applied h; client 2 reads x from 2 expecting 1`;
     const { verdict, trace = [] } = run(lines, partialAdapter([]), true);
@@ -85,7 +85,7 @@ describe('a black box', () => {
   });
 });
 
-describe('a test that needs more', () => {
+describe('a test that needs more than the adapter reports', () => {
   const box = partialAdapter([]);
   const withStatus = partialAdapter(['status']);
 
@@ -99,18 +99,18 @@ describe('a test that needs more', () => {
     ['check 0.term <= 1.lastIndex', withStatus, 'writes'],
     ['check 0 has foo', withStatus, 'writes'],
     ['crash 0 with torn tail', withStatus, 'writes'],
-  ])('%s', (line, raft, report) => {
+  ])('is skipped with the name of the missing report: %s', (line, raft, report) => {
     const { skipped } = run(line, raft);
     expect(skipped).toMatchObject({ line: 3, runsWith: report });
     expect(skipped?.reason).toContain(`add \`${report}\` to \`reports\``);
   });
 
-  it('is skipped if only the run shows that', () => {
+  it('is also skipped if the need appears only at run time', () => {
     const { skipped } = run('define stop $node; crash $node; end; stop leader', box);
     expect(skipped?.reason).toContain('add `status`');
   });
 
-  it('counts for the next step', () => {
+  it('counts towards the advice on which report to add next', () => {
     expect(nextStepOf(box.about)?.report).toBe('status');
     expect(nextStepOf(withStatus.about, {})?.report).toBe('writes');
     expect(nextStepOf(withStatus.about, { messages: 99 })).toMatchObject({
@@ -121,7 +121,7 @@ describe('a test that needs more', () => {
   });
 });
 
-it('a node can be elected by its status alone', () => {
+it('`elect` works on an adapter that reports only the node’s status', () => {
   const { verdict } = run('elect 1; elect 2; check 2.state is leader', partialAdapter(['status']));
   expect(verdict).toBe('passed');
 });
@@ -129,14 +129,14 @@ it('a node can be elected by its status alone', () => {
 it.each<[Report[], string]>([
   [[], 'tick 1 40 times'],
   [['status'], 'campaign 1 by force'],
-])('with the reports %j, a test that breaks a lease excuses lease reads', (reports, line) => {
+])('with the reports %j, lease reads are exempt in a test that breaks a lease', (reports, line) => {
   const raft = partialAdapter(reports, { hasReads: true });
   const text = `edition 0.7\nno convergence\ncluster of 3 with leaseReads on\nisolate 1 for 25\ntick 60\n${line}`;
   const { gaps = [] } = runTest(parseFile('test.raft', text).tests[0], { raft });
   expect(gaps.map(({ code }) => code)).toContain('lease-reads/broken-lease');
 });
 
-describe('a fault of the adapter', () => {
+describe('a mistake in the adapter', () => {
   const failsOn =
     (name: string) =>
     (answer: AdapterOutput, { call }: Call) =>
@@ -162,7 +162,7 @@ describe('a fault of the adapter', () => {
       'lacks `writes`',
       () => changed(REPORTS, { reports: ['status', 'messages'], can: [], contract: {} }),
     ],
-  ])('%s', (words, create) => {
+  ])('is an error, not a violation by the library: %s', (words, create) => {
     const { verdict, failure } = run('client a; tick 60', create());
     expect(failure?.message).toContain(words);
     expect([verdict, failure?.property, failure?.finding]).toEqual([
@@ -172,11 +172,11 @@ describe('a fault of the adapter', () => {
     ]);
   });
 
-  it('a capability needs its report', () => {
+  it('declaring `snapshots` without reporting `writes` is rejected', () => {
     expect(() => changed([], { can: ['snapshots'] })).toThrow('which needs `writes` in `reports`');
   });
 
-  it('version 2 has no fields of version 3', () => {
+  it('a field of protocol 3 in an answer under protocol 2 is rejected', () => {
     const create = () => {
       const answer = answerer();
       return (call: Call) => (call.call === 'start' ? { applied: [] } : answer(call));

@@ -43,17 +43,20 @@ test.each([
   ['is silent', `${REFUSING}; setting refusesConnections is 0 on 1; ${DOWN}`, []],
   ['cannot refuse across a cut', `${REFUSING}; cut 1 -> 0; ${DOWN}`, []],
   ['is not reached across a cut', `${REFUSING}; cut 0 -> 1; ${DOWN}`, ['lost']],
-])('a crashed peer %s', (_, lines, losses) => {
-  expect(run(lines).losses).toEqual(losses);
-});
+])(
+  'the sender is told of a refused connection, a loss or nothing when a crashed peer %s',
+  (_, lines, losses) => {
+    expect(run(lines).losses).toEqual(losses);
+  },
+);
 
-test('a refusal needs no `lost-messages`, and the trace shows it', () => {
+test('a refused connection is reported and traced even without the capability `lost-messages`', () => {
   const { losses, result } = run(`${REFUSING}; ${DOWN}; show trace`, { ...SERVER, can: [] });
   expect(losses).toEqual(['refused']);
   expect(JSON.stringify(result.output)).toContain('the connection is refused');
 });
 
-test('without a line, the seed decides each choice', () => {
+test('the seed decides a server’s I/O and connection behaviour unless the scenario sets it', () => {
   const runs = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => run(`seed ${seed}; cluster of 2; ${DOWN}`));
   expect(new Set(runs.map(({ losses }) => losses.join()))).toEqual(new Set(['', 'refused']));
   const drawn = runs.flatMap(({ starts }) => starts.map(({ choices }) => JSON.stringify(choices)));
@@ -74,26 +77,32 @@ test('a restart has the chosen settings, a later clock and a new seed', () => {
 test.each([
   ['edition 1.0', SERVER, '1.0'],
   ['an adapter that does not ask', { ...SERVER, wantsChoices: false }, '1.1'],
-])('%s gets no choices', (_, hello, edition) => {
-  const { starts, losses } = run(`cluster of 2; ${DOWN}`, hello, edition);
-  expect(starts[0]).not.toHaveProperty('choices');
-  expect(starts[0]).not.toHaveProperty('clock');
-  expect(losses).toEqual(['lost']);
-});
+])(
+  '%s gets no `choices` or `clock` at a start, and no refused connections',
+  (_, hello, edition) => {
+    const { starts, losses } = run(`cluster of 2; ${DOWN}`, hello, edition);
+    expect(starts[0]).not.toHaveProperty('choices');
+    expect(starts[0]).not.toHaveProperty('clock');
+    expect(losses).toEqual(['lost']);
+  },
+);
 
 test.each([
   ['1.0', 1],
   ['1.1', 0],
-])('in edition %s, a restarted server gets %i copies of what it took before', (edition, count) => {
-  const lines =
-    'cluster of 2; duplicate next after 4; cut 1 -> 0; time out 0; tick 2; crash 1; restart 1; tick 4';
-  const arrivals = run(lines, SERVER, edition).result.trace?.filter(
-    ({ kind }) => kind === 'deliver',
-  );
-  expect(arrivals).toHaveLength(1 + count);
-});
+])(
+  'in edition %s, a restarted server gets %i duplicates of a message from before its crash',
+  (edition, count) => {
+    const lines =
+      'cluster of 2; duplicate next after 4; cut 1 -> 0; time out 0; tick 2; crash 1; restart 1; tick 4';
+    const arrivals = run(lines, SERVER, edition).result.trace?.filter(
+      ({ kind }) => kind === 'deliver',
+    );
+    expect(arrivals).toHaveLength(1 + count);
+  },
+);
 
-test('a faster network carries a write within a tick, and timeouts keep their length', () => {
+test('with a long minimum election timeout, a write completes within one tick, and no election starts early', () => {
   const lines =
     'cluster of 3; tick 9; check no leader; elect 0; tick 2; client 1 writes x = 1 to 0; tick 1; check client 1 is answered';
   expect(run(lines, FAST).starts[0].options).toMatchObject({
@@ -106,9 +115,12 @@ test('a faster network carries a write within a tick, and timeouts keep their le
 test.each([
   'elect 0; check 1.leader is not 0',
   'elect 0; client a; tick until 0 has applied a; check 1 has not applied a',
-])('on a faster network, a wait ends with its step: %s', (lines) => {
-  expect(run(`cluster of 3; ${lines}`, FAST).result.verdict).toBe('passed');
-});
+])(
+  'with several network steps per tick, a wait ends at the step that satisfies it: %s',
+  (lines) => {
+    expect(run(`cluster of 3; ${lines}`, FAST).result.verdict).toBe('passed');
+  },
+);
 
 test('in a conformance check, a node that retries at once loses one message per tick', () => {
   const hello: HelloAnswer = {

@@ -31,16 +31,16 @@ test.each([
     [0, 5, 7],
   ],
   ['keeps its lead', 'clock 0 runs at 200%; tick 4; crash 0; tick 1; restart 0', [0, 9]],
-])('the clock %s', (_, lines, clocks) => {
+])('the clock that a restarted node gets %s', (_, lines, clocks) => {
   expect(clocksOf('0.8', lines)).toEqual(clocks);
 });
 
-test('an old edition, and an adapter that does not ask, get no clock', () => {
+test('`start` has no clock in edition 0.7, or without `wantsClock`', () => {
   const lines = 'tick 5; crash 0; restart 0';
   expect(clocksOf('0.7', lines)).toEqual([undefined]);
   expect(clocksOf('0.8', lines, {})).toEqual([undefined]);
 });
 
-test('the clock needs version 4', () => {
+test('`wantsClock` needs protocol 4', () => {
   expect(() => clocksOf('0.8', 'tick', { wantsClock: true, protocol: 3 })).toThrow('"protocol": 4');
 });

@@ -83,9 +83,9 @@ function reporting(reports: Reports): Mistake {
 const STEPS: readonly Reports[] = [[], ['status'], ['status', 'messages'], ['status', 'writes']];
 
 describe.each(sampleOf(STEPS, 1, 'long').map((reports) => [reports]))(
-  'with the reports %j',
+  'conformance checks with the reports %j',
   (reports) => {
-    test('a correct adapter passes, and what needs more is skipped', () => {
+    test('pass a correct adapter, and skip no check for a report that it gives', () => {
       const results = resultsOf('blocking', [reporting(reports)], sweep('', 'a re', 'long'));
       expect(failuresIn(results)).toEqual([]);
       expect(results.find(({ name }) => name === 'a restart')?.outcome).toBe('passed');
@@ -93,7 +93,7 @@ describe.each(sampleOf(STEPS, 1, 'long').map((reports) => [reports]))(
       expect(unreported.filter((report) => reports.includes(report))).toEqual([]);
     });
 
-    test('a disk that is not read at the start is noticed', () => {
+    test('fail an adapter that ignores its stored log at a restart', () => {
       const forgetful = starting(() => ({ entries: [], commit: 0 }));
       const [{ outcome }] = resultsOf(
         'blocking',
@@ -110,7 +110,7 @@ test.each([
   ['messages', ['status'], 'reports: messages'],
   ['writes', ['status'], 'reports: writes'],
 ] as const)(
-  'an adapter that declares %s, but leaves that out, is told what to do',
+  'an adapter that declares the report %s but never gives it is advised to remove the declaration',
   (report, given, name) => {
     const silent = answering((output) => delete output.applied);
     const declared = greeting({ reports: ['status', report] });
@@ -126,7 +126,7 @@ test('an error in the adapter’s own code is not blamed on the library', () => 
   expect(answered).toMatch(/adapter’s own code.*adapter\.js:7/);
 });
 
-test('what is outside the model, or waived, is skipped', () => {
+test('conformance checks are skipped if the fault model excludes them or their rule is waived', () => {
   const model = greeting({
     model: { excludes: ['duplication'], clusterSizes: [5, 7] },
     waivers: [{ rule: 'times-out-early', reason: 'elections are safe at any time' }],
@@ -143,27 +143,30 @@ test('what is outside the model, or waived, is skipped', () => {
 test.each([
   [2, 'passed'],
   [3, 'failed'],
-] as const)('a status from the middle of a call, in protocol %i: %s', (protocol, outcome) => {
-  const roles = new Map<number, Status>();
-  const owed = new Map<number, Status>();
-  const storesTermFirst = forEachNode((output, node, { call }) => {
-    const [before, status] = [roles.get(node), output.status];
-    if (call === 'written' && owed.has(node)) output.status ??= owed.get(node)!;
-    if (call === 'written') owed.delete(node);
-    if (status === undefined) return;
-    roles.set(node, status);
-    if (before?.role !== 'leader' || status.term === before.term || !output.write) return;
-    owed.set(node, status);
-    output.status = { ...status, role: 'leader' };
-  });
-  const [result] = resultsOf(
-    'blocking',
-    [storesTermFirst, greeting({ protocol })],
-    'during a write',
-  );
-  expect(result.outcome).toBe(outcome);
-  expect(result.answered).toMatch(/leads term \d+ while it stored that term/);
-});
+] as const)(
+  'a status that shows a deposed leader in the new term is detected, and under protocol %i the check has %s',
+  (protocol, outcome) => {
+    const roles = new Map<number, Status>();
+    const owed = new Map<number, Status>();
+    const storesTermFirst = forEachNode((output, node, { call }) => {
+      const [before, status] = [roles.get(node), output.status];
+      if (call === 'written' && owed.has(node)) output.status ??= owed.get(node)!;
+      if (call === 'written') owed.delete(node);
+      if (status === undefined) return;
+      roles.set(node, status);
+      if (before?.role !== 'leader' || status.term === before.term || !output.write) return;
+      owed.set(node, status);
+      output.status = { ...status, role: 'leader' };
+    });
+    const [result] = resultsOf(
+      'blocking',
+      [storesTermFirst, greeting({ protocol })],
+      'during a write',
+    );
+    expect(result.outcome).toBe(outcome);
+    expect(result.answered).toMatch(/leads term \d+ while it stored that term/);
+  },
+);
 
 /** A follower asks its leader in every tick, and a leader answers only those that have asked. */
 const pulling: Mistake = (answer) => {
@@ -191,12 +194,15 @@ const pulling: Mistake = (answer) => {
   };
 };
 
-slow.test('a library whose followers pull', () => {
-  const results = resultsOf('always-pre-vote', [pulling], 'rpcTimeout');
-  expect(results).toMatchObject([{ outcome: 'passed' }]);
-});
+slow.test(
+  'a library whose followers pull entries passes the conformance check of `rpcTimeout`',
+  () => {
+    const results = resultsOf('always-pre-vote', [pulling], 'rpcTimeout');
+    expect(results).toMatchObject([{ outcome: 'passed' }]);
+  },
+);
 
-test('a node that campaigns as soon as it has restarted', () => {
+test('a node that campaigns right after a restart passes the conformance check "a lost write"', () => {
   const hasty: Mistake = (answer) => (call) => {
     const output = answer(call);
     if (call.call === 'start' && call.term > 0)
@@ -206,21 +212,27 @@ test('a node that campaigns as soon as it has restarted', () => {
   expect(failuresIn(resultsOf('no-no-op', [hasty], 'a lost write'))).toEqual([]);
 });
 
-slow.test('the planted fault is noticed if members count only once they are committed', () => {
-  const needsCommit = starting(({ term, commit }) =>
-    term > 1 && commit === 0 ? { entries: [], joins: true } : {},
-  );
-  const { outcome } = checkPlantedFault(() =>
-    connectionTo(() => needsCommit(createDesign('first-entry'))),
-  );
-  expect(outcome).toBe('passed');
-});
+slow.test(
+  'the conformance checks’ planted fault is also detected if configurations take effect on commit',
+  () => {
+    const needsCommit = starting(({ term, commit }) =>
+      term > 1 && commit === 0 ? { entries: [], joins: true } : {},
+    );
+    const { outcome } = checkPlantedFault(() =>
+      connectionTo(() => needsCommit(createDesign('first-entry'))),
+    );
+    expect(outcome).toBe('passed');
+  },
+);
 
-slow.test('a step that many checks need fails only the first of them', () => {
-  const appliesNothing = answering((output) => delete output.committed);
-  const [first, ...others] = resultsOf('no-no-op', [appliesNothing]).filter(
-    ({ required, waitsFor }) => waitsFor ?? required.startsWith('this check needs'),
-  );
-  expect(first.outcome).toBe('failed');
-  expect(new Set(others.map(({ outcome }) => outcome))).toEqual(new Set(['skipped']));
-});
+slow.test(
+  'a broken prerequisite fails the first conformance check that needs it, and skips the others',
+  () => {
+    const appliesNothing = answering((output) => delete output.committed);
+    const [first, ...others] = resultsOf('no-no-op', [appliesNothing]).filter(
+      ({ required, waitsFor }) => waitsFor ?? required.startsWith('this check needs'),
+    );
+    expect(first.outcome).toBe('failed');
+    expect(new Set(others.map(({ outcome }) => outcome))).toEqual(new Set(['skipped']));
+  },
+);

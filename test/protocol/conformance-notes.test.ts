@@ -74,15 +74,16 @@ slow.test.each([
   ['a new process', usual, warmsUp],
   ['timeouts that are close together', usual, roundsTimersUp],
   ['a read at a follower', () => forwardsReads(true), () => forwardsReads(false)],
-])('`%s` notices its mistake', (name, correct, wrong) => {
-  expect([endOf(name, correct), endOf(name, wrong), endOf(name, wrong, { protocol: 3 })]).toEqual([
-    'passed',
-    'failed',
-    'before protocol 4',
-  ]);
-});
+])(
+  'the conformance check "%s" fails a faulty adapter, but only adds a note before protocol 4',
+  (name, correct, wrong) => {
+    expect([endOf(name, correct), endOf(name, wrong), endOf(name, wrong, { protocol: 3 })]).toEqual(
+      ['passed', 'failed', 'before protocol 4'],
+    );
+  },
+);
 
-describe('a pre-vote for a shorter log', () => {
+describe('a pre-vote that is granted to a shorter log', () => {
   const ignoresLogs = (): Habit => (inner) => (call) => {
     const isAsked = call.call === 'step' && JSON.stringify(call.body).includes('pre-vote-request');
     return inner(
@@ -94,12 +95,12 @@ describe('a pre-vote for a shorter log', () => {
   const endWith = (habit: () => Habit, hello = {}): string =>
     endOf('what messages say', habit, hello, ['always-pre-vote']);
 
-  test('fails only if it would fail a run', () => {
+  test('fails the conformance check only at a `failOn` level where it would fail a run', () => {
     expect(endWith(ignoresLogs)).toBe('because runs only warn of `pre-vote-for-shorter-log`');
     expect(endWith(ignoresLogs, { failOn: 'convention' })).toBe('failed');
   });
 
-  test('is told from a rejection that lacks `refused`', () => {
+  test('is not confused with a rejection that lacks `refused`, which always fails the check', () => {
     const hides = changing(({ messages = [], messagesAfterWrite = [] }) => {
       for (const message of [...messages, ...messagesAfterWrite]) delete message.refused;
     });
@@ -107,7 +108,7 @@ describe('a pre-vote for a shorter log', () => {
   });
 });
 
-test('a library whose followers apply a change first does not use it on append', () => {
+test('from protocol 4 on, a library that uses configurations on apply fails conformance if it declares `append`', () => {
   // Its leader commits no change without the new voters, because it hears nothing from a removed node.
   const ignoresRemoved =
     (): Habit =>

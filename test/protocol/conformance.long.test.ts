@@ -106,7 +106,7 @@ function installingAll(answer: Answer): Answer {
 }
 
 describe.skipIf(!existsSync(PROGRAM)).each(Object.entries(MISTAKES))(
-  '%s',
+  'the conformance check "%s"',
   (name, [what, mistake]) => {
     test(`notices an adapter that ${what}`, () => {
       const adapter = new AdapterProcess([PROGRAM], 30_000);

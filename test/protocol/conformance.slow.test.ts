@@ -142,11 +142,11 @@ function keepingStateMachine(answer: Answer): Answer {
   })(answer);
 }
 
-test('a correct adapter passes', () => {
+test('a correct adapter passes all conformance checks', () => {
   expect(failuresOf(createAdapter)).toEqual([]);
 });
 
-test('the seed need not show in the first timeout', () => {
+test('the conformance check "different seeds" accepts a fixed first election timeout', () => {
   const withFirstTimeout =
     (answer: Answer): Answer =>
     (call) => {
@@ -157,8 +157,11 @@ test('the seed need not show in the first timeout', () => {
   expect(failuresOf(() => withFirstTimeout(createAdapter()))).not.toContain('different seeds');
 });
 
-describe.each(sampleOf(Object.entries(MISTAKES), 3))('%s', (name, [what, mistake]) => {
-  test(`notices an adapter that ${what}`, () => {
-    expect(failuresOf(() => mistake(createAdapter()))).toContain(name);
-  });
-});
+describe.each(sampleOf(Object.entries(MISTAKES), 3))(
+  'the conformance check "%s"',
+  (name, [what, mistake]) => {
+    test(`notices an adapter that ${what}`, () => {
+      expect(failuresOf(() => mistake(createAdapter()))).toContain(name);
+    });
+  },
+);

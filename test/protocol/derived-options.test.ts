@@ -17,10 +17,13 @@ function create() {
 test.each([
   ['set 0.electionTimeout to 5..10\ncheck 0.heartbeat is 1 and 1.heartbeat is 8', 'passed'],
   ['set 0.heartbeat to 3', 'skipped'],
-])('%s', (lines, outcome) => {
-  const raft = new Adapter(() => connectionTo(create));
-  const text = `cluster of 3 with electionTimeout 40..80\n${lines}`;
-  const { verdict, skipped } = run(text, { raft });
-  expect(verdict).toBe(outcome);
-  expect(skipped?.reason).toMatchSnapshot();
-});
+])(
+  'a derived heartbeat interval follows the election timeout, and cannot be set directly: %s',
+  (lines, outcome) => {
+    const raft = new Adapter(() => connectionTo(create));
+    const text = `cluster of 3 with electionTimeout 40..80\n${lines}`;
+    const { verdict, skipped } = run(text, { raft });
+    expect(verdict).toBe(outcome);
+    expect(skipped?.reason).toMatchSnapshot();
+  },
+);

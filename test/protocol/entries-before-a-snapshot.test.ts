@@ -18,7 +18,7 @@ heal
 eventually 2 has applied c
 `;
 
-test('an entry that a snapshot covers in the same answer is not removed', () => {
+test('an answer may report an in-memory entry together with a snapshot that covers it', () => {
   let added = 0;
   const create = () => {
     const answer = answerer();

@@ -54,16 +54,19 @@ test.each<[string, AdapterOutput]>([
   ['commits', { status: { ...STATUS, commit: 2 } }],
   ['appends', { write: { entries: [{ index: 3, term: 2, kind: 'no-op' }] } }],
   ['acknowledges', { messages: [RESPONSE] }],
-])('one that %s because of it still fails', (_, answer) => {
-  expect(runWith(answer).failure?.finding?.rule).toBe('old-leader-obeyed');
-});
+])(
+  'a restarted node that %s on a request of an earlier term violates `old-leader-obeyed`',
+  (_, answer) => {
+    expect(runWith(answer).failure?.finding?.rule).toBe('old-leader-obeyed');
+  },
+);
 
 test.each([
   ['0.5', 1, 'not-leader'],
   ['0.6', 1, 'refused'],
   ['0.5', 2, 'refused'],
 ])(
-  'edition %s, version %i: a read that is rejected during a write is %s',
+  'edition %s, protocol %i: a read that is rejected during a disk write gets the error %s',
   (edition, protocol, error) => {
     const create = () => {
       const usual = createAdapter() as (call: Call) => object;
@@ -90,7 +93,7 @@ test.each([
   ['0.6', 1, 'failed'],
   ['0.5', 2, 'failed'],
 ])(
-  'edition %s, version %i: a test that takes silence for a rejection has %s',
+  'edition %s, protocol %i: `check event vote-refused` on an ignored vote request has %s',
   (edition, protocol, verdict) => {
     const create = () => {
       const usual = createAdapter() as (call: Call) => object;

@@ -10,12 +10,12 @@ const PROGRAM = 'adapters/bin/hashicorp-1.8.0';
 const PROCESSES = Number(process.env['PROCESSES'] ?? 4);
 
 describe.skipIf(!existsSync(PROGRAM))('hashicorp/raft', () => {
-  test('a seed has the same hash in every process, with or without the log', () => {
+  test('a seed has the same hash in every process, with or without a trace', () => {
     const hashes = Array.from({ length: PROCESSES }, (_, number) => hashOf(number === 0));
     expect(new Set(hashes).size).toBe(1);
   });
 
-  test('a plan with made-up logs is skipped, so that no stall shrinks into one', () => {
+  test('a recorded run with preset logs is skipped, so that the shrinker cannot introduce them', () => {
     const raft = openAdapter({ adapter: PROGRAM });
     const [plan] = parseFile('plan.raft', 'plan\ncluster of 1 with logs [1]\ntick 1\n').tests;
     const run = new TestRun(plan, { raft });

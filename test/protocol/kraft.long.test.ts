@@ -9,7 +9,7 @@ const PROGRAM = 'adapters/bin/kraft-4.4.0';
 const SPLIT_BRAIN = 'adapters/kraft/findings/voters-missed-after-truncation.raft';
 
 describe.skipIf(!existsSync(PROGRAM))('KRaft', () => {
-  test('missed voters end in a split brain, with the same hash in another process', () => {
+  test('a voter change that is missed after log truncation ends in a split brain, deterministically', () => {
     const [plain, traced] = [false, true].map((trace) => {
       const raft = openAdapter({ adapter: PROGRAM });
       const [scenario] = parseFile(SPLIT_BRAIN, readFileSync(SPLIT_BRAIN, 'utf8')).tests;

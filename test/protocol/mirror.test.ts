@@ -29,7 +29,7 @@ test.each([
   { can: [], options: [], fixed: { jointConsensus: true } },
   { can: ['changes'] },
   { contract: { ids: 'sometimes' } },
-])('a hello with %j is refused with what to do', (part) => {
+])('an inconsistent `hello` with %j is rejected with advice', (part) => {
   expect(() => adapterWith((hello) => ({ ...hello, ...part }))).toThrowErrorMatchingSnapshot();
 });
 
@@ -37,14 +37,14 @@ test.each([
   { compact: 1 },
   { entries: [{ index: 2, term: 0, kind: 'no-op' }] },
   { entries: [{ index: 2, term: 1, kind: 'configuration' }] },
-])('the write %j is reported as the library’s', (write) => {
+])('the invalid write %j fails the run with a message that blames the node', (write) => {
   const { failure } = run(ONE_WRITE, (answer, { call }) =>
     call === 'propose' ? { write } : answer,
   );
   expect(failure?.message).toMatchSnapshot();
 });
 
-test('writes without end are a finding, and no overflow of the stack', () => {
+test('an endless chain of writes fails the run instead of overflowing the stack', () => {
   const { failure } = run(ONE_WRITE, (answer, { call }) =>
     call === 'written' ? { write: {} } : answer,
   );
@@ -53,7 +53,7 @@ test('writes without end are a finding, and no overflow of the stack', () => {
   );
 });
 
-test('writes that each raise the term are not taken for one write', () => {
+test('endless writes that each raise the term are reported as an election loop, not as a repeated write', () => {
   let term = 1;
   const { failure } = run('cluster of 3; campaign 0; tick 10', (answer, { call }) => {
     if (call === 'start') term = 1;
@@ -78,7 +78,7 @@ test('`elect` says that it cannot choose a node that never campaigns', () => {
   `);
 });
 
-test('the library gets a transfer that it must refuse', () => {
+test('a leadership transfer to the leader itself is passed to the library, which rejects it', () => {
   const calls: string[] = [];
   const { verdict } = run(
     `${ONE_WRITE}; expect error leads-already: transfer leadership to 0`,
@@ -96,7 +96,7 @@ test('two attempts of a read that arrive in one tick are both answered', () => {
   expect(run(lines).failure?.message).toBeUndefined();
 });
 
-test('a forced campaign that breaks a lease is not held against a library', () => {
+test('lease reads are exempt after a forced campaign has broken the lease', () => {
   const lines =
     'cluster of 3 with leases on; campaign 0; tick 10; cut 0 <-> {1 2}; campaign 1 by force; settle; client 1 writes x = 1 to 1; settle; client 2 reads x by lease from 0; settle';
   const { verdict, notes } = run(lines);
@@ -109,17 +109,20 @@ test('a forced campaign that breaks a lease is not held against a library', () =
 test.each([
   [1, 'read-outlives-leader'],
   [3, undefined],
-])('a read that outlives its leader, and is confirmed from index %i on: %s', (index, rule) => {
-  const lines =
-    'cluster of 3; campaign 0; settle; isolate 0; campaign 1 by force; settle; client 1 writes x = 1 to 1; settle; ' +
-    'allow error not-leader: client 2 reads x from 0 without redirects; heal 0; tick 5; campaign 0 by force; settle';
-  let request: string | undefined;
-  const { failure } = run(lines, (answer, call) => {
-    if (call.call === 'read') request = call.request;
-    if (call.call === 'step') return { ...answer, failed: undefined };
-    if (call.call !== 'campaign' || request === undefined) return answer;
-    return { ...answer, reads: [{ request, index }] };
-  });
-  expect(request).toBeDefined();
-  expect(failure?.finding?.rule ?? failure?.message).toBe(rule);
-});
+])(
+  'a deposed leader’s pending read is a violation only if its ReadIndex is stale: index %i gives %s',
+  (index, rule) => {
+    const lines =
+      'cluster of 3; campaign 0; settle; isolate 0; campaign 1 by force; settle; client 1 writes x = 1 to 1; settle; ' +
+      'allow error not-leader: client 2 reads x from 0 without redirects; heal 0; tick 5; campaign 0 by force; settle';
+    let request: string | undefined;
+    const { failure } = run(lines, (answer, call) => {
+      if (call.call === 'read') request = call.request;
+      if (call.call === 'step') return { ...answer, failed: undefined };
+      if (call.call !== 'campaign' || request === undefined) return answer;
+      return { ...answer, reads: [{ request, index }] };
+    });
+    expect(request).toBeDefined();
+    expect(failure?.finding?.rule ?? failure?.message).toBe(rule);
+  },
+);

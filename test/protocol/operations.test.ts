@@ -36,7 +36,7 @@ function run(lines: string, options: RunOptions = {}): TestResult {
   return runTest(parseFile('test.raft', text).tests[0], { trace: true, ...options });
 }
 
-test('a call reaches each of its nodes with its number, and shows in the trace and the hash', () => {
+test('`call` passes an adapter’s operation and argument to each named node, and affects the trace and the hash', () => {
   const { calls, raft } = adapterWith();
   const lines = 'call KEEP 5 on 0 1; after 1 ticks: call snapshot on 2; tick 2; no convergence';
   const { verdict, trace = [], hash } = run(lines, { raft });
@@ -66,18 +66,18 @@ test.each([
   expect(planned.gaps?.map(({ detail }) => detail)).toContain(message);
 });
 
-test('without operations, the test is skipped before it begins', () => {
+test('a test with `call` is skipped before its first tick if the implementation has no operations', () => {
   for (const options of [{}, { raft: adapterWith(RETURNS, { operations: [] }).raft }]) {
     const { verdict, skipped, ticks } = run('tick 5; when one leader: call keep 1 on 0', options);
     expect([verdict, skipped?.line, ticks]).toEqual(['skipped', 3, 0]);
   }
 });
 
-test('a node that is down cannot be called', () => {
+test('`call` on a crashed node fails the test', () => {
   expect(run('crash 0; call snapshot on 0', adapterWith()).verdict).toBe('failed');
 });
 
-test('a file can still define `call`', () => {
+test('a user’s definition named `call` overrides the statement', () => {
   const text = 'define call $n\n  crash $n\nend\ncluster of 3\ncall 1\ncheck 1.state is down\n';
   expect(runTest(parseFile('test.raft', text).tests[0]).verdict).toBe('passed');
 });
@@ -104,7 +104,7 @@ slow.test('an operation fails if it has not returned long after the recovery', (
   );
 });
 
-test('an operation may wait for as long as the faults last, and ends with its node', () => {
+test('an operation does not count as hung while faults last, or after its node crashes', () => {
   const untilWrite = adapterWith(WAITS, {}, { returned: [{ request: '1' }] });
   const cut = 'cluster of 1\ndisk 0 full\ncall snapshot on 0\ntick 2000\n';
   expect(runTest(parseFile('test.raft', cut).tests[0], untilWrite).verdict).toBe('passed');
@@ -114,18 +114,18 @@ test('an operation may wait for as long as the faults last, and ends with its no
 test.each([
   ['on a removed node', 'elect 0; tick 5; remove 2; tick 20; call snapshot on 2'],
   ['without the final check', 'call snapshot on 2; no convergence'],
-])('%s, an open operation is only noted', (_, lines) => {
+])('%s, an operation that never returns gets only a note', (_, lines) => {
   const { verdict, notes } = run(lines, adapterWith(WAITS));
   expect(verdict).toBe('passed');
   expect(notes.filter((note) => note.endsWith('has not returned'))).toHaveLength(1);
 });
 
-test('an operation that outlasts a shutdown warns', () => {
+test('an operation that is still pending after a clean shutdown gets a warning', () => {
   const { verdict, warnings } = run('call snapshot on 1; shut down 1 cleanly', adapterWith(WAITS));
   expect([verdict, warnings?.map(({ rule }) => rule)]).toEqual(['passed', ['open-after-shutdown']]);
 });
 
-test('an adapter that falls silent in an operation is reported with its name', () => {
+test('an adapter that hangs in an operation is reported as a stall that names the operation', () => {
   const silent = (create: () => (call: Call) => unknown) => {
     const connection = connectionTo(create);
     const check = <C extends Call>(call: C): C => {
@@ -158,6 +158,6 @@ test.each([
   [{ operations: [{ name: 'a' }, { name: 'A' }] }, /the operation `A` twice/],
   [{ operations: [{ name: 'a', min: 1 }] }, /a `min`, but no `max`/],
   [{ operations: [{ name: 'a', min: 3, max: 2 }] }, /goes from 3 to 2/],
-])('`hello` cannot have %j', (hello, message) => {
+])('an invalid declaration of operations in `hello` is rejected: %j', (hello, message) => {
   expect(() => adapterWith(RETURNS, hello)).toThrow(message);
 });

@@ -22,21 +22,24 @@ for await (const line of createInterface({ input: process.stdin })) {
 }
 `;
 
-slow.test('an adapter with all these habits gives the same run', async () => {
-  const folder = folderWith({
-    'a.mjs': ADAPTER,
-    'a.raft': 'cluster of 3\ntick until one leader\nclient foo\ntick 20\n',
-  });
-  const run = (mode: string) =>
-    whitewater(folder, ['run', '--adapter', `"${process.execPath}" "${folder}/a.mjs" ${mode}`]);
-  const [plain, odd] = [await run('plain'), await run('odd')];
-  const hashIn = (out: string) => /\b[0-9a-f]{8,}\b/.exec(out)![0];
-  expect([odd.status, hashIn(odd.out)], odd.out).toEqual([0, hashIn(plain.out)]);
-});
+slow.test(
+  'null fields, a byte order mark, CRLF and blank lines in an adapter’s output do not change the run',
+  async () => {
+    const folder = folderWith({
+      'a.mjs': ADAPTER,
+      'a.raft': 'cluster of 3\ntick until one leader\nclient foo\ntick 20\n',
+    });
+    const run = (mode: string) =>
+      whitewater(folder, ['run', '--adapter', `"${process.execPath}" "${folder}/a.mjs" ${mode}`]);
+    const [plain, odd] = [await run('plain'), await run('odd')];
+    const hashIn = (out: string) => /\b[0-9a-f]{8,}\b/.exec(out)![0];
+    expect([odd.status, hashIn(odd.out)], odd.out).toEqual([0, hashIn(plain.out)]);
+  },
+);
 
 const read = (answer: object) => answerIn(JSON.stringify(answer), { call: 'stop', node: 1 });
 
-test('null is no node where the protocol has -1, and an empty list where it needs one', () => {
+test('null in an answer is read as -1 for a node id, and as empty for a required list', () => {
   const status = { role: 'follower', term: 1, commit: 0 };
   expect(read({ status: { ...status, vote: null, leader: null } })).toEqual({
     status: { ...status, vote: -1, leader: -1 },
@@ -50,14 +53,14 @@ test('the body of a message keeps its nulls', () => {
   expect(read({ messages, write: null })).toEqual({ messages });
 });
 
-test('null is still wrong for a number that is needed, and in an unknown field', () => {
+test('null is rejected for a required number, and in an unknown field', () => {
   expect(() => read({ committed: [{ index: null, term: 1 }] })).toThrow('`committed.0.index`');
   expect(() => read({ mesages: null })).toThrowErrorMatchingInlineSnapshot(
     `[Error: the adapter’s answer to \`stop\` has a field \`mesages\`, which the protocol does not have]`,
   );
 });
 
-test('a line that was a valid answer to one call is checked again for a tick', () => {
+test('an answer that was valid for another call is still rejected as the answer to `tick`', () => {
   expect(read({ log: ['x'] })).toEqual({ log: ['x'] });
   const tick = () => answerIn('{"log":["x"]}', { call: 'tick', nodes: [1], count: 1 });
   expect(tick).toThrow('`tick`');

@@ -72,7 +72,7 @@ function shrunk(raft: RaftFactory, portion = 20) {
 const reference = fragile();
 const expected = shrunk(slow(reference.adapter));
 
-test('it takes far fewer processes, for the same result', () => {
+test('reusing an adapter process after a panic shrinks to the same result with under a third of the processes', () => {
   const { adapter, counts } = fragile();
   expect(shrunk(adapter)).toEqual(expected);
   expect(expected.text).toContain('tick 7\n');
@@ -85,12 +85,15 @@ test.each([
   ['panics in other words', atCampaign({ panic: 'a lock is poisoned' })],
   ['cannot stop a node', diesAt('stop')],
   ['cannot start a node', diesAt('start')],
-])('the result is the same if a process that has panicked %s', (_, damage) => {
-  for (const portion of [1, 1000])
-    expect(shrunk(fragile(damage).adapter, portion)).toEqual(expected);
-});
+])(
+  'shrinking gives the same result if, after its first panic, the reused process %s',
+  (_, damage) => {
+    for (const portion of [1, 1000])
+      expect(shrunk(fragile(damage).adapter, portion)).toEqual(expected);
+  },
+);
 
-test('a test keeps its seed if other seeds panic only after a panic', () => {
+test('a shrunk test keeps its seed if other seeds fail only in a process that has already panicked', () => {
   let first: unknown;
   const isFirstSeed = (seed: unknown): boolean => (first ??= seed) === seed;
   const result = shrunk(fragile(undefined, isFirstSeed).adapter);
@@ -98,7 +101,7 @@ test('a test keeps its seed if other seeds panic only after a panic', () => {
   expect(result.text).toContain('seed 1\n');
 });
 
-test('no other run gets a process that has panicked', () => {
+test('runs outside the shrinker never reuse a process that has panicked', () => {
   const { adapter } = fragile(atCampaign({ panic: 'no' }));
   const [harmless] = dsl.parseFile('a.raft', 'cluster of 1\nno convergence\ncampaign 0\n').tests;
   const shrinker = new Shrinker(dsl, PANIC, { raft: adapter, budgetRuns: 120 });

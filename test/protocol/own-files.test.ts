@@ -47,14 +47,17 @@ test.each([
   ['disk 0 full; tick 20; crash 0', undefined, 'before'],
   ['tick 20; crash 0', 'torn', 'after'],
   ['crash 0', 'torn', 'before'],
-])('after `%s`, the partial state %s leaves %s', (lines, partialState, left) => {
-  const starts: string[] = [];
-  expect(run(writer({}, starts, partialState), lines).verdict).toBe('passed');
-  expect(starts.at(-1)).toBe(left);
-});
+])(
+  'after `%s`, a node whose write has the `partialState` %s restarts with the state %s',
+  (lines, partialState, left) => {
+    const starts: string[] = [];
+    expect(run(writer({}, starts, partialState), lines).verdict).toBe('passed');
+    expect(starts.at(-1)).toBe(left);
+  },
+);
 
 test.each(['crash 0 before next sync; tick 20', 'disk 0 full; tick 20; crash 0'])(
-  'with unseen syncs, `%s` loses no write, and durability counts as not checked',
+  'with `unseenSyncs`, `%s` loses no write, and durability is reported as not checked',
   (lines) => {
     const starts: string[] = [];
     const { verdict, gaps } = run(writer(UNSEEN, starts), lines);
@@ -65,7 +68,7 @@ test.each(['crash 0 before next sync; tick 20', 'disk 0 full; tick 20; crash 0']
   },
 );
 
-test('unseen syncs take disk faults out of the model', () => {
+test('declaring `unseenSyncs` excludes disk faults from the fault model', () => {
   const { model } = writer({ ...UNSEEN, model: { excludes: ['reordering'] } }).about;
   expect(model?.excludes).toEqual(['reordering', 'disk-faults']);
 });
@@ -74,7 +77,7 @@ test.each([
   [{ ...UNSEEN, protocol: 4 }, '"protocol": 5'],
   [{ ...UNSEEN, reports: ['status', 'writes'] }, 'leave out one of them'],
   [{ unseenSyncs: ' ' }, 'an empty `unseenSyncs`'],
-])('a wrong declaration is an error of the adapter: %#', (hello, message) => {
+])('an invalid declaration of `unseenSyncs` is an adapter error: %#', (hello, message) => {
   expect(() => writer(hello)).toThrow(message);
 });
 
@@ -94,7 +97,7 @@ slow.test.each([
   expect(written).toBeGreaterThanOrEqual(3_000);
 });
 
-test('no advice names a report that the adapter cannot give', () => {
+test('an adapter with `unseenSyncs` is not advised to add `reports` that it cannot provide', () => {
   const store = writer({ ...UNSEEN, reports: ['status'] });
   const server = writer({ unseenSyncs: "the node's own files", reports: ['status'] });
   expect([nextSteps(store.about), nextSteps(server.about)]).toEqual([['messages'], []]);
@@ -107,7 +110,7 @@ test('no advice names a report that the adapter cannot give', () => {
 test.each([
   [{}, ['needs-writes']],
   [UNSEEN, []],
-])('with %j, the advice of the suite is %j', (hello, codes) => {
+])('the suite advises reporting writes only without `unseenSyncs`: %j gives %j', (hello, codes) => {
   const raft = writer({ ...hello, reports: ['status'] });
   const [one] = parseFile('a.raft', 'cluster of 1\ncheck 0.log is []\n').tests;
   const score = new Score(raft.about);
@@ -116,7 +119,7 @@ test.each([
   expect(score.summary().topics).toMatchObject([{ skipped: 1 }]);
 });
 
-test('a skip names the unseen syncs, and no model', () => {
+test('the reason for skipping disk faults names the unseen syncs, not the fault model', () => {
   const { about } = writer(UNSEEN);
   expect(new OutsideModel(about, 'disk-faults').message).toMatchInlineSnapshot(
     `"its adapter does not see the syncs of RocksDB, which rules out that a disk or a state machine is slow, fails or loses data"`,

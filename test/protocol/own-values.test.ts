@@ -48,11 +48,11 @@ test.each([
   ['check 0.term is 0.own.termStart and 0.own.id is 1.leader', 'passed'],
   ['let $before = 1.own.id\ncheck 2.own.id > $before and 0.term is $before', 'passed'],
   ['crash 0\ncheck 0.own.id is nothing\nrestart 0\ncheck 0.own.termStart is nothing', 'passed'],
-])('%j has %s', (lines, verdict) => {
+])('a test of the adapter’s custom `own` values, %j, has %s', (lines, verdict) => {
   expect(run(lines, USUAL).verdict).toBe(verdict);
 });
 
-test('values change no hash, and the report has the last ones', () => {
+test('`own` values do not change the hash, and a failure report shows the latest ones', () => {
   const { failure, hash } = run('check no leader', USUAL);
   expect(hash).toBe(run('check no leader', () => ({})).hash);
   expect(failureSections(failure!, { columns: 100, detail: 'brief' }).at(-1)).toEqual([
@@ -67,13 +67,13 @@ test.each([
   'check 0.own.termStrat is not 1',
   'eventually 0.term is 0.own.termStrat within 3',
   'never 1.own.termStrat is 1',
-])('`%s` gets its place and a suggestion', (line) => {
+])('the misspelt `own` value in `%s` fails at its line, with a suggestion', (line) => {
   const { failure } = run(line, USUAL);
   expect(failure).toMatchObject({ headline: 'Unknown value: own.termStrat', span: { line: 4 } });
   expect(failure?.why).toContain('did you mean `termStart`?');
 });
 
-test('a name keeps its spelling, and a malformed path is refused', () => {
+test('the formatter keeps the case of an `own` name, and a malformed `own` path is rejected', () => {
   const line = 'cluster of 3\ncheck 0.own.Commit is Idle\n';
   expect(formatSource('test.raft', line.replace('own', 'OWN'))).toMatchObject({ text: line });
   const paths = ['0.own', '0.own.a.b', '0.onw.a', 'marked.own.a'];
@@ -88,11 +88,11 @@ test('a name keeps its spelling, and a malformed path is refused', () => {
   `);
 });
 
-test('the built-in Raft skips such a test', () => {
+test('the built-in Raft skips a test that reads `own` values', () => {
   expect(runTest(parse('check 0.own.id is 0').tests[0], {}).verdict).toBe('skipped');
 });
 
-test('a long value is cut, but still differs, and controls no terminal', () => {
+test('a long `own` value is truncated with a hash, and its control characters are escaped', () => {
   const values = atStart((id) => ({ long: `\u001b]0;::x${'y'.repeat(5_000)}${id}` }));
   const { observed } = run('check 0.own.long is 1.own.long', values).failure!;
   expect(observed).toMatch(/^n0\.own\.long is ·]0;∷xy{193}…\w{8}\b/);
@@ -102,17 +102,20 @@ test.each<[Values, number, string]>([
   [{ 'a b': '1' }, 5, 'use a letter'],
   [Object.fromEntries(Array.from({ length: 33 }, (_, at) => [`v${at}`, ''])), 5, 'more than 32'],
   [{ a: '1' }, 4, '"protocol": 5'],
-])('values beyond the limits are a mistake of the adapter (%#)', (values, protocol, words) => {
-  const { verdict, failure } = run(
-    '',
-    atStart(() => values),
-    protocol,
-  );
-  expect(verdict).toBe('broken');
-  expect(failure?.message).toContain(words);
-});
+])(
+  '`own` values with a bad name, too many names or an old protocol are an adapter error (%#)',
+  (values, protocol, words) => {
+    const { verdict, failure } = run(
+      '',
+      atStart(() => values),
+      protocol,
+    );
+    expect(verdict).toBe('broken');
+    expect(failure?.message).toContain(words);
+  },
+);
 
-test('the lines before a panic outlast a flood, and its headline has no stack', () => {
+test('a panic’s report keeps the last log line despite a flood of logs, and keeps the stack out of the headline', () => {
   const panic = 'Error: no entry\n    at append (raft.js:3:1)';
   const { failure } = run('client foo\ntick 5', ({ call }) => {
     if (call === 'propose') return { panic, log: [...Array<string>(300).fill('noise'), 'last'] };

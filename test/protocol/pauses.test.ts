@@ -61,19 +61,19 @@ test.each([
     `${PAUSE} for 2; pause 0; tick 3; resume 0; no convergence`,
     ['all Start/1', 'none Start/1'],
   ],
-])('a pause ends %s', (_, lines, expected) => {
+])('a pause of goroutines ends %s', (_, lines, expected) => {
   const { calls, raft } = adapterWith();
   expect(run(lines, raft).verdict).toBe('passed');
   // The final check repeats the calls of a node in order to copy it.
   expect([...new Set(calls)]).toEqual(expected);
 });
 
-test('an implementation without places skips the test, and never gets the call', () => {
+test('`pause goroutines` skips the test if the adapter declares no `places` to pause at', () => {
   const { calls, raft } = adapterWith({});
   expect([run(PAUSE, raft).verdict, run(PAUSE).verdict, calls]).toEqual(['skipped', 'skipped', []]);
 });
 
-test('places need version 4', () => {
+test('declaring `places` to pause at needs protocol 4', () => {
   expect(() => adapterWith({ places: PLACES, protocol: 3 })).toThrow(/`places`.*"protocol": 4/);
 });
 
@@ -81,12 +81,15 @@ test.each([
   ['Start/3', '"Start/1" (raft.go:70), "Start/2" (raft.go:76)'],
   ['aplier', '"applier/1" (raft.go:150)'],
   ['raft.go:77', '"Start/2" (raft.go:76), "Start/1" (raft.go:70), "applier/1" (raft.go:150)'],
-])('the unknown place %s is an error that lists the nearest', (place, nearest) => {
-  const { verdict, failure } = run(`pause goroutines at "${place}" on 0`, adapterWith().raft);
-  expect([verdict, failure?.expected.split('the nearest are ')[1]]).toEqual(['broken', nearest]);
-});
+])(
+  'pausing at the unknown place %s is an error that lists the closest matches',
+  (place, nearest) => {
+    const { verdict, failure } = run(`pause goroutines at "${place}" on 0`, adapterWith().raft);
+    expect([verdict, failure?.expected.split('the nearest are ')[1]]).toEqual(['broken', nearest]);
+  },
+);
 
-test('an unknown place is no error in a saved failure', () => {
+test('pausing at an unknown place is ignored in a saved failing run', () => {
   const { calls, raft } = adapterWith();
   const header = 'edition 0.8  # saved by Whitewater 0.8.0, checksum 0\n';
   expect([run('pause goroutines at "gone/1" on 0', raft, header).verdict, calls]).toEqual([
@@ -95,7 +98,7 @@ test('an unknown place is no error in a saved failure', () => {
   ]);
 });
 
-test('a command that waits in a paused goroutine is not unanswered', () => {
+test('a command that waits in a paused goroutine is not reported as unanswered', () => {
   const lines = `elect 0; tick 5; ${PAUSE}; client 1 sends a to 0; tick 60; no convergence`;
   const { verdict, warnings = [], trace = [] } = run(lines, adapterWith(undefined, true).raft);
   expect([verdict, warnings]).toEqual(['passed', []]);
@@ -115,7 +118,7 @@ slow.test('random runs pause goroutines only from edition 0.8 on, and only with 
   expect([pauses('0.8'), pauses('0.7'), pauses('0.8', {})]).toEqual([true, false, false]);
 });
 
-slow.test('pause scenarios are valid, and give each place a turn in each round', () => {
+slow.test('generated pause scenarios parse, and the first four cover all 23 places', () => {
   const places = Array.from({ length: 23 }, (_, at) => ({ name: `f/${at + 1}`, where: 'f.go:1' }));
   const { about } = adapterWith({ places }).raft;
   const texts = Array.from({ length: 40 }, (_, index) => pauseScenario('1', index, about));
@@ -152,8 +155,11 @@ function adapterWithLateStart(): Adapter {
 test.each([
   ['two-leaders', 'append-request'],
   ['too-few-votes', 'vote-response'],
-])('a follower that sends entries is not said to lead, or to vote twice: %s', (rule, held) => {
-  const lines = `hold ${held}; nominate 1; tick 4; client 1 sends late to 0; tick 3`;
-  const { failure } = run(lines, adapterWithLateStart(), 'edition 0.8\n');
-  expect(failure?.finding).toMatchObject({ rule, facts: ['sender-does-not-lead'] });
-});
+])(
+  'a follower that sends AppendEntries violates %s, with the fact `sender-does-not-lead`',
+  (rule, held) => {
+    const lines = `hold ${held}; nominate 1; tick 4; client 1 sends late to 0; tick 3`;
+    const { failure } = run(lines, adapterWithLateStart(), 'edition 0.8\n');
+    expect(failure?.finding).toMatchObject({ rule, facts: ['sender-does-not-lead'] });
+  },
+);

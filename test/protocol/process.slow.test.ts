@@ -25,13 +25,13 @@ function failureOfCommand(command: readonly string[], silenceMs = 60_000) {
   throw new Error('the adapter did not fail');
 }
 
-test('a program that does not exist', () => {
+test('a missing adapter program is reported by its path', () => {
   const ended = failureOfCommand(['./no-such-adapter']);
   expect(ended.kind).toBe('exited');
   expect(ended.message).toMatchInlineSnapshot(`"there is no program ./no-such-adapter"`);
 });
 
-test('a program that ends at once, with its last words', () => {
+test('an adapter that exits at once is reported with its exit status and stderr', () => {
   const program = 'console.error("no config found"); process.exit(3)';
   const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
   expect(() => adapter.call({ call: 'hello', protocol: 1 })).toThrowErrorMatchingInlineSnapshot(
@@ -40,7 +40,7 @@ test('a program that ends at once, with its last words', () => {
   expect(adapter.end()).toBe('no config found');
 });
 
-test('a program that has answered may take a second to write its files', () => {
+test('an adapter gets a second to finish after its stdin is closed', () => {
   const program = `process.stdin.on('data', () => console.log('${HELLO}'));
     process.stdin.on('end', () => setTimeout(() => console.error('written'), 1000))`;
   const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
@@ -48,14 +48,14 @@ test('a program that has answered may take a second to write its files', () => {
   expect(adapter.end()).toBe('written');
 });
 
-test('a program that is killed', () => {
+test('an adapter that is killed is reported with the signal', () => {
   needsUnix('signals');
   expect(failureOf('process.kill(process.pid, "SIGSEGV")').message).toMatchInlineSnapshot(
     `"the adapter was ended by SIGSEGV"`,
   );
 });
 
-test('a banner', () => {
+test('a startup banner on an adapter’s stdout is reported as not JSON', () => {
   const ended = failureOf('console.log("Listening on port 80"); setInterval(() => 0, 1000)');
   expect(ended.kind).toBe('unclear');
   expect(ended.message).toMatchInlineSnapshot(
@@ -63,14 +63,14 @@ test('a banner', () => {
   );
 });
 
-test('an answer that comes twice', () => {
+test('two answers to one call are reported as an error', () => {
   const program = `process.stdin.on('data', () => process.stdout.write('${HELLO}\\n${HELLO}\\n'))`;
   expect(failureOf(program).message).toMatchInlineSnapshot(
     `"the adapter wrote more than one line for one call"`,
   );
 });
 
-test.each(['', '{'])('silence after %j', (half) => {
+test.each(['', '{'])('an adapter that hangs after writing %j is reported as timed out', (half) => {
   const program = `process.stdin.once('data', () => {
     console.log('${HELLO}');
     process.stdin.once('data', () => process.stdout.write('${half}'));
@@ -83,7 +83,7 @@ test.each(['', '{'])('silence after %j', (half) => {
   adapter.end();
 });
 
-test('an endless answer', () => {
+test('an endless answer is rejected at 16 MB', () => {
   const program = `const text = 'x'.repeat(2 ** 20); for (;;) require('fs').writeSync(1, text)`;
   const ended = failureOf(program);
   expect(ended.kind).toBe('unclear');
@@ -95,15 +95,18 @@ test('an endless answer', () => {
 test.each([
   ['{"own": [{"name": "log", "value": "', true],
   ['{"own":[{"name":"a","value":"1"}],"send":[{"to":1,"body":"', false],
-])('an endless answer after %s is an error in the adapter: %s', (start, isOfAdapter) => {
-  const program = `for (let text = '${start}'; ; text = 'x'.repeat(4096)) require('fs').writeSync(1, text)`;
-  const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
-  const hello = (): unknown => adapter.call({ call: 'hello', protocol: 1 });
-  expect(hello).toThrow(expect.objectContaining({ kind: 'unclear', isOfAdapter }) as Error);
-  adapter.end();
-});
+])(
+  'an endless answer is blamed on the adapter only inside `own`: %s gives %s',
+  (start, isOfAdapter) => {
+    const program = `for (let text = '${start}'; ; text = 'x'.repeat(4096)) require('fs').writeSync(1, text)`;
+    const adapter = new AdapterProcess([process.execPath, '-e', program], 60_000);
+    const hello = (): unknown => adapter.call({ call: 'hello', protocol: 1 });
+    expect(hello).toThrow(expect.objectContaining({ kind: 'unclear', isOfAdapter }) as Error);
+    adapter.end();
+  },
+);
 
-test('fields that the protocol does not have, or that are missing', () => {
+test('a `hello` with an unknown or missing field, a newer protocol or an unknown option gets a precise error', () => {
   const answer = (text: string) =>
     failureOf(`process.stdin.on('data', () => console.log('${text}'))`);
   expect(

@@ -51,23 +51,26 @@ const ELECTION = 'cluster of 3\ntick 30\nclient a\ntick 5\n';
 test.each([
   ['raft.mjs', createAdapter],
   ['the core', () => answerer()],
-])('runs of %s that begin alike have the same hashes from memory', (_, create) => {
-  const { adapter } = distant(create);
-  const hashesOf = (raft: RaftFactory): string[] =>
-    sweep(['a', 'b'], ['a'], 'long').flatMap((seed) =>
-      [40, 80, 20, 80].map((ticks) => {
-        const random = new RandomRun(
-          { seed, profile: 'everything', overrides: { ticks } },
-          { raft },
-        );
-        while (!random.advance(1000)) continue;
-        return random.result().hash;
-      }),
-    );
-  expect(hashesOf(adapter.remembering())).toEqual(hashesOf(adapter));
-});
+])(
+  'caching the adapter’s answers changes no hash in runs of %s with a common prefix',
+  (_, create) => {
+    const { adapter } = distant(create);
+    const hashesOf = (raft: RaftFactory): string[] =>
+      sweep(['a', 'b'], ['a'], 'long').flatMap((seed) =>
+        [40, 80, 20, 80].map((ticks) => {
+          const random = new RandomRun(
+            { seed, profile: 'everything', overrides: { ticks } },
+            { raft },
+          );
+          while (!random.advance(1000)) continue;
+          return random.result().hash;
+        }),
+      );
+    expect(hashesOf(adapter.remembering())).toEqual(hashesOf(adapter));
+  },
+);
 
-test('a run that was made before needs no call, but only where that is asked for', () => {
+test('a repeated run is served from the answer cache, but only through the same `remembering()` wrapper', () => {
   const { adapter, callsIn } = distant(createAdapter);
   const raft = adapter.remembering();
   const first = callsIn(() => run(raft, ELECTION));
@@ -78,7 +81,7 @@ test('a run that was made before needs no call, but only where that is asked for
   expect(callsIn(() => run(adapter.remembering(), ELECTION))).toBeGreaterThanOrEqual(first);
 });
 
-test('answers are forgotten when they take 100 MB, also those of an adapter that has ended', () => {
+test('the answer cache is dropped at 100 MB, also after the adapter has ended', () => {
   const { adapter, callsIn } = distant(createAdapter, 2 ** 21);
   const raft = adapter.remembering();
   const first = callsIn(() => run(raft, ELECTION));
@@ -103,7 +106,7 @@ function panicking(panics: (ticks: number) => boolean): () => Answer {
 
 const PANIC = 'cluster of 1\nno convergence\ntick 20\ntick 20\ncampaign 0\n';
 
-long.test('a shrunk test is the same as without memory', () => {
+long.test('shrinking gives the same result with and without the answer cache', () => {
   const create = (): (() => Answer) => panicking((ticks) => ticks >= 7);
   const text = shrunk(distant(create()).adapter, PANIC);
   expect(text).toContain('tick 7\n');
@@ -111,7 +114,7 @@ long.test('a shrunk test is the same as without memory', () => {
   expect(text).toBe(shrunk(new Adapter(() => connectionTo(inProcess)), PANIC));
 });
 
-test('a shrunk test fails with the adapter itself, not only with an answer that it gave once', () => {
+test('a shrunk test fails on the real adapter, even if the cache holds a one-off panic', () => {
   let isFirst = true;
   const once = (): boolean => isFirst && !(isFirst = false);
   const { adapter } = distant(panicking((ticks) => ticks >= 7 || (ticks === 0 && once())));
@@ -121,7 +124,7 @@ test('a shrunk test fails with the adapter itself, not only with an answer that 
   expect(run(adapter, text).failure?.message).toBe('n0 panics: no');
 });
 
-test('a shrinker that is stopped at any time has no result that rests on such an answer', () => {
+test('no intermediate result of the shrinker depends on a cached one-off panic', () => {
   let isFirst = true;
   const once = (): boolean => isFirst && !(isFirst = false);
   const { adapter, callsIn } = distant(panicking((ticks) => ticks >= 7 || (ticks === 0 && once())));
@@ -150,7 +153,7 @@ createInterface({ input: process.stdin }).on('line', (line) => {
 });
 `;
 
-long.test('--check-determinism and check-adapter ask the adapter every time', async () => {
+long.test('`--check-determinism` and `check-adapter` do not use the answer cache', async () => {
   const remembering = vi.spyOn(Adapter.prototype, 'remembering');
   onTestFinished(() => remembering.mockRestore());
   withoutThreads();

@@ -29,14 +29,14 @@ function withExtraWrites(count: (n: number) => number): Answer {
 
 const IDLE = `cluster of 5\ntick ${sweep(2000, 200)}\n`;
 
-test('a library that saves on every heartbeat repeats nothing', () => {
+test('the look-ahead replays no adapter calls for a library that writes on every heartbeat', () => {
   const { calls, repeats } = countCalls(() => connectionTo(() => withExtraWrites(() => 1)), IDLE);
   expect(calls).toBeGreaterThan(500);
   expect(repeats).toBe(0);
 });
 
 slow.test.each([30, 70])(
-  'nor much, if it writes more than ever after each %i messages',
+  'the look-ahead replays at most a fifth of the calls if a burst of writes grows every %i messages',
   (period) => {
     const surprising = () => withExtraWrites((n) => (n % period === 0 ? n / period : 0));
     const { calls, repeats } = countCalls(() => connectionTo(surprising), IDLE);
@@ -44,7 +44,7 @@ slow.test.each([30, 70])(
   },
 );
 
-test('a library with blocking storage, in a random run', () => {
+test('the look-ahead replays at most a fifth of the calls in a random run with blocking storage', () => {
   const open = () => connectionTo(() => createDesign('like-openraft'));
   const { calls, repeats } = countCalls(open, randomScenario(sweep(2000, 100)));
   expect(repeats / calls).toBeLessThanOrEqual(0.2);
@@ -54,9 +54,12 @@ const SHIPPED = shippedAdapters('.').flatMap((name) =>
   sweep([200, 2000], [200]).map((ticks) => ({ name, ticks })),
 );
 
-long.test.each(sampleOf(SHIPPED, 4))('$name in $ticks ticks', ({ name, ticks }) => {
-  const open = () => new AdapterProcess([`adapters/bin/${name}`], 60_000);
-  const { calls, repeats } = countCalls(open, randomScenario(ticks));
-  expect(calls).toBeGreaterThan(100);
-  expect(repeats / calls).toBeLessThanOrEqual(0.2);
-});
+long.test.each(sampleOf(SHIPPED, 4))(
+  'the look-ahead replays at most a fifth of the calls to $name in $ticks ticks',
+  ({ name, ticks }) => {
+    const open = () => new AdapterProcess([`adapters/bin/${name}`], 60_000);
+    const { calls, repeats } = countCalls(open, randomScenario(ticks));
+    expect(calls).toBeGreaterThan(100);
+    expect(repeats / calls).toBeLessThanOrEqual(0.2);
+  },
+);

@@ -32,15 +32,18 @@ function fuzzTemplate(steps: number) {
   return fuzz(() => new AdapterProcess(command, 60_000), SEEDS);
 }
 
-test('the TypeScript template needs at most two a tick, with the hashes of edition 0.8', () => {
+test('the TypeScript template needs at most two round trips per tick, and keeps the hashes of edition 0.8', () => {
   const { hashes, perTick } = fuzzTemplate(0);
   expect(hashes.map((hash) => hash.slice(0, 2)).join('')).toMatch(/^47fddd76f9a6c7434879bb5a/);
   expect(perTick).toBeLessThanOrEqual(2);
 });
 
-full.test.each([1, 2, 3])('so it does after step %i of its README', (steps) => {
-  expect(fuzzTemplate(steps).perTick).toBeLessThanOrEqual(2);
-});
+full.test.each([1, 2, 3])(
+  'the TypeScript template needs at most two round trips per tick after step %i of its README',
+  (steps) => {
+    expect(fuzzTemplate(steps).perTick).toBeLessThanOrEqual(2);
+  },
+);
 
 test('a black box with ReadIndex keeps the hashes of edition 0.8', () => {
   const open = () => connectionTo(() => partialAnswerer([], { hasReads: true }));

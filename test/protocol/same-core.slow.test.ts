@@ -56,24 +56,24 @@ function machine() {
   return { look, sameCore };
 }
 
-test('the thread that answers is bound once, for as long as the two have the core', () => {
+test('the adapter’s active thread is pinned to the simulator’s CPU core once, until another thread takes over', () => {
   const { look } = machine();
   expect(look(100)).toEqual(['b to 3']);
   expect(look(100, { partner: 'a' })).toEqual(['free', 'a to 3']);
 });
 
-test('threads that hardly talk are not bound', () => {
+test('threads that exchange few calls are not pinned to a CPU core', () => {
   const { look } = machine();
   expect(look(100, { turns: 20, share: 0.01 })).toEqual([]);
   expect(look(1, { turns: 2000, share: 0.95 })).toEqual(['b to 3']);
   expect(look(100, { turns: 0, share: 0 })).toEqual(['free']);
 });
 
-test('without an idle core, they are not bound', () => {
+test('threads are not pinned if no CPU core is idle', () => {
   expect(machine().look(100, { idle: 0.1 })).toEqual([]);
 });
 
-test('on a busy core, they are let go at once, and attempts become rare', () => {
+test('threads are unpinned at once from a busy CPU core, and pinning is retried only rarely', () => {
   const { look } = machine();
   look(10);
   expect(look(1, { share: 0.5 })).toEqual(['free']);
@@ -82,7 +82,7 @@ test('on a busy core, they are let go at once, and attempts become rare', () => 
   expect(look(40, { share: 0.95 }).at(-1)).toBe('b to 3');
 });
 
-test('they are let go when the adapter ends', () => {
+test('threads are unpinned once when the adapter ends', () => {
   const { look, sameCore } = machine();
   const orders = look(10);
   sameCore.release();
@@ -90,26 +90,29 @@ test('they are let go when the adapter ends', () => {
   expect(orders).toEqual(['b to 3', 'free']);
 });
 
-test('an order that fails is undone, and not tried again', () => {
+test('a failed attempt to pin threads is undone, and not retried', () => {
   expect(machine().look(100, { fails: true })).toEqual(['b to 3', 'free']);
 });
 
 const hasTaskset = process.platform === 'linux' && spawnSync('taskset', ['-V']).status === 0;
 
-test.runIf(hasTaskset)('Linux binds both, and gives them their cores back', () => {
-  const both = [spawn('sleep', ['600']), spawn('sleep', ['600'])];
-  onTestFinished(() => both.forEach((each) => each.kill()));
-  const cores = (): (string | undefined)[] =>
-    both.map(
-      ({ pid }) => /allowed_list:\s*(.*)/.exec(readFileSync(`/proc/${pid!}/status`, 'utf8'))?.[1],
-    );
-  const before = cores();
-  const scheduler = linux(both[0].pid!, `${both[0].pid!}`, both[1]);
-  const { core, idle, adapter } = scheduler.observe();
-  expect(idle).toBeGreaterThanOrEqual(0);
-  expect(adapter.map(({ id }) => id)).toEqual([`${both[1].pid!}`]);
-  scheduler.bind(core, adapter[0].id);
-  expect(cores()).toEqual([core, core]);
-  scheduler.free();
-  expect(cores()).toEqual(before);
-});
+test.runIf(hasTaskset)(
+  'on Linux, both processes are pinned to one CPU core, and get their affinity back afterwards',
+  () => {
+    const both = [spawn('sleep', ['600']), spawn('sleep', ['600'])];
+    onTestFinished(() => both.forEach((each) => each.kill()));
+    const cores = (): (string | undefined)[] =>
+      both.map(
+        ({ pid }) => /allowed_list:\s*(.*)/.exec(readFileSync(`/proc/${pid!}/status`, 'utf8'))?.[1],
+      );
+    const before = cores();
+    const scheduler = linux(both[0].pid!, `${both[0].pid!}`, both[1]);
+    const { core, idle, adapter } = scheduler.observe();
+    expect(idle).toBeGreaterThanOrEqual(0);
+    expect(adapter.map(({ id }) => id)).toEqual([`${both[1].pid!}`]);
+    scheduler.bind(core, adapter[0].id);
+    expect(cores()).toEqual([core, core]);
+    scheduler.free();
+    expect(cores()).toEqual(before);
+  },
+);

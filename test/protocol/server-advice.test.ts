@@ -40,7 +40,7 @@ function viewed(declared: Partial<ServerHello> = {}) {
 test.each([
   ['of 1.0', implementationOf(SERVER)],
   ['with a view', viewed()],
-])('an adapter %s gets no advice that only a library can follow', (_, about) => {
+])('a server’s adapter %s gets no advice that only a library’s adapter can follow', (_, about) => {
   expect(nextStepOf(about)).toBeUndefined();
   for (const need of [...REPORTS, ...(Object.keys(CAPABILITIES) as Capability[])]) {
     const { reason = '', code = '' } = lackOf([need], about) ?? {};
@@ -48,7 +48,7 @@ test.each([
   }
 });
 
-test('a skip names the function that a view lacks', () => {
+test('a skip reason names the function that a server’s adapter lacks', () => {
   expect(lackOf(['changes'], viewed())?.reason).toBe('its adapter has no function `change`');
 });
 
@@ -63,13 +63,16 @@ test.each([
   ['a whole view', viewed(WHOLE), []],
   ['a bare view', viewed(), ['no-rpcs', 'no-deletes', 'no-snapshot-function']],
   ['a toy', viewed({ ...WHOLE, reads: 'local', inMemory: true }), ['in-memory', 'local-reads']],
-])('the gaps of %s', (_, about, names) => {
-  expect(serverGaps(about, true).map(({ code }) => code)).toEqual(
-    names.map((name) => `server/${name}`),
-  );
-});
+])(
+  'the server features reported as not checked match the declarations of %s',
+  (_, about, names) => {
+    expect(serverGaps(about, true).map(({ code }) => code)).toEqual(
+      names.map((name) => `server/${name}`),
+    );
+  },
+);
 
-test('a summary misses snapshots only if no run had one', () => {
+test('a summary lists snapshots as not checked only if no run took one', () => {
   const [gap] = serverGaps(viewed(WHOLE), false);
   const linesFor = (runs: number) =>
     serverLines([
@@ -85,7 +88,7 @@ test.each([
   '/app/.venv/lib/python3.11/site-packages/requests/api.py',
   '/usr/lib/python3/dist-packages/flask/app.py',
   'github.com/gin-gonic/gin@v1.9.1/context.go',
-])('a server’s frames come before those in %s', (framework) => {
+])('a server’s own stack frames are listed before those in %s', (framework) => {
   const frames = [framework, '/app/rpc', '/app/raft'].map((file) => ({
     function: 'f',
     file,

@@ -44,6 +44,6 @@ test('the sender of a snapshot learns of a failure when a program drops it in fl
   expect(reportsOf('0.9', held, (world) => faults.dropInFlight(world, {}))).toEqual([false]);
 });
 
-test('edition 0.8 does not report the crash of a paused receiver', () => {
+test('in edition 0.8, the sender of a snapshot is not told that its paused receiver crashed', () => {
   expect(reportsOf('0.8', `${PAUSED}; crash 2; restart 2`)).toEqual([]);
 });

@@ -38,7 +38,7 @@ function panicOf(panic: string, names: string[], more: AdapterOutput = {}, hello
   return failure;
 }
 
-test('panics in one function have one key, whatever their words, and keep their facts', () => {
+test('panics are grouped into bugs by their function, not by their message', () => {
   const [one, same, other] = [
     panicOf('lost apple', ['raft.step']),
     panicOf('lost pear', ['raft.(*DefaultLogger).Panicf', 'raft.step']),
@@ -57,18 +57,18 @@ test.each([
   [['lib.<lambda>', 'lib._require', 'lib.required_votes'], 'lib.required_votes'],
   [['raft.checkQuorum', 'raft.tick'], 'raft.checkQuorum'],
   [['<anonymous>'], undefined],
-])('the site of %j is %s', (names, site) => {
+])('a panic’s site skips assertion and logging helpers: the stack %j gives %s', (names, site) => {
   expect(panicOf('no', names).finding?.site).toBe(site);
 });
 
-test('a panic has its node, its input and what the adapter has detected as data', () => {
+test('a panic’s failure has the node, the adapter’s diagnosis and the message that triggered it', () => {
   const diagnosis = { kind: 'deadlock', message: 'it waits', place: 'raft.go:7' };
   const failure = panicOf('deadlock: it waits', [], { diagnosis });
   expect(failure.panic).toEqual({ node: 1, ...diagnosis, frames: [] });
   expect(stepsOf(failure).at(-1)?.text).toMatch(/^n1 receives n0’s vote-request .* in tick 0$/);
 });
 
-test('version 3 has no stacks', () => {
+test('reporting `stacks` needs protocol 4', () => {
   expect(panicOf('no', ['step'], {}, { protocol: 3 }).message).toContain('`"protocol": 4`');
 });
 
@@ -88,7 +88,7 @@ function hasty(name: string, starts: boolean[] = []): Change {
 
 const SLOW = 'set disk.latency 2\ncampaign 0\ntick 9';
 
-test('a violation has the stack of its act, which only the repetition for the report takes', () => {
+test('a violation shows the stack of the offending send, which is collected only in the rerun for the report', () => {
   const starts: boolean[] = [];
   const adapter = adapterWith(hasty('reply', starts));
   const { failure, verdict } = run(adapter, SLOW);
@@ -104,7 +104,7 @@ test('a violation has the stack of its act, which only the repetition for the re
   expect(starts.slice(6)).toEqual([false, false, false]);
 });
 
-test('frames stay text', () => {
+test('terminal escapes and CI commands in stack frames are escaped in a report', () => {
   const { failure } = run(adapterWith(hasty('\u001b[2J\n ::error::##[group]')), SLOW);
   const report = failure && failureSections(failure, { columns: 100 }).flat().join('\n');
   expect(report).toContain('at ␛[2J␊ ∷error::#·[group] (raft.go:10)');
@@ -112,7 +112,7 @@ test('frames stay text', () => {
 
 const BOUND = { rule: 'leads-without-quorum', timeouts: 4, reason: 'It checks seldom.' };
 
-test('a longer bound lets a leader without a quorum lead until then, and no longer', () => {
+test('an adapter’s `bounds` extend how long a leader may lead without a quorum, up to the declared limit', () => {
   // The small Raft never steps down.
   const hello = { fixed: { checkQuorum: true }, bounds: [BOUND] };
   const after = (timeouts: number): TestResult =>
@@ -133,6 +133,6 @@ test.each([
   [{ bounds: [{ ...BOUND, timeouts: 2 }] }, 'allows anyway'],
   [{ bounds: [{ ...BOUND, reason: ' ' }] }, 'without a reason'],
   [{ bounds: [BOUND], waivers: [{ rule: BOUND.rule, reason: 'safe' }] }, 'twice'],
-])('%j is refused', (hello, words) => {
+])('an invalid declaration of `bounds` is rejected: %j', (hello, words) => {
   expect(() => adapterWith((_, answer) => answer, hello)).toThrow(words);
 });

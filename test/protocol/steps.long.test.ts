@@ -15,16 +15,19 @@ it.each<[string, readonly Report[], boolean, number]>([
   ['status', ['status'], false, RUNS],
   ['status and messages', ['status', 'messages'], true, RUNS],
   ['status and writes', ['status', 'writes'], true, RUNS],
-])('%s', (_name, reports, hasReads, runs) => {
-  const raft = partialAdapter(reports, { hasReads });
-  const failures = Array.from({ length: runs }, (_, at) => `1.${at + 1}`).flatMap((seed) => {
-    const run = new RandomRun(
-      { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION },
-      { raft },
-    );
-    while (!run.advance(10_000)) continue;
-    const { verdict, failure } = run.result();
-    return verdict === 'passed' ? [] : `${seed}: ${failure?.message ?? verdict}`;
-  });
-  expect(failures).toEqual([]);
-});
+])(
+  'the built-in Raft passes random runs behind an adapter with limited reports: %s',
+  (_name, reports, hasReads, runs) => {
+    const raft = partialAdapter(reports, { hasReads });
+    const failures = Array.from({ length: runs }, (_, at) => `1.${at + 1}`).flatMap((seed) => {
+      const run = new RandomRun(
+        { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION },
+        { raft },
+      );
+      while (!run.advance(10_000)) continue;
+      const { verdict, failure } = run.result();
+      return verdict === 'passed' ? [] : `${seed}: ${failure?.message ?? verdict}`;
+    });
+    expect(failures).toEqual([]);
+  },
+);

@@ -18,13 +18,13 @@ function panicsAt(name: Call['call'], more = {}) {
   });
 }
 
-test('a conformance check names the place of a panic', () => {
+test('a conformance check names the function, file and line of a panic', () => {
   const stacks = [{ at: 'panic', frames: [{ function: 'close', file: 'rpc/peer.go', line: 7 }] }];
   const [result] = checkConformance(panicsAt('start', { stacks }), 'the same calls twice');
   expect(result.advice).toContain('close (rpc/peer.go:7)');
 });
 
-test('a panic during `recover alone` is shown in the copy where it happened', () => {
+test('a panic during `recover alone` is reported with the events of the cluster’s copy', () => {
   const raft = new Adapter(() => panicsAt('propose'));
   const { failure, trace, ticks } = run('check {0 1} recover alone', { raft });
   expect(failure?.events.map(({ text }) => text)).toContain('n0 and n1 must recover alone');
@@ -34,7 +34,7 @@ test('a panic during `recover alone` is shown in the copy where it happened', ()
   );
 });
 
-test('a forbidden result of a read is explained, unlike a missing one', () => {
+test('a failed `check not client … got` gets the reason `forbidden-read`, and the positive check does not', () => {
   const read = 'elect 0; client 1 writes x = 5; tick 10; client 2 reads x; tick 10';
   const codesOf = (check: string) =>
     run(`${read}; ${check}`)
@@ -44,7 +44,7 @@ test('a forbidden result of a read is explained, unlike a missing one', () => {
   expect(codesOf('check client 2 got 6')).not.toContain('forbidden-read');
 });
 
-test('a fault of a part of a node has that part as its subject', () => {
+test('the trace describes a disk fault as an action of the node’s disk', () => {
   const { trace = [] } = run('disk 0 full; campaign 0; tick 5; disk 0 completes 1 writes');
   expect(trace.map((event) => sentenceOf(event))).toContain('n0’s disk completes a write');
 });

@@ -17,7 +17,7 @@ function rejectionsWith(reports: readonly Report[]): string[] {
   return (trace ?? []).map(({ text }) => text).filter((text) => text.includes('refuses entries'));
 }
 
-test('a rejected AppendEntries gets its reason only from a reported log', () => {
+test('the trace explains a rejected AppendEntries only if the adapter reports its log', () => {
   expect(rejectionsWith(['status', 'messages', 'writes']).at(0)).toContain('its log ends at');
   expect(new Set(rejectionsWith(['status', 'messages']))).toEqual(
     new Set(['refuses entries of n1']),

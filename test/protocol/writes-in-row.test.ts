@@ -40,11 +40,11 @@ function storing(count: number) {
   return runTest(tests[0], { raft: new Adapter(() => connectionTo(create)) });
 }
 
-test('a follower may make more writes in a row than fit into a tick', () => {
+test('a follower may store 1,100 entries with one write each, without hitting the limit on writes in a row', () => {
   const { verdict, failure } = storing(Infinity);
   expect(verdict, failure?.message).toBe('passed');
 });
 
-slow.test('it fails if it goes on writing while its log does not grow', () => {
+slow.test('a follower fails the run after 500 writes in a row that do not grow its log', () => {
   expect(storing(700).failure?.message).toContain('500 times in a row: report each write once');
 });

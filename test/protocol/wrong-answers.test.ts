@@ -34,12 +34,15 @@ test.each([
   ['write.taken.members.learners', { write: { taken: SNAPSHOT } }],
   ['status.commit', { status: { ...STATUS, commit: 1 } }],
   ['statusAfterWrite.commit', { statusAfterWrite: { ...STATUS, commit: 9e15 } }],
-])('an impossible `%s` is a finding', (field, answer) => {
-  const { verdict, failure } = runWith(answer);
-  expect([verdict, failure?.message.split('`')[1]]).toEqual(['violated', field]);
-});
+])(
+  'an adapter’s answer with an impossible `%s` is a violation that names the field',
+  (field, answer) => {
+    const { verdict, failure } = runWith(answer);
+    expect([verdict, failure?.message.split('`')[1]]).toEqual(['violated', field]);
+  },
+);
 
-test('a node may name the last node, and know of a commit that only another log has', () => {
+test('an answer may address the highest node id, and report a commit index that only another node’s log reaches', () => {
   const answer = { status: { ...STATUS, term: 1, commit: 1 }, messages: [{ ...REQUEST, to: 2 }] };
   expect(runWith(answer, ' with logs [] [1] [1]').verdict).toBe('passed');
 });
@@ -49,7 +52,7 @@ test('a huge count of entries in a message does not hang the run', () => {
   expect(runWith({ messages: [request] }).ticks).toBe(0);
 });
 
-test('an answer has at most 1,000 levels', () => {
+test('an answer whose JSON is nested deeper than 1,000 levels is rejected', () => {
   const answerWith = (levels: number) => () => {
     const body = `${'['.repeat(levels - 3)}${']'.repeat(levels - 3)}`;
     const line = `{"messages":[{"kind":"other","to":1,"term":0,"body":${body}}]}`;

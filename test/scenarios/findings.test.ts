@@ -30,27 +30,33 @@ const toRun = [
 const random = createRandomPort();
 
 // A scenario that demands the faulty behaviour would keep failing after a correct fix.
-slow.test.each(toRun)('%s passes on the built-in Raft', (file) => {
-  const { tests, diagnostics } = parseFile(file, readFileSync(file, 'utf8'));
-  expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
-  for (const each of tests) {
-    const { verdict, failure, skipped } = runTest(each, { random });
-    // Only the library has its own operations.
-    if (skipped?.reason === NO_OPERATIONS.reason) continue;
-    expect(verdict, failure?.message).toBe('passed');
-  }
-});
+slow.test.each(toRun)(
+  '%s, which reproduces a library’s bug, passes on the built-in Raft',
+  (file) => {
+    const { tests, diagnostics } = parseFile(file, readFileSync(file, 'utf8'));
+    expect(diagnostics.filter(({ severity }) => severity === 'error')).toEqual([]);
+    for (const each of tests) {
+      const { verdict, failure, skipped } = runTest(each, { random });
+      // Only the library has its own operations.
+      if (skipped?.reason === NO_OPERATIONS.reason) continue;
+      expect(verdict, failure?.message).toBe('passed');
+    }
+  },
+);
 
-test('every list belongs to a program', () => {
+test('the lists of known bugs correspond one to one to the tested implementations', () => {
   expect(globSync('adapters/known/*.json').sort()).toEqual(PROGRAMS.map(listOf).sort());
 });
 
-test.each(PROGRAMS.map(listOf))('%s has the rates of default sessions', (list) => {
-  const { rates = [] } = readKnownFile(list, list);
-  expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0']);
-});
+test.each(PROGRAMS.map(listOf))(
+  '%s records the failure rates of default fuzz sessions for each expected edition',
+  (list) => {
+    const { rates = [] } = readKnownFile(list, list);
+    expect(rates.map(({ edition }) => edition)).toEqual(['0.8', '0.9', '1.0']);
+  },
+);
 
-test('every label belongs to an entry', () => {
+test('every label in `LABELS` refers to an existing known bug', () => {
   const listed = entries.map(({ program, title = '' }) => `${program.name}: ${title}`);
   const labelled = Object.entries(LABELS).flatMap(([name, labels = {}]) =>
     Object.keys(labels).map((title) => `${name}: ${title}`),
@@ -58,23 +64,23 @@ test('every label belongs to an entry', () => {
   expect(labelled.filter((one) => !listed.includes(one))).toEqual([]);
 });
 
-test('an entry without a label is refused', () => {
+test('loading a known bug that has no label in `LABELS` throws', () => {
   expect(() => entriesOf({ ...PROGRAMS[0], name: 'ratis' })).toThrow(/has no label/);
 });
 
-test('an entry that counts as known upstream says where', () => {
+test('a bug that is marked as known upstream has an upstream reference', () => {
   const known = entries.filter(({ status }) => status !== 'unreported');
   expect(known.filter(({ upstream }) => upstream === undefined)).toEqual([]);
 });
 
-test('every report belongs to an entry', () => {
+test('the bug reports in adapters/ are exactly those that known bugs refer to', () => {
   const named = entries.flatMap(({ program, report }) =>
     report === undefined ? [] : `${program.folder}/reports/${report}/README.md`,
   );
   expect([...new Set(named)].sort()).toEqual(globSync('adapters/*/reports/*/README.md').sort());
 });
 
-test('an entry with a user-visible case has a command that ends at such a failure', () => {
+test('a known bug with a user-visible case has a command that reproduces a user-visible failure', () => {
   const lacking = findingsOf(PROGRAMS).filter(
     ({ shown, entries: [{ cases, shownBy }] }) =>
       shown.impact === undefined &&
@@ -86,7 +92,7 @@ test('an entry with a user-visible case has a command that ends at such a failur
   expect(lacking.map(({ title }) => title)).toEqual([]);
 });
 
-test('the files that entries cite as evidence exist', () => {
+test('the files that known bugs cite as evidence exist', () => {
   const cited = entries.flatMap(({ certainty = '' }) => certainty.match(/adapters\/[^`]+/g) ?? []);
   expect(cited.filter((path) => !existsSync(path))).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { failureOf, scenarios } from './scenarios.ts';
 const SEEDS = 100;
 const coverage = new Coverage(0);
 
-it.each(scenarios)('$name', ({ tests }) => {
+it.each(scenarios)('$name passes with a hundred seeds, or with its own', ({ tests }) => {
   for (const test of tests) {
     // A pinned test runs the same with every seed.
     const seeds = test.seed === null ? SEEDS : 1;
@@ -17,6 +17,6 @@ it.each(scenarios)('$name', ({ tests }) => {
   }
 });
 
-it('every situation occurs', () => {
+it('the bundled scenarios together reach every coverage point', () => {
   expect(coverage.missing()).toEqual([]);
 });

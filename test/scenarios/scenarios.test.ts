@@ -9,8 +9,8 @@ import { sampleOf, sweep } from '../setup/sweep.ts';
 // `npm start` runs all of them.
 const toRun = sampleOf(scenarios, sweep(40, 10, 'slow')).map(({ name }) => name);
 
-describe.each(scenarios)('$name', ({ name, text, tests, problems }) => {
-  it('starts with a claim, and explains each paragraph', () => {
+describe.each(scenarios)('the bundled scenario $name', ({ name, text, tests, problems }) => {
+  it('starts with a one-sentence comment, and has a comment or header on each paragraph', () => {
     const [claim = '', second] = text.split('\n');
     expect(claim).toMatch(/^# [A-Z].*[^.]\.$/);
     expect(claim.length).toBeLessThanOrEqual(120);
@@ -19,7 +19,7 @@ describe.each(scenarios)('$name', ({ name, text, tests, problems }) => {
     for (const paragraph of paragraphs) expect(paragraph).toMatch(/^(# |test "|source ")/);
   });
 
-  it('names the source of each test of the suite', () => {
+  it('cites the Raft paper or thesis in each test of the suite', () => {
     for (const { source } of tests.filter(isInSuite)) expect(source).toMatch(/^(paper|thesis) \S/);
   });
 
@@ -35,7 +35,7 @@ describe.each(scenarios)('$name', ({ name, text, tests, problems }) => {
 });
 
 describe('no two scenarios', () => {
-  it('have the same claim', () => {
+  it('have the same opening comment', () => {
     expectDistinct((text) => text.split('\n', 1).join());
   });
 

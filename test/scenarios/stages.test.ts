@@ -77,7 +77,7 @@ describe('random runs', () => {
   const DISK = /^(crash|restart|shut down|wipe|disk|chaos) |disk\.latency| logs \[/m;
   const BEYOND = { elections: [LATER, DISK, /^(client|keep) /m], replication: [LATER, DISK] };
 
-  slow.it.each(STAGES)('stay within the stage %s', (stage) => {
+  slow.it.each(STAGES)('use no fault or request beyond the stage %s', (stage) => {
     const plans = Array.from({ length: 12 }, (_, index) => {
       const run = runOf(index, stage);
       expect(run.result().verdict).toBe('passed');
@@ -90,7 +90,7 @@ describe('random runs', () => {
     );
   });
 
-  it('change no option of a running node', () => {
+  it('change the options of nodes only from the stage persistence on', () => {
     const isDrawn = STAGES.map((stage) => isInModel(atStage(CORE.about, stage), 'other-options'));
     expect(isDrawn).toEqual([false, false, true]);
   });
@@ -100,14 +100,14 @@ describe('random runs', () => {
     ['replication', { replicates: true, bug: 'commits-alone' }],
     ['replication', { replicates: true, bug: 'ignores-logs' }],
     ['persistence', { replicates: true }],
-  ] as const)('at the stage %s, fail with %o', (stage, youth) => {
+  ] as const)('at the stage %s, catch the faulty Raft %o', (stage, youth) => {
     const raft = youngRaft(youth);
     const indexes = Array.from({ length: 60 }, (_, index) => index);
     expect(indexes.some((index) => runOf(index, stage, raft).result().failure)).toBe(true);
   });
 });
 
-describe('a test', () => {
+describe('a test at a stage of an unfinished Raft', () => {
   it.each([
     ['client a', 'elections', 'replication'],
     ['when one leader: client 1 reads x', 'elections', 'replication'],
@@ -123,13 +123,13 @@ describe('a test', () => {
     expect(gaps?.map(({ code }) => code)).toContain(`test/stage-${needed}`);
   });
 
-  it('reads through the log at a stage, in any edition', () => {
+  it('sends its reads through the log, even in edition 0.5', () => {
     const raft = partialAdapter(['status', 'messages', 'writes']);
     const text = 'edition 0.5; cluster of 3; client 1 reads x; tick until client 1 is answered';
     expect(runText(text, 'persistence', raft).verdict).toBe('passed');
   });
 
-  it('may crash a node before persistence, which then stays down', () => {
+  it('may crash a node before the stage persistence, and the node then stays down', () => {
     const text = 'cluster of 3; client a; tick until all has applied a; crash leader';
     const raft = youngRaft({ replicates: true });
     expect(runText(text, 'replication', raft)).toMatchObject({ verdict: 'passed' });
@@ -137,12 +137,12 @@ describe('a test', () => {
     expect(gaps?.map(({ code }) => code)).toContain('convergence/no-majority');
   });
 
-  it('does not pass at the stage elections if nothing shows a leader', () => {
+  it('is skipped at the stage elections if the adapter reports no status', () => {
     const raft = youngRaft({ declares: { reports: [] } });
     expect(runText('cluster of 3', 'elections', raft).skipped?.reason).toContain('`status`');
   });
 
-  it('of the requirements runs at its stage, or names the capability that it needs', () => {
+  it('from the `requirements` scenarios passes at its stage, or names the capability that it needs', () => {
     const tests = SUITE.filter(({ file }) => file.includes('requirements'));
     const verdicts = (stage: Stage, youth: Youth) =>
       tests
@@ -157,7 +157,7 @@ describe('a test', () => {
   });
 });
 
-it('a skip names a word for `can` only if the protocol has it', () => {
+it('a skip reason advises adding a capability to `can` only if an adapter can declare it', () => {
   for (const name of Object.keys(CAPABILITIES) as Capability[])
     expect(declarationOf(name) === `\`${name}\` in \`can\``, name).toBe(name in DECLARABLE);
 });
@@ -196,7 +196,7 @@ slow.it.each([
   });
 });
 
-it('a model without crashes skips each restart, and needs no stage', () => {
+it('a fault model without crashes skips the conformance checks with restarts, and no stage is suggested', () => {
   const model = { excludes: ['crashes' as const] };
   const declares = { protocol: 5, unseenSyncs: "the node's own files", model } as const;
   const open = () => connectionTo(() => youngAnswerer({ replicates: true, declares }));

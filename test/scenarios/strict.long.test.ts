@@ -13,7 +13,7 @@ const examples = [...blocks].map(([, text = ''], at) => ({
   text,
 }));
 
-it.each([...scenarios, ...examples])('$name', ({ name, text }) => {
+it.each([...scenarios, ...examples])('$name passes a strict run', ({ name, text }) => {
   const { passed, report } = runScenario(text, { name, strict: true });
   expect(passed, report).toBe(true);
 });

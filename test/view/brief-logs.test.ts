@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
 import { briefLogs } from '../../sim/view/text/library-lines.ts';
 
-test('the lines of other nodes do not hide an unhandled exception', () => {
+test('a brief report keeps one node’s unhandled exception despite many later log lines of another node', () => {
   const events = Array.from({ length: 30 }, (_, tick) => {
     const [node, text] = tick < 3 ? [0, 'asyncio: unhandled KeyError'] : [1, 'connection lost'];
     return { said: 'log', node, tick, text } as TraceEvent;

@@ -15,8 +15,8 @@ const data: CoverageData = {
 const lineOf = (id: string, lines: readonly string[]): string =>
   lines.find((line) => line.startsWith(`${id} `)) ?? 'missing';
 
-describe('a picture of coverage', () => {
-  it('counts the situations that occurred, in total and by family', () => {
+describe('the coverage report', () => {
+  it('counts the coverage points reached, in total and by family', () => {
     const lines = renderCoverage(data, { width: 120 });
     expect(lines[0].replace(` ${SITUATIONS.length} `, ' <all> ')).toMatchInlineSnapshot(
       `"2,000 runs: 3 of <all> coverage points reached"`,
@@ -27,7 +27,7 @@ describe('a picture of coverage', () => {
     }
   });
 
-  it('has every situation with its runs, its rate and its sentence', () => {
+  it('lists every coverage point with its number of runs, its rate and its description', () => {
     const lines = renderCoverage(data, { width: 120 });
     const vote = lineOf('split-vote', lines);
     expect(vote).toMatchInlineSnapshot(
@@ -64,7 +64,7 @@ describe('a picture of coverage', () => {
     expect(text).toMatch(width < 82 ? /1\.2M/ : /1,234,567/);
   });
 
-  it('explains situations that never occurred below them if there is no room beside them', () => {
+  it('describes only unreached coverage points in a narrow terminal, on the next line', () => {
     const lines = renderCoverage(data, { width: 60 });
     const place = lines.findIndex((line) => line.startsWith('leader-returns '));
     expect(lines[place + 1]).toMatchInlineSnapshot(
@@ -74,14 +74,14 @@ describe('a picture of coverage', () => {
     expect(lines[reached + 1]).toMatch(/^election-times-out /);
   });
 
-  it('highlights situations that never occurred', () => {
+  it('highlights coverage points that were never reached', () => {
     const style = { ...PLAIN, bad: (text: string) => `<${text}>` };
     const lines = renderCoverage(data, { width: 120, style });
     expect(lines.some((line) => line.startsWith('<leader-returns '))).toBe(true);
     expect(lines.some((line) => line.startsWith('split-vote '))).toBe(true);
   });
 
-  it('can show a campaign without runs', () => {
+  it('can show a fuzz session without runs', () => {
     const lines = renderCoverage({ runs: 0, situations: {}, messages: {} }, { width: 80 });
     expect(lines[0].replace(` ${SITUATIONS.length} `, ' <all> ')).toMatchInlineSnapshot(
       `"0 runs: 0 of <all> coverage points reached"`,
@@ -96,7 +96,7 @@ it.each([
   [1, 3, '33.3 %'],
   [1, 1001, '< 0.1 %'],
   [99_999, 100_000, '99.9 %'],
-])('%i of %i runs are %s', (count, runs, text) => {
+])('the rate of %i in %i runs is printed as %s', (count, runs, text) => {
   expect(rateText(count, runs)).toBe(text);
 });
 
@@ -107,6 +107,6 @@ it.each([
   [98_765, '98k'],
   [999_999, '999k'],
   [1_000_000, '1.0M'],
-])('%i in short is %s', (count, text) => {
+])('the count %i is abbreviated as %s', (count, text) => {
   expect(shortCount(count)).toBe(text);
 });

@@ -121,7 +121,7 @@ describe('what a diagram shows', () => {
     ['that was added', 'cluster of 3', 'add 3 as learner', 'learner'],
     ['that has heard nothing yet', 'cluster of 3', 'add 3 as learner\nisolate 3', 'learner'],
     ['only until its promotion', 'cluster of 3 with 1 learner', 'promote 3', 'follower'],
-  ])('a learner %s', (_, cluster, change, role) => {
+  ])('the learner style is used for a learner %s', (_, cluster, change, role) => {
     const traced = run(`${cluster}\nelect 0\nsettle\n${change}\ntick 9\nno convergence`);
     const { start } = diagramOf(traced, { from: traced.ticks, to: Infinity });
     expect([1, 3].map((id) => start.of(id).role)).toEqual(['follower', role]);
@@ -129,7 +129,7 @@ describe('what a diagram shows', () => {
     expect(renderSvg(diagramOf(traced))).toMatch(/<rect class="learner"/);
   });
 
-  test('a message is shown when its fate is known, with the tick it was sent in', () => {
+  test('a message is shown at its delivery or loss, with the tick in which it was sent', () => {
     const events = [
       ...sent(vote(1), 3, { kind: 'deliver', tick: 8 }),
       ...sent(vote(2), 3, { kind: 'lose', tick: 3, fate: 'cut' }),
@@ -238,7 +238,7 @@ describe('what a diagram shows', () => {
     expect(itemsOf(events, { from: 2, to: 3 })[0]).toMatchObject({ kind: 'message', tick: 2 });
   });
 
-  test('a window counts what it leaves out, and knows the state of the nodes when it opens', () => {
+  test('a range of ticks counts the omitted rows, and starts with the nodes’ states at its first tick', () => {
     const whole = diagramOf(file(SPLIT));
     const part = diagramOf(file(SPLIT), { from: 12, to: 30 });
     const { before, after } = part.leftOut;
@@ -261,7 +261,7 @@ describe('what a diagram shows', () => {
     expect(diagramOf(healed, { from: 1, to: 9 }).start.division.size).toBe(0);
   });
 
-  test('a diagram with too many rows is not kept, and says what would fit', () => {
+  test('a diagram with too many rows is rejected, with the last tick that would fit', () => {
     const { events, ticks } = file(SPLIT);
     const collector = new DiagramCollector({ window: ALL, heartbeats: false, latecomers: [] }, 40);
     for (const each of events) collector.add(each);
@@ -273,8 +273,8 @@ describe('what a diagram shows', () => {
   });
 });
 
-describe('text', () => {
-  test('an election of two', () => {
+describe('a text diagram', () => {
+  test('draws the messages and role changes of an election between two nodes', () => {
     expect(textOf(diagramOf(run(ELECTION), { from: 0, to: 6 }), 84)).toMatchInlineSnapshot(`
       [
         "tick   n0     n1",
@@ -321,14 +321,14 @@ describe('diagram formats', () => {
     ...['$$x^2$$', 'end note', "it's & \\n", '日本 é 😀', '= - _ / == -- __'],
   ];
 
-  test.each(nasty)('%s has no special meaning in Mermaid', (text) => {
+  test.each(nasty)('%s is escaped reversibly for Mermaid', (text) => {
     const escaped = mermaidText(text);
     expect(escaped.replace(/#\d+;/g, '')).toMatch(/^[\p{L}\p{N} .,()@=+_/·→-]*$/u);
     const read = escaped.replace(/#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)));
     expect(read).toBe(text);
   });
 
-  test.each(nasty)('%s has no special meaning in PlantUML', (text) => {
+  test.each(nasty)('%s is escaped reversibly for PlantUML', (text) => {
     const escaped = plantumlText(text);
     const rest = escaped.replace(/<U\+[0-9A-F]{4,6}>/g, '.');
     expect(rest).toMatch(/^[\p{L}\p{N} .,()@+·→=_/-]*$/u);
@@ -339,7 +339,7 @@ describe('diagram formats', () => {
     expect(read).toBe(text);
   });
 
-  test('the bar of each leader starts once and ends once', () => {
+  test('leaders’ activation bars are balanced in Mermaid and PlantUML', () => {
     for (const render of [renderMermaid, renderPlantuml]) {
       const text = render(diagramOf(file(SPLIT)));
       const open = new Set<string>();
@@ -366,7 +366,7 @@ describe('SVG', () => {
   const ELEMENTS = new Set(['svg', 'title', 'style', 'rect', 'path', 'text', 'g', 'circle']);
 
   slow.test.each([SPLIT, NASTY, 'scenarios/network/duplicates.raft'])(
-    '%s is a static picture',
+    'the diagram of %s is well-formed, without scripts, links or event handlers',
     (path) => {
       const seen: string[] = [];
       const texts: string[] = [];
@@ -439,27 +439,30 @@ describe('ShiViz', () => {
     [NASTY, ALL, false],
   ] as const;
 
-  slow.test.each(CASES)('%s has clocks without gaps', (path, window, heartbeats) => {
-    const log = new ShivizLog({ window, heartbeats });
-    const [expression = '', delimiter] = log.head();
-    expect(delimiter).toBe('');
-    const pattern = new RegExp(`^${expression}$`);
-    const clocks = new Map<string, number>();
-    const lines = file(path).events.flatMap((each) => log.lines(each));
-    expect(lines.length).toBeGreaterThan(30);
-    for (const line of lines) {
-      const { host = '', clock = '' } = pattern.exec(line)?.groups ?? {};
-      const own = (clocks.get(host) ?? 0) + 1;
-      clocks.set(host, own);
-      for (const [other, time] of Object.entries(JSON.parse(clock) as Record<string, number>)) {
-        if (other === host) expect(time, line).toBe(own);
-        else expect(time, line).toBeLessThanOrEqual(clocks.get(other) ?? 0);
-        expect(time).toBeGreaterThan(0);
+  slow.test.each(CASES)(
+    'the log of %s has consistent vector clocks without gaps',
+    (path, window, heartbeats) => {
+      const log = new ShivizLog({ window, heartbeats });
+      const [expression = '', delimiter] = log.head();
+      expect(delimiter).toBe('');
+      const pattern = new RegExp(`^${expression}$`);
+      const clocks = new Map<string, number>();
+      const lines = file(path).events.flatMap((each) => log.lines(each));
+      expect(lines.length).toBeGreaterThan(30);
+      for (const line of lines) {
+        const { host = '', clock = '' } = pattern.exec(line)?.groups ?? {};
+        const own = (clocks.get(host) ?? 0) + 1;
+        clocks.set(host, own);
+        for (const [other, time] of Object.entries(JSON.parse(clock) as Record<string, number>)) {
+          if (other === host) expect(time, line).toBe(own);
+          else expect(time, line).toBeLessThanOrEqual(clocks.get(other) ?? 0);
+          expect(time).toBeGreaterThan(0);
+        }
       }
-    }
-  });
+    },
+  );
 
-  test('a message carries the clock of its sender', () => {
+  test('a receiver merges the vector clock of the message’s sender', () => {
     const log = new ShivizLog({ window: ALL, heartbeats: false });
     const lines = run(ELECTION).events.flatMap((each) => log.lines(each));
     const clockOf = (text: string): string =>

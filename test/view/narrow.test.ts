@@ -12,7 +12,7 @@ const words = (lines: readonly string[]): string => lines.join(' ').replace(/\s+
 const letters = (lines: readonly string[]): string => lines.join('').replace(/\s+/g, '');
 const widest = (lines: readonly string[]): number => Math.max(...lines.map(cellsOf));
 
-describe('a source frame', () => {
+describe('the source excerpt of a diagnostic', () => {
   const spanAt = (line: number, column: number, end: number): Span => ({
     ...{ line, column, endLine: line, endColumn: end },
   });
@@ -65,7 +65,7 @@ describe('a source frame', () => {
     expect([...place, ...rest].join('\n')).toBe(text);
   });
 
-  test('keeps every word of its sentences', () => {
+  test('keeps every word of the message and the hint when it is wrapped', () => {
     const text = drawn('cluster of 3\ntikc\n', spanAt(2, 1, 5));
     const { place, rest } = fitDiagnostic(text, 20);
     expect(words(place)).toMatchInlineSnapshot(
@@ -102,7 +102,7 @@ describe('the state of a cluster', () => {
   });
 });
 
-describe('facts', () => {
+describe('the `expected`, `observed` and `why` texts of a report', () => {
   const facts = Object.entries({
     expected: 'n0.commitIndex >= 30',
     observed: `n0.commitIndex is ${'3'.repeat(60)}`,
@@ -123,7 +123,7 @@ describe('facts', () => {
   });
 });
 
-test('later lines are indented further than the first', () => {
+test('wrapped text gets a hanging indent, and fits the width', () => {
   expect(hanging('  one two three four', 12)).toEqual(['  one two', '    three', '    four']);
   expect(hanging('fits', 4)).toEqual(['fits']);
   expect(widest(hanging('\u65e5'.repeat(30), 20))).toBeLessThanOrEqual(20);

@@ -82,7 +82,7 @@ describe('tables', () => {
   });
 });
 
-describe('events', () => {
+describe('the text of trace events', () => {
   const traceOf = (text: string): string => {
     const stream = new EventStream();
     return (run(text, { trace: true }).trace ?? [])
@@ -104,13 +104,13 @@ describe('events', () => {
     expect(renderFacts(facts, 80)).toEqual(['expected  a␊b', 'observed  one', '            two']);
   });
 
-  test('a line marks the start of convergence, and the probe is named', () => {
+  test('a line marks the start of the final convergence check, whose client is named', () => {
     const lines = traceOf('cluster of 1');
     expect(lines).toMatchSnapshot();
   });
 });
 
-describe('words', () => {
+describe('text helpers', () => {
   test('a long name loses its middle', () => {
     expect(shortened('scenarios/election.raft', 12)).toBe('scen…on.raft');
     expect(shortened('short', 12)).toBe('short');

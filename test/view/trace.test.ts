@@ -30,7 +30,7 @@ const pathOf = (events: readonly TraceEvent[], name = 'c1.1'): RequestPath => {
   return path;
 };
 
-describe('a refusal gives its reason with the numbers that decided', () => {
+describe('the trace gives the reason, terms and indexes of a rejected vote or append', () => {
   const three = (logs: string, more: string): string =>
     `cluster of 3 with logs ${logs}, prevote off\nno convergence\n${more}\n`;
   test.each([
@@ -53,7 +53,7 @@ describe('a refusal gives its reason with the numbers that decided', () => {
   });
 });
 
-describe('a request', () => {
+describe('a client request in a trace', () => {
   const events = traceOf(
     `${LEADER}disk 1 slow 3\nclient 1 writes x = 5\nclient 2 writes y = 6\ntick 9\nno convergence\n`,
   );
@@ -88,7 +88,7 @@ describe('a request', () => {
     expect(events[late.cause]).toMatchObject({ kind: 'write', node: 1 });
   });
 
-  test('has a path with the ticks between its steps, in any width', () => {
+  test('is rendered as a path with the ticks between its steps, at any terminal width', () => {
     const path = pathOf(events);
     const lines = renderPath(path);
     expect(lines).toMatchSnapshot();
@@ -109,7 +109,7 @@ describe('a request', () => {
     expect(renderPath(pathOf(events, 'c9.9'))).toEqual([]);
   });
 
-  test('has a name that can be read back', () => {
+  test('has an id such as `c0.1` that round-trips, while malformed ids are rejected', () => {
     for (const name of ['c0.1', 'c12.345', 'probe.1', 'operator.2', 'operator3.1']) {
       expect(requestName(requestNamed(name)!)).toBe(name);
     }
@@ -118,7 +118,7 @@ describe('a request', () => {
     }
   });
 
-  test('whose entry never arrives lists the loss once', () => {
+  test('whose entry is repeatedly lost on the way to a crashed node lists the loss once', () => {
     const text = `${LEADER}crash 2\nclient 1 writes x = 5\ntick 900\nno convergence\n`;
     const steps = pathOf(traceOf(text)).steps.map((step) => step.text);
     expect(steps.filter((step) => /^sends 2@1 |2@1 to n2 is lost/.test(step)))
@@ -131,7 +131,7 @@ describe('a request', () => {
   });
 });
 
-describe('a trace for people', () => {
+describe('a trace rendered as text', () => {
   const events = traceOf(`${LEADER}client 1 writes x = 5\ntick 4\nno convergence\n`);
   const drawn = (width: number, list = events, nodes = 3): string[] => {
     const diagram = new TraceDiagram(nodes, { width });
@@ -175,7 +175,7 @@ describe('a trace for people', () => {
     }
   });
 
-  test('has one event per line where there is no terminal', () => {
+  test('lists each event once, within the given width, as a plain stream', () => {
     const stream = new EventStream(PLAIN, 20);
     const lines = events.flatMap((event) => stream.lines(event));
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(20);
@@ -183,7 +183,7 @@ describe('a trace for people', () => {
   });
 });
 
-describe('JSON lines', () => {
+describe('a trace’s JSON lines', () => {
   const schema = JSON.parse(readFileSync('docs/trace.schema.json', 'utf8')) as Schema;
   const problems = (object: object): string[] =>
     problemsOf(JSON.parse(JSON.stringify(object)), schema, schema);
@@ -206,7 +206,7 @@ describe('JSON lines', () => {
     }
   });
 
-  test('begin with a header', () => {
+  test('have a header that the schema validates', () => {
     const start = { version: '1.0.0', file: 'a.raft', test: 'a', seed: '1', nodes: 3 };
     expect(problems(traceHeader(start))).toEqual([]);
     expect(problems({ ...traceHeader(start), nodes: 0 })).not.toEqual([]);

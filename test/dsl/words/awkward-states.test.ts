@@ -78,7 +78,7 @@ it.each([
   }
 });
 
-it('`always` and `never` get a note only if nothing was known', () => {
+it('`always` and `never` get a "cannot fail" warning only if their value was unknown throughout', () => {
   const doubtsOf = (watch: string) => runIn('1.1', `crash 2; ${watch}; tick 3`).doubts ?? [];
   expect(doubtsOf('never 2.commitIndex > 5')).toMatchObject([{ kind: 'cannot-fail' }]);
   expect(doubtsOf('always learners.term is 1')).toMatchObject([{ kind: 'cannot-fail' }]);
@@ -86,7 +86,7 @@ it('`always` and `never` get a note only if nothing was known', () => {
   expect(doubtsOf('never 2.commitIndex > 5; restart 2')).toEqual([]);
 });
 
-describe('a report', () => {
+describe('a failure report', () => {
   it.each(['crash a follower', 'remove a learner', 'check followers.term is 1'])(
     'on `%s` names the members if none has the role',
     (line) => {
@@ -99,7 +99,7 @@ describe('a report', () => {
     expect(failure?.why[0]).toContain('`{voters learners}`');
   });
 
-  it('has each reason once', () => {
+  it('lists a reason only once if several nodes share it', () => {
     const lines = 'client 1 writes x = 1; tick 9; check all.stateMachine.x is 2';
     expect(runIn('1.1', lines).failure?.why).toHaveLength(1);
   });
@@ -122,7 +122,7 @@ it.each([
   ['tick', 'never event node-crashed on leader', '; crash 1'],
   ['crash 1', 'check event node-crashed on {1 2}', ''],
 ])(
-  'after `%s`, `%s` is rejected with two lines that differ in their verdicts',
+  'after `%s`, edition 1.1 rejects `%s` as ambiguous, and suggests two lines with different verdicts',
   (above, line, below) => {
     const [error] = parse(textOf('1.1', `${above}; ${line}${below}`)).diagnostics;
     expect(error.severity).toBe('error');

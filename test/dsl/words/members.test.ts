@@ -19,15 +19,18 @@ describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
     ['add 3 as learner', 'one learner'],
     ['demote 2', '2 in learners'],
     ['remove 2', '2 is removed'],
-  ])('after `%s`, `%s` needs a majority', (change, condition) => {
-    const lines = `${change}; eventually ${condition} within 30`;
-    expect(failureOf(3, lines)).toBeUndefined();
-    expect(failureOf(3, `crash 1 2; ${lines}`)?.statement).toBe(
-      `eventually ${condition} within 30`,
-    );
-  });
+  ])(
+    'after `%s`, `%s` becomes true only if a majority can commit the change',
+    (change, condition) => {
+      const lines = `${change}; eventually ${condition} within 30`;
+      expect(failureOf(3, lines)).toBeUndefined();
+      expect(failureOf(3, `crash 1 2; ${lines}`)?.statement).toBe(
+        `eventually ${condition} within 30`,
+      );
+    },
+  );
 
-  it('a node that is removed can be switched off', () => {
+  it('once `1 is removed` holds, crashing n1 does not block writes in a cluster of two', () => {
     const lines = 'remove 1; wait until 1 is removed; crash 1; client 1 writes x = 1';
     expect(failureOf(2, `${lines}; eventually client 1 got ok within 100`)).toBeUndefined();
   });
@@ -38,7 +41,7 @@ describe.each(['0.1', '0.9', '1.0'])('in edition %s', (edition) => {
     expect(failureOf(3, `${joint}; check 4 voters and no learner; ${left}`)).toBeUndefined();
   });
 
-  it('a change stays committed when the nodes that know of it are down', () => {
+  it('`voters` keeps a committed membership change when all nodes that know of it are down', () => {
     const lines = 'isolate 2; remove 2; tick until 2 voters; crash 0 1; check 2 voters';
     expect(failureOf(3, lines)).toBeUndefined();
   });

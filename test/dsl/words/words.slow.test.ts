@@ -17,12 +17,15 @@ it.each([
   ['counted role', COUNTS, vocabulary.COUNTED_PLURALS],
   ['property', PROPERTIES, [...NODE_PROPERTIES.map(({ name }) => name), STATE_MACHINE, 'own']],
   ['event', EVENTS, vocabulary.EVENTS],
-])('every %s has a second definition in definitions.ts, or a reason', (_, defined, words) => {
-  expect(new Set(Object.keys(defined))).toEqual(new Set(words));
-  expect(Object.values(defined)).not.toContain('');
-});
+])(
+  'every %s in conditions has an independent definition in definitions.ts, or a reason for none',
+  (_, defined, words) => {
+    expect(new Set(Object.keys(defined))).toEqual(new Set(words));
+    expect(Object.values(defined)).not.toContain('');
+  },
+);
 
-it('the reference’s table has a cell for every word in every awkward state', () => {
+it('the manual’s table "Words in awkward states" covers every word of conditions in every state', () => {
   const [, section] = readFileSync('docs/reference/language.md', 'utf8').split(
     '### Words in awkward states',
   );
@@ -90,8 +93,8 @@ const SCENARIOS = [
   'snapshots/of-a-demotion',
 ];
 
-describe('both definitions agree after every tick', () => {
-  it('on the built-in Raft, where every word but the settings changes its value, and meets every awkward state', () => {
+describe('each word of conditions agrees with its independent definition after every tick', () => {
+  it('on the built-in Raft, in runs that vary every word but the settings and reach every edge-case state', () => {
     const comparison = compareRandomRuns(undefined, [1, 2, 3, 4]);
     const read = (path: string): string => readFileSync(path, 'utf8');
     for (const path of SCENARIOS.map((name) => `scenarios/${name}.raft`))

@@ -23,7 +23,7 @@ async function kindsAfter(use: (user: User) => Promise<void>): Promise<string[]>
   return [...new Set(user.tried.map(({ kind }) => kind))].sort();
 }
 
-test('a claim is carried out as it stands, and one that is not understood is false', () => {
+test('a report’s "passes without" claim is turned into the edited scenario, and an unrecognized claim into none', () => {
   const scenario = 'cluster of 3 with preVote off, noOp off\ncrash 0\nrestart 0\ncheck one leader';
   const textsOf = (sentence: string): unknown[] =>
     claimsIn(`✗ Oops\n  tried     ${sentence}`, scenario).map(({ text }) => text);
@@ -40,7 +40,7 @@ test('a claim is carried out as it stands, and one that is not understood is fal
   expect(textsOf('the cause is line 4 itself')).toEqual([undefined]);
 });
 
-test('on the built-in Raft', async () => {
+test('a report’s claims about edits to the test hold when tried on the built-in Raft', async () => {
   const waits = 'cluster of 1\ntick 2\ncheck one leader';
   const kinds = await kindsAfter(async (user) =>
     user.run([waits, ...(await failingScenarios(user, sweep(20, sweep(5, 0, 'long')), {}))]),
@@ -48,7 +48,7 @@ test('on the built-in Raft', async () => {
   expect(kinds).toContain('passes with a wait');
 });
 
-long.test('behind an adapter', async () => {
+long.test('a report’s claims about reruns hold when tried behind an adapter', async () => {
   useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
   const options = ['--adapter', 'odd'];
   const kinds = await kindsAfter(async (user) =>
@@ -57,24 +57,30 @@ long.test('behind an adapter', async () => {
   expect(kinds).toContain('the built-in Raft passes');
 });
 
-long.test('with a planted bug, in `run` and in `fuzz`', async () => {
-  withoutThreads();
-  const id = 'ack-append-before-fsync';
-  const options = ['--bug', join(BUGS, id)];
-  const inRun = await kindsAfter((user) => user.run([cleanTwin(scenarioOf(id))], options));
-  const inFuzz = await kindsAfter((user) => user.fuzz(['--runs', '4'], options));
-  for (const kinds of [inRun, inFuzz])
-    expect(kinds).toEqual(expect.arrayContaining(['the built-in Raft passes']));
-});
+long.test(
+  'the claims in reports of `run` and `fuzz` hold when tried with a planted bug',
+  async () => {
+    withoutThreads();
+    const id = 'ack-append-before-fsync';
+    const options = ['--bug', join(BUGS, id)];
+    const inRun = await kindsAfter((user) => user.run([cleanTwin(scenarioOf(id))], options));
+    const inFuzz = await kindsAfter((user) => user.fuzz(['--runs', '4'], options));
+    for (const kinds of [inRun, inFuzz])
+      expect(kinds).toEqual(expect.arrayContaining(['the built-in Raft passes']));
+  },
+);
 
-long.test.runIf(existsSync(ETCD))('on etcd’s raft, once it is built', async () => {
-  const rejected = 'edition 0.6\ncluster of 1\ntick 20\nremove 0';
-  const skipped = 'edition 0.6\ncluster of 2 with setting asyncWrites 1\nset disk.latency to 1';
-  const kinds = await kindsAfter((user) => user.run([rejected, skipped], ['--adapter', ETCD]));
-  expect(kinds).toEqual([
-    'needs an option',
-    'passes without lines',
-    'the built-in Raft cannot',
-    'the built-in Raft rejects',
-  ]);
-});
+long.test.runIf(existsSync(ETCD))(
+  'a report’s claims about reruns hold when tried on etcd’s raft',
+  async () => {
+    const rejected = 'edition 0.6\ncluster of 1\ntick 20\nremove 0';
+    const skipped = 'edition 0.6\ncluster of 2 with setting asyncWrites 1\nset disk.latency to 1';
+    const kinds = await kindsAfter((user) => user.run([rejected, skipped], ['--adapter', ETCD]));
+    expect(kinds).toEqual([
+      'needs an option',
+      'passes without lines',
+      'the built-in Raft cannot',
+      'the built-in Raft rejects',
+    ]);
+  },
+);
