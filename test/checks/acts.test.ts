@@ -1,4 +1,4 @@
-// What only a status shows is a warning with `--fail-on act`. It fails once the node acts on it.
+// With `--fail-on act`, a violation that shows only in a node's status is a warning. It fails the run once the node acts on it.
 
 import { expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
@@ -38,7 +38,7 @@ function run(one: Case, failOn: EvidenceKind): string[] {
   return summaryOf(runCase({ ...one, lines }, 'fast', { failOn }));
 }
 
-/** The node changes, but nothing leaves it. */
+/** A bug that changes a node's state, but sends and applies nothing. */
 const silently = (id: number, deed: (node: core.Node, out: core.Output) => unknown) =>
   onTick(id, (node, out) => {
     deed(node, out);
@@ -65,13 +65,16 @@ it.each<[string, Case, Case]>([
     { given: EARLY, bug: silently(0, commitAll) },
     CASES['own-write-counted-early'],
   ],
-])('%s is a convention in a status, and an act once the node acts', (code, claims, acts) => {
-  expect(run(claims, 'convention')).toEqual([`${code} (convention)`]);
-  expect(run(claims, 'act')).toEqual(['passed', `warns of ${code} (convention)`]);
-  expect(run(acts, 'convention')).toEqual([`${code} (act)`]);
-  expect(run(acts, 'act')).toEqual([`${code} (act)`]);
-  expect(run(acts, 'outcome').slice(0, 2)).toEqual(['passed', `warns of ${code} (act)`]);
-});
+])(
+  '%s counts as `convention` while only the status shows it, and as `act` once the node acts on it',
+  (code, claims, acts) => {
+    expect(run(claims, 'convention')).toEqual([`${code} (convention)`]);
+    expect(run(claims, 'act')).toEqual(['passed', `warns of ${code} (convention)`]);
+    expect(run(acts, 'convention')).toEqual([`${code} (act)`]);
+    expect(run(acts, 'act')).toEqual([`${code} (act)`]);
+    expect(run(acts, 'outcome').slice(0, 2)).toEqual(['passed', `warns of ${code} (act)`]);
+  },
+);
 
 it.each<[string, Case, string]>([
   ['a second leader that sends entries', CASES['two-leaders'], 'two-leaders (act)'],
@@ -124,7 +127,7 @@ it.each<[string, Case, string]>([
     },
     'snapshot-has-other-members (act)',
   ],
-])('%s', (_name, one, end) => {
+])('with `--fail-on act`, a run fails only if a node acts unsafely: %s', (_name, one, end) => {
   expect(run(one, 'act')[0]).toBe(end);
 });
 
@@ -147,7 +150,7 @@ function runAdapter(
 }
 
 it.each(['act', 'convention'] as const)(
-  'a role in the middle of a blocked call is not judged, with %s',
+  'a stale role that a node reports during a blocking write passes with `--fail-on %s`',
   (failOn) => {
     let after: AdapterOutput['status'];
     const storesFirst = (answer: AdapterOutput, call: Call): AdapterOutput => {
@@ -166,7 +169,7 @@ it.each(['act', 'convention'] as const)(
   },
 );
 
-it('an acknowledgement and a truncation in one answer are reported as the truncation', () => {
+it('a call that both acknowledges and truncates an entry is reported as `acknowledged-entry-removed`', () => {
   let seen = 0;
   const cuts = (answer: AdapterOutput): AdapterOutput => {
     const all = [...(answer.messages ?? []), ...(answer.messagesAfterWrite ?? [])];
@@ -179,7 +182,7 @@ it('an acknowledgement and a truncation in one answer are reported as the trunca
   expect(runAdapter(lines, 'act', cuts)).toEqual(['acknowledged-entry-removed (act)']);
 });
 
-it('an entry that is applied and truncated in one answer is not called uncommitted', () => {
+it('a call that both applies and truncates an entry is reported as `entry-removed`, not as applying an uncommitted entry', () => {
   let seen = 0;
   const cuts = (answer: AdapterOutput): AdapterOutput => {
     const isFollowing = answer.status?.role === 'follower' && answer.committed?.[0]?.index === 2;
@@ -190,7 +193,7 @@ it('an entry that is applied and truncated in one answer is not called uncommitt
   expect(found.join()).not.toContain('uncommitted-entry-applied');
 });
 
-it('an entry that is applied before any write has it breaks a rule, and not the protocol', () => {
+it('applying an entry that was never written is an invariant violation, not an error in the adapter protocol', () => {
   const hasty = (answer: AdapterOutput, { call }: Call): AdapterOutput => {
     if (call !== 'propose') return answer;
     const status = { role: 'leader', term: 1, vote: 0, leader: 0, commit: 2 } as const;
@@ -201,7 +204,7 @@ it('an entry that is applied before any write has it breaks a rule, and not the 
 });
 
 slow.it.each([undefined, coreAdapter()])(
-  'a correct Raft has the same runs without warnings, whatever fails',
+  'random runs of a correct Raft have the same hash with `--fail-on act` and `convention`, and no warnings',
   (raft) => {
     for (let index = 0; index < sweep(25, 1); index++) {
       const [strict, lenient] = (['convention', 'act'] as const).map((failOn) => {

@@ -1,4 +1,4 @@
-// "How to add a rule" works: its two steps are followed in a build of its own.
+// Follows "How to add a rule" in sim/checks/README.md in a separate build, and tests the example rule.
 
 import { expect, it } from 'vitest';
 import type { Exploration } from '../../sim/explore/index.ts';
@@ -28,38 +28,44 @@ const { LED, missends, outcomeOf, ruleCoverage, rulesOff, runCase } = await with
 );
 const bug = missends('append-request', { leaderCommit: 9 });
 
-it('takes one line in the list', () => {
+it('registering the README’s example rule takes one line', () => {
   expect(line.trim().split('\n')).toHaveLength(1);
 });
 
-it.each(['fast', 'general', 'adapter'] as const)('fires only with the bug: %s', (path) => {
-  const outcomes = [{}, bug].map((one) =>
-    outcomeOf(runCase({ given: LED, lines: 'client a; tick 4', bug: one }, path)),
-  );
-  expect(outcomes).toEqual(['passed', CODE]);
-});
+it.each(['fast', 'general', 'adapter'] as const)(
+  'the example rule fails a Raft with the bug and passes one without it, on the %s path',
+  (path) => {
+    const outcomes = [{}, bug].map((one) =>
+      outcomeOf(runCase({ given: LED, lines: 'client a; tick 4', bug: one }, path)),
+    );
+    expect(outcomes).toEqual(['passed', CODE]);
+  },
+);
 
 it.each([
   [false, 'the core'],
   [true, 'whole worlds'],
-])('fires only with the bug in a search: worlds %s', (worlds, over) => {
-  const searches: Exploration[] = [];
-  const explore = { worlds, onStart: (search: Exploration) => void searches.push(search) };
-  const outcomes = [{}, bug].map((one) =>
-    outcomeOf(
-      runCase({ given: 'cluster of 2', lines: 'explore 1 campaign', bug: one }, 'fast', {
-        explore,
-      }),
-    ),
-  );
-  expect(outcomes).toEqual(['passed', CODE]);
-  expect(searches).toMatchObject([
-    { over, status: 'exhausted' },
-    { over, status: 'found' },
-  ]);
-});
+])(
+  '`explore` checks the example rule, which fires only with the bug (whole worlds: %s)',
+  (worlds, over) => {
+    const searches: Exploration[] = [];
+    const explore = { worlds, onStart: (search: Exploration) => void searches.push(search) };
+    const outcomes = [{}, bug].map((one) =>
+      outcomeOf(
+        runCase({ given: 'cluster of 2', lines: 'explore 1 campaign', bug: one }, 'fast', {
+          explore,
+        }),
+      ),
+    );
+    expect(outcomes).toEqual(['passed', CODE]);
+    expect(searches).toMatchObject([
+      { over, status: 'exhausted' },
+      { over, status: 'found' },
+    ]);
+  },
+);
 
-it('is in the coverage of rules, with its waiver', () => {
+it('the rule coverage lists the example rule, and counts its exemption', () => {
   const given = `${LED}; disk 0 slow 9; client a; tick 2`;
   const { waived = [] } = runCase({ given, lines: 'tick 2; no convergence', bug });
   const lineOf = (names: readonly string[]) =>

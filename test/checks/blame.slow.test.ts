@@ -46,7 +46,7 @@ describe('a read without a quorum', () => {
     ['earlier-requests-answered', NEAR_LEARNER],
     ['earlier-requests-answered', LEAVING],
     ['leader-is-no-voter', LEAVING],
-  ] as const)('has the fact %s if that is the only mistake', async (fact, lines) => {
+  ] as const)('is attributed to `%s` alone if that is the planted bug', async (fact, lines) => {
     const [{ failure }] = await runTrial({ design: 'paper', edits: [MISTAKES[fact]], lines });
     expect(failure?.finding).toMatchObject({ rule: 'read-without-quorum', facts: [fact] });
   });

@@ -37,7 +37,7 @@ function codesIn({ out }: { out: string }): Set<string> {
   return new Set(RULES.map(({ code }) => code).filter((code) => words.has(code)));
 }
 
-it('the summary of `run` has every rule, and counts the runs that used a waiver', async () => {
+it('the summary of `run` lists every rule, and counts the runs that used an exemption', async () => {
   const folder = folderWith({ 'a.raft': HURRIED, 'b.raft': HURRIED, 'c.raft': scenario('tick') });
   const { rules } = summaryIn(await whitewater(folder, ['run', '.', '--json']));
   expect(rules?.map(({ rule }) => rule)).toEqual(RULES.map(({ code }) => code));
@@ -62,7 +62,7 @@ it('only `--verbose` prints the exemptions that were used', async () => {
   expect((await whitewater(folder, ['run', '.'])).out).not.toContain(line);
 });
 
-it('a rule that some tests turn off is waived, and one that all do is off', async () => {
+it('a rule is listed as `waived` if some tests turn it off, and as `off` if all do', async () => {
   const folder = folderWith({ 'a.raft': scenario('no convergence'), 'b.raft': scenario('tick') });
   const stall = async (path: string) =>
     summaryIn(await whitewater(folder, ['run', path, '--json'])).rules?.find(
@@ -75,7 +75,7 @@ it('a rule that some tests turn off is waived, and one that all do is off', asyn
   expect(await stall('a.raft')).toMatchObject({ status: 'off', reason: WAIVERS['turned-off'] });
 });
 
-it('a test that is skipped has checked and waived nothing', () => {
+it('a skipped test adds nothing to the rule coverage', () => {
   const result = runCase({ given: `${LED}; set 1.leaderTimeout to 3; isolate 1; tick 5` });
   const rulesAfter = (...results: TestResult[]) => {
     const tally = new Tally({ now: () => 0 });
@@ -108,7 +108,7 @@ it('`fuzz --coverage` lists every rule', async () => {
   expect(codesIn(done).size).toBe(RULES.length);
 });
 
-slow.it('shards add up to the rules of one session', async () => {
+slow.it('merged shards have the same rule coverage as one unsharded fuzz session', async () => {
   const folder = folderWith({});
   const { rules } = summaryIn(await campaign(hostIn(folder), { ...FUZZ, json: true }));
   expect(having(rules, 'waived')).not.toEqual([]);
@@ -116,7 +116,7 @@ slow.it('shards add up to the rules of one session', async () => {
   expect(summaryIn(merged).rules).toEqual(rules);
 });
 
-it('says nothing of rules if 0.6.0 made the runs, because it counted no waivers', async () => {
+it('merged shards of 0.6.0 have no rule coverage, because that release counted no exemptions', async () => {
   const merged = await merge(folderWith({}), [resolve('fixtures/released/0.6.0/shards/passing')], {
     json: true,
   });
@@ -124,7 +124,7 @@ it('says nothing of rules if 0.6.0 made the runs, because it counted no waivers'
   expect(summaryIn(merged)).not.toHaveProperty('rules');
 });
 
-it('nor if it made only some of them', () => {
+it('totals have no rule coverage if some of their runs counted no exemptions', () => {
   const [old, counted] = [
     { ...NOTHING, runs: 1 },
     { ...NOTHING, runs: 1, waived: {} },

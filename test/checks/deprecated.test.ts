@@ -1,4 +1,4 @@
-// What programs could reach of the checks before rules were declared objects still works.
+// The deprecated API of the checks still works for programs that were written against 0.6.0.
 
 import { describe, expect, it } from 'vitest';
 import { NOBODY } from '../../api/public/core.ts';
@@ -13,7 +13,7 @@ function led(): World {
 }
 
 describe('world.listeners', () => {
-  it('has the checks of 0.6.0, each with its copy', () => {
+  it('still has every listener of 0.6.0, and each can be copied', () => {
     const world = led();
     const { coverage, trace, checker, evidence, history, ...watches } = world.listeners;
     expect([coverage, trace]).toEqual([null, null]);
@@ -29,7 +29,7 @@ describe('world.listeners', () => {
       expect(typeof watch?.copy(world.copy()).copy).toBe('function');
   });
 
-  it('shows and changes the facts of its own world', () => {
+  it('of a copied world read and change the checks of that copy only', () => {
     const world = new World({ nodes: 3, seed: '1', options: { leaseReads: true } });
     faults.startCampaign(world, 0);
     world.settle();
@@ -46,7 +46,7 @@ describe('world.listeners', () => {
     expect(copy.listeners.staleReads.factsOf('c1.1')).toBeUndefined();
   });
 
-  it('reaches the rules', () => {
+  it('forwards an event to the rules, which report a violation', () => {
     const world = led();
     const server = world.node(0);
     world.listeners.refusals.leaveAppended(server, server.core!, 2);
@@ -54,7 +54,7 @@ describe('world.listeners', () => {
   });
 });
 
-it('a server knows when it was told to campaign, also in a copy', () => {
+it('`orderedInTerm` and `wasForced` track requested campaigns separately in a world and its copy', () => {
   const world = led();
   const copy = world.copy();
   faults.startCampaign(copy, 1);
@@ -71,7 +71,7 @@ it('a server knows when it was told to campaign, also in a copy', () => {
   ]);
 });
 
-it('a SafetyChecker that a program makes follows a world, and reports to it', () => {
+it('a SafetyChecker that a program creates observes a world, and reports violations to the world or copy in which they occur', () => {
   const world = new World({ nodes: 3, seed: '1' });
   const checker = new SafetyChecker(world, []);
   world.listen(checker);

@@ -46,7 +46,7 @@ test.each([
   expect(checks.rules.firstFailure('crashed', crash)).toMatchObject({ details });
 });
 
-test('a failure has a detail while a storage error has left a log at a truncation', () => {
+test('a failure has the detail `log-ends-at-a-truncation` if a node with a storage error truncated its log and appended nothing', () => {
   const world = worldAfter(LED);
   world.node(1).hasStorageError = true;
   const { causes } = world.checker;
@@ -61,7 +61,7 @@ test('a failure has a detail while a storage error has left a log at a truncatio
   expect(detailsAfterTruncating(1, 0)).toEqual(['log-ends-at-a-truncation']);
 });
 
-test('a failure has a detail once a node with a storage error has stored more than it knows', () => {
+test('a failure has the detail `disk-was-ahead-of-memory` if a node with a storage error has more entries on disk than in memory', () => {
   const world = worldAfter(LED);
   world.node(1).hasStorageError = true;
   const { causes } = world.checker;
@@ -75,7 +75,7 @@ test('a failure has a detail once a node with a storage error has stored more th
   expect(detailsAfterStoring(1, 1)).toEqual(['disk-was-ahead-of-memory']);
 });
 
-test('a failure has a detail once an operation has failed on a leader', () => {
+test('a failure has the detail `operation-failed-on-a-leader` after an operation fails on the leader, but not on a follower', () => {
   const world = worldAfter(LED);
   const { causes } = world.checker;
   causes.operationFailed(world.node(1));
@@ -92,12 +92,15 @@ test.each([
   ['heal\ntick 20\nremove 2 through 1', true],
   ['heal\ntick 20\ncrash 0\nrestart 0\nremove 2 through 1', false],
   ['client 3 sends c to 1\ntick 5\nheal\ntick 20\nremove 2 through 1', false],
-])('after a truncation and %j, a change has replaced an entry: %s', (lines, expected) => {
-  const { checker, nodes } = worldAtEnd(`${DIVERGED}${lines}\ntick 30\n`);
-  expect(nodes[0].core?.configurationIndex).toBeGreaterThan(2);
-  const details = checker.causes.ofRun('convergence', nodes);
-  expect(details.includes('change-replaced-an-entry')).toBe(expected);
-});
+])(
+  'after diverged logs and %j, a failure has the detail `change-replaced-an-entry`: %s',
+  (lines, expected) => {
+    const { checker, nodes } = worldAtEnd(`${DIVERGED}${lines}\ntick 30\n`);
+    expect(nodes[0].core?.configurationIndex).toBeGreaterThan(2);
+    const details = checker.causes.ofRun('convergence', nodes);
+    expect(details.includes('change-replaced-an-entry')).toBe(expected);
+  },
+);
 
 test.each([
   ['tick 1', []],
@@ -106,7 +109,7 @@ test.each([
   ['campaign 1\ncampaign 2\nheal\ntick 10', []],
   ['crash 1 2\nrestart 1 2', ['voter-restarted-during-lease']],
   ['tick 21', ['promises-expired']],
-])('a lease of an isolated leader has after %j the details %j', (lines, details) => {
+])('after %j, a stale lease read on an isolated leader has the details %j', (lines, details) => {
   const given = 'cluster of 3 with leaseReads on, electionTimeout 20..40\nelect 0\ntick 5';
   const { checks, nodes } = worldAtEnd(`${given}\nisolate 0\n${lines}\n`);
   expect(nodes[0].core).toMatchObject({ currentTerm: 1 });
@@ -120,7 +123,7 @@ test.each([
   ['vote-response', 1, false, []],
   ['vote-request', 2, undefined, []],
 ])(
-  'a lease whose voter gets a %s of term %i (granted: %s) has %j',
+  'after a voter receives a %s of term %i (granted: %s), a stale lease read has the details %j',
   (kind, term, granted, details) => {
     const { checks, nodes } = worldAfter('cluster of 2 with leaseReads on\nelect 0\ntick 5\n');
     checks.leasePromises.delivered({ kind, term, granted, to: 1 } as Packet, nodes);
@@ -128,7 +131,7 @@ test.each([
   },
 );
 
-test('a damaged log or a panic has a detail if the last entries for it began in its snapshot', () => {
+test('a damaged log or a panic has the detail `request-began-in-its-snapshot` if the node’s last AppendEntries overlapped its snapshot', () => {
   const world = worldAfter(`${LED}snapshot 1\ntick 5\n`);
   const { causes } = world.checker;
   const { index } = world.node(1).core!.snapshot!;
@@ -143,14 +146,14 @@ test('a damaged log or a panic has a detail if the last entries for it began in 
   expect(detailsAfter(index, [{}])).toEqual([]);
 });
 
-test('a second leader has a detail if all its votes are of earlier terms', () => {
+test('an election win has the detail `only-earlier-votes` if all the winner’s votes are from earlier terms', () => {
   const { causes } = worldAfter(LED).checker;
   expect(causes.ofVictory(0, 1)).toEqual([]);
   expect(causes.ofVictory(0, 2)).toEqual(['only-earlier-votes']);
   expect(causes.ofVictory(1, 2)).toEqual([]);
 });
 
-test('a panic has a detail while a write is pending', () => {
+test('a panic has the detail `during-a-write` while a disk write is pending', () => {
   const world = worldAfter(LED);
   faults.slowDisk(world, 0, { min: 50, max: 50 });
   submit(world, 1, { ask: commandAsk({ kind: 'value', value: 'a' }), to: 0, redirects: false });
@@ -164,19 +167,22 @@ test.each([
   [{ term: 0, rejectedIndex: 1, nextIndex: 4 }, []],
   [{ term: 0, rejectedIndex: 3, nextIndex: 4 }, []],
   [{ term: 1, rejectedIndex: 3, nextIndex: 4 }, ['response-had-later-term']],
-])('a leader with three entries that ignores the rejection %j has %j', (given, details) => {
-  const world = worldAfter(LED);
-  const { core } = world.leader()!;
-  const { causes } = world.checker;
-  const term = core.currentTerm + given.term;
-  const response = { ...given, kind: 'append-response', from: 1, success: false, term };
-  const before = Object.assign(new Before(), { nextIndex: given.nextIndex, lastIndex: 3 });
-  causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
-  // The violation is reported again at each response, until nextIndex has recovered.
-  Object.assign(before, { nextIndex: 1, matchIndex: 1 });
-  causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
-  expect([...causes.ofProgress(0, 1), ...causes.ofLeader(0, core.currentTerm)]).toEqual(details);
-});
+])(
+  'if a leader with three entries ignores the rejection %j, the failure has the details %j',
+  (given, details) => {
+    const world = worldAfter(LED);
+    const { core } = world.leader()!;
+    const { causes } = world.checker;
+    const term = core.currentTerm + given.term;
+    const response = { ...given, kind: 'append-response', from: 1, success: false, term };
+    const before = Object.assign(new Before(), { nextIndex: given.nextIndex, lastIndex: 3 });
+    causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
+    // The violation is reported again at each response, until nextIndex has recovered.
+    Object.assign(before, { nextIndex: 1, matchIndex: 1 });
+    causes.answered(core, response as Partial<AppendResponse> as AppendResponse, before);
+    expect([...causes.ofProgress(0, 1), ...causes.ofLeader(0, core.currentTerm)]).toEqual(details);
+  },
+);
 
 // Each request has a term, its last index and its commit index.
 test.each([
@@ -185,49 +191,58 @@ test.each([
   ['1 3 4, 2 4 5', []],
   ['1 3 3', []],
   ['1 4 5', []],
-])('a wrong commit of entry 4 after the requests %s has %j', (requests, details) => {
-  const world = worldAfter(LED);
-  const { causes } = world.checker;
-  for (const request of requests.split(', ')) {
-    const [term, end, leaderCommit] = request.split(' ').map(Number);
-    const packet = { kind: 'append-request', to: 1, term, prevLogIndex: end - 1, leaderCommit };
-    causes.delivered({ ...packet, entries: [{}] } as unknown as AppendRequest, world.nodes);
-  }
-  expect(causes.ofCommit(1, 4)).toEqual(details);
-});
+])(
+  'a wrong commit of entry 4 after the AppendEntries requests %s has the details %j',
+  (requests, details) => {
+    const world = worldAfter(LED);
+    const { causes } = world.checker;
+    for (const request of requests.split(', ')) {
+      const [term, end, leaderCommit] = request.split(' ').map(Number);
+      const packet = { kind: 'append-request', to: 1, term, prevLogIndex: end - 1, leaderCommit };
+      causes.delivered({ ...packet, entries: [{}] } as unknown as AppendRequest, world.nodes);
+    }
+    expect(causes.ofCommit(1, 4)).toEqual(details);
+  },
+);
 
 test.each([
   [[-1], ['snapshot-overlaps-entries']],
   [[-1, 0], []],
   [[], []],
-])('a stall with entries that begin %j after a snapshot has %j', (offsets, details) => {
-  const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
-  const { index } = world.node(1).core!.snapshot!;
-  const traffic = new Traffic();
-  for (const offset of offsets) {
-    const request = { kind: 'append-request', from: 0, to: 1, prevLogIndex: index + offset };
-    traffic.sent({ ...request, entries: [{}] } as unknown as AppendRequest);
-  }
-  expect(stallDetails(world, traffic)).toEqual(details);
-});
+])(
+  'a stall with AppendEntries at the offsets %j from the follower’s snapshot has the details %j',
+  (offsets, details) => {
+    const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
+    const { index } = world.node(1).core!.snapshot!;
+    const traffic = new Traffic();
+    for (const offset of offsets) {
+      const request = { kind: 'append-request', from: 0, to: 1, prevLogIndex: index + offset };
+      traffic.sent({ ...request, entries: [{}] } as unknown as AppendRequest);
+    }
+    expect(stallDetails(world, traffic)).toEqual(details);
+  },
+);
 
 test.each([
   [-1, false, ['refusals-before-snapshot']],
   [-1, true, []],
   [0, false, []],
-])('a stall with probes %j after a snapshot and success %j has %j', (offset, success, details) => {
-  const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
-  const prevLogIndex = world.node(1).core!.snapshot!.index + offset;
-  const traffic = new Traffic();
-  for (const packet of [
-    { kind: 'append-request', from: 0, to: 1, prevLogIndex, entries: [] },
-    { kind: 'append-response', from: 1, to: 0, success },
-  ])
-    traffic.sent(packet as unknown as AppendRequest);
-  expect(stallDetails(world, traffic)).toEqual(details);
-});
+])(
+  'a stall with an empty AppendEntries at offset %j from the follower’s snapshot (accepted: %j) has the details %j',
+  (offset, success, details) => {
+    const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
+    const prevLogIndex = world.node(1).core!.snapshot!.index + offset;
+    const traffic = new Traffic();
+    for (const packet of [
+      { kind: 'append-request', from: 0, to: 1, prevLogIndex, entries: [] },
+      { kind: 'append-response', from: 1, to: 0, success },
+    ])
+      traffic.sent(packet as unknown as AppendRequest);
+    expect(stallDetails(world, traffic)).toEqual(details);
+  },
+);
 
-test('a stall has a detail if a snapshot has met a conflicting entry', () => {
+test('a stall has the detail `snapshot-overlaps-entries` after a snapshot replaced a conflicting entry', () => {
   const world = worldAfter(
     readFileSync('scenarios/snapshots/conflicting-suffix-goes.raft', 'utf8'),
   );
@@ -240,7 +255,7 @@ test.each([
   ['on', 'on', 60, []],
   ['off', 'off', 60, []],
 ])(
-  'with CheckQuorum %s, and %s on a node that is alone for %i ticks, a stall has the details %j',
+  'with CheckQuorum %s in the cluster and %s on a node that is isolated for %i ticks, a stall has the details %j',
   (ofOthers, own, ticks, details) => {
     const world = worldAtEnd(`cluster of 3 with preVote off, checkQuorum ${ofOthers}
       set 2.checkQuorum to ${own}\nelect 0\nisolate 2\ntick ${ticks}\n`);
@@ -282,7 +297,7 @@ long.test.each([
   ['joint-commit-single-config', 'quorum-of-another-configuration'],
   ['snapshot-discards-matching-suffix', 'node-got-a-snapshot'],
   ['higher-term-restarts-timer', 'rival-has-shorter-timeout'],
-])('the bug %s has the detail %s', async (id, detail) => {
+])('the failure that the planted bug %s causes has the detail %s', async (id, detail) => {
   const engine = await plantBug(loadBug(`fixtures/bugs/${id}`));
   const { failure } = runText(engine, cleanTwin(scenarioOf(id)));
   expect(failure?.finding).toMatchObject({ details: expect.arrayContaining([detail]) as unknown });
@@ -291,12 +306,15 @@ long.test.each([
 test.each([
   [30, 'passed'],
   [90, 'leads-without-quorum'],
-])('with a case for a late step-down, leading alone for %i ticks has %s', (ticks, outcome) => {
-  const finding = { property: 'convergence', rule: 'leads-without-quorum' } as const;
-  const known = [{ ...finding, facts: ['no-answers'], details: ['just-overdue'], after: [] }];
-  const given = 'cluster of 3 with electionTimeout 10..20; elect 0; tick 5';
-  const bug = assumes({ checkQuorum: false });
-  const result = runCase({ given, lines: `isolate 0; tick ${ticks}`, bug }, 'fast', { known });
-  expect(result.tolerated).toMatchObject([finding]);
-  expect(outcomeOf(result)).toBe(outcome);
-});
+])(
+  'if a slightly late step-down is a known bug, leading without a quorum for %i ticks ends as `%s`',
+  (ticks, outcome) => {
+    const finding = { property: 'convergence', rule: 'leads-without-quorum' } as const;
+    const known = [{ ...finding, facts: ['no-answers'], details: ['just-overdue'], after: [] }];
+    const given = 'cluster of 3 with electionTimeout 10..20; elect 0; tick 5';
+    const bug = assumes({ checkQuorum: false });
+    const result = runCase({ given, lines: `isolate 0; tick ${ticks}`, bug }, 'fast', { known });
+    expect(result.tolerated).toMatchObject([finding]);
+    expect(outcomeOf(result)).toBe(outcome);
+  },
+);

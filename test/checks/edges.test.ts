@@ -10,7 +10,7 @@ import { type Case, outcomeOf, runCase } from './case.ts';
 const outcome = ({ lines = 'tick', ...one }: Case): string =>
   outcomeOf(runCase({ ...one, lines: `${lines}; no convergence` }));
 
-describe('a follower that votes while it gets AppendEntries', () => {
+describe('a follower that grants a vote while it receives AppendEntries requests', () => {
   const withRpcs = { design: { ...designOf(CORE.about), rpcTimeout: 1 } };
   const heeds = (rejects: boolean): Case => ({
     given: `cluster of 3 with preVote off; ${ELECT}`,
@@ -31,12 +31,12 @@ describe('a follower that votes while it gets AppendEntries', () => {
     ['rejects them', true, {}, 'follower-heeds-candidate'],
     ['accepts them as RPCs', false, withRpcs, 'follower-heeds-candidate'],
     ['rejects them as RPCs', true, withRpcs, 'follower-heeds-candidate'],
-  ])('and %s', (_, rejects, declares, expected) => {
+  ])('violates `follower-heeds-candidate` if it %s', (_, rejects, declares, expected) => {
     expect(outcome({ ...heeds(rejects), declares })).toBe(expected);
   });
 });
 
-it('an order during a blocking write does not excuse the campaigns of later terms', () => {
+it('a forced campaign during a blocking write does not exempt later campaigns from PreVote', () => {
   const can = new Set([...CORE.about.can].filter((one) => one !== 'concurrent-writes'));
   const ordered = 'disk 2 slow 5; client a; tick 2; campaign 2 by force; disk 2 slow 0; tick 30';
   const one = {
@@ -57,14 +57,14 @@ describe('a leader that becomes the sole voter, and commits early in the same ca
     }),
   };
 
-  it('has the signature of any sole voter that does so', () => {
+  it('is reported as `own-write-counted-early`, like any other sole voter', () => {
     expect(runCase(one, 'fast', { edition: '0.8' }).failure?.finding).toMatchObject({
       rule: 'own-write-counted-early',
       facts: ['sole-voter'],
     });
   });
 
-  it('keeps its signature in older editions', () => {
+  it('is still reported as `no-quorum` in edition 0.7', () => {
     expect(outcomeOf(runCase(one, 'fast', { edition: '0.7' }))).toBe('no-quorum');
   });
 });

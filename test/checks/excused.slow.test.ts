@@ -1,4 +1,4 @@
-// Bugs next to an excuse: each fails or warns, and the correct Raft passes the same lines in silence.
+// Bugs that an exemption almost covers. Each fails or warns, and the correct Raft passes the same scenario without a warning.
 
 import { expect, it } from 'vitest';
 import type { RunOptions } from '../../dsl/index.ts';
@@ -44,7 +44,7 @@ async function reported(
 }
 
 it.each([true, false])(
-  'an earlier storage error excuses no second vote (raised: %s)',
+  'voting twice in a term fails despite an earlier storage error (adapter reports `raised`: %s)',
   async (reportsRaised) => {
     const lines = `cluster of 3 with preVote off, checkQuorum off; elect 0; tick until all follow 0; disk 0 fails next write; client 1 sends a to 0; tick 2; elect 2; tick until all has applied a; tick 30; crash 2; campaign 0; hold vote-request from 0 to 1; campaign 1; tick 3`;
     const bug: Edit = [
@@ -60,7 +60,7 @@ it.each([true, false])(
 );
 
 it.each([true, false])(
-  'an earlier storage error excuses no step-down (raised: %s)',
+  'a leader may step down soon after a storage error, but not 150 ticks later (adapter reports `raised`: %s)',
   async (raises) => {
     const lines = `${LED}; tick 10; disk 0 fails next write; client 1 sends a to 0; tick 200`;
     const stepsDownAfter = (ticks: number): Edit[] => [
@@ -73,7 +73,7 @@ it.each([true, false])(
   },
 );
 
-it('an earlier storage error excuses no failed transfer', async () => {
+it('a node that ignores TimeoutNow fails despite an earlier storage error', async () => {
   const lines = `${LED}; disk 0 fails next write; client 1 sends a to 0; tick 2; elect 1; tick 80; transfer leadership to 0; tick 60`;
   const sound = failsWrites(true);
   const bug = before(
@@ -85,7 +85,7 @@ it('an earlier storage error excuses no failed transfer', async () => {
   expect(await reported(lines, [...sound, bug])).toEqual(['transfer-fails']);
 });
 
-it('a leader may admit one command at a time, but not idle in between', async () => {
+it('a leader may accept one command every 8 ticks, but one every 150 ticks fails as `clients-wait`', async () => {
   const burst = Array.from({ length: 9 }, (_, at) => `client ${at + 1} sends v${at} to 0`);
   const lines = `${LED}; set client.timeout to 5000; ${burst.join('; ')}; tick 40`;
   const admitsEvery = (ticks: number): Edit =>
@@ -116,7 +116,7 @@ it.each(['sends a to 0', 'sends a to 0 without redirects', 'reads x from 0'])(
   },
 );
 
-it('a listed unanswered read is not reported again as a waiting client', async () => {
+it('an unanswered read that is a known bug is not reported again as `clients-wait`', async () => {
   const lines = `${LED}; client 1 reads x from 0 without redirects; tick 100`;
   const edits = [
     before(
@@ -140,7 +140,7 @@ it('a leader that keeps leading on a failing disk gets a warning', async () => {
   expect(await reported(lines, [...sound, bug])).toEqual(['passed', 'failing-disk']);
 });
 
-it('a candidate that drops votes after 6 ticks gets a warning', async () => {
+it('a candidate that ignores votes that take more than 6 ticks gets the warning `stalls-under-delays`', async () => {
   const lines = 'cluster of 3; set network.latency to 4; set disk.latency to 1; tick 10';
   const bug = before(
     'election.ts',
@@ -151,8 +151,11 @@ it('a candidate that drops votes after 6 ticks gets a warning', async () => {
   expect(await reported(lines, [bug])).toEqual(['passed', 'stalls-under-delays']);
 });
 
-long.it.each(HELD_UP_BUGS)('$name', async ({ design, lines, sound, at, when, does, report }) => {
-  const bug = insert(at, `if (${when}) { ${does} }`);
-  expect(await reported(lines, sound, design)).toEqual(['passed']);
-  expect(await reported(lines, [...sound, bug], design)).toEqual(report);
-});
+long.it.each(HELD_UP_BUGS)(
+  'a planted bug is reported, and the same Raft without it passes: $name',
+  async ({ design, lines, sound, at, when, does, report }) => {
+    const bug = insert(at, `if (${when}) { ${does} }`);
+    expect(await reported(lines, sound, design)).toEqual(['passed']);
+    expect(await reported(lines, [...sound, bug], design)).toEqual(report);
+  },
+);

@@ -7,7 +7,7 @@ import { outcomeOf } from './case.ts';
 import { EXEMPTION_CASES } from './exemptions/index.ts';
 import { type ExemptionCases, runTrial } from './exemptions/trial.ts';
 
-/** These trials make the final check wait to its end in many copies, or exchange thousands of messages. */
+/** These trials are slow: the final check runs to its deadline in many copies, or nodes exchange thousands of messages. */
 const DEAR =
   /\/(slow-messages|slow-disk|short-terms|still-busy)$|-read\/leader-changed$|^endless-exchange\//;
 const CHEAP = Object.keys(EXEMPTION_CASES).filter((id) => !DEAR.test(id));
@@ -17,12 +17,12 @@ const CASES = Object.entries<ExemptionCases>(EXEMPTION_CASES).filter(
 );
 const AS_PLAN = sweep([false, true], [false], 'slow');
 
-it('each exemption has its cases', () => {
+it('every exemption has a legal test case and a buggy one', () => {
   expect(Object.keys(EXEMPTION_CASES).sort()).toEqual([...EXEMPTIONS.keys()].sort());
 });
 
-describe.each(CASES)('%s', (id, { legal, bug }) => {
-  it('lets a correct Raft pass, and is counted', async () => {
+describe.each(CASES)('the exemption %s', (id, { legal, bug }) => {
+  it('lets a correct Raft pass, and is listed in the result', async () => {
     for (const result of await runTrial(legal, AS_PLAN)) {
       expect(outcomeOf(result)).toBe(legal.endsRun ? 'skipped' : 'passed');
       expect(result.waived).toContain(id);

@@ -8,7 +8,7 @@ import { LED, takesSnapshotsWith } from './bugs.ts';
 import { type Case, outcomeOf, runCase, UNCHANGED } from './case.ts';
 import { CASES } from './cases/index.ts';
 
-it('every rule has a case, and every case a rule', () => {
+it('every rule has a test case that violates it, and every test case belongs to a rule', () => {
   expect(RULES.map(({ code }) => code).sort()).toEqual(Object.keys(CASES).sort());
 });
 
@@ -34,7 +34,7 @@ it.each([
   ['rejection-restarts-timer', keepsWaiting],
   ['failing-disk', keepsLeading],
   ['stalls-under-delays', dropsVotes],
-])('%s only warns', (code, one) => {
+])('a violation of the rule %s gives a warning, and the run passes', (code, one) => {
   const results = [one, { ...one, bug: {} }].map((each) => runCase(each));
   expect(results.map(outcomeOf)).toEqual(['passed', 'passed']);
   expect(results.map(({ warnings }) => warnings?.map(({ rule }) => rule))).toEqual([
@@ -43,7 +43,7 @@ it.each([
   ]);
 });
 
-it('operation-hangs', () => {
+it('the rule operation-hangs fails an operation that never returns, and passes one that does', () => {
   const returns: Case['adapter'] = (answer, call) =>
     call.call === 'operate'
       ? { returned: [{ request: call.request }] }
@@ -55,26 +55,29 @@ it('operation-hangs', () => {
 it.each([
   ['rejected-write-applied', rejects],
   ['uncommitted-write-confirmed', confirms],
-])('%s', (code, faulty) => {
+])('the rule %s fails a buggy adapter, and passes a correct one', (code, faulty) => {
   const outcomes = [faulty, { ...faulty, adapter: UNCHANGED }].map((one) =>
     outcomeOf(runCase(one)),
   );
   expect(outcomes).toEqual([code, 'passed']);
 });
 
-it.each(Object.entries(OF_THE_CORE))('%s', (code, one) => {
-  const sound = runCase({
-    ...one,
-    ...(one.server && { server: {} }),
-    bug: {},
-    hostBug: () => undefined,
-    off: [],
-    isStrict: true,
-  });
-  expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
-});
+it.each(Object.entries(OF_THE_CORE))(
+  'the rule %s fails a Raft with its bug, and passes the same scenario without the bug',
+  (code, one) => {
+    const sound = runCase({
+      ...one,
+      ...(one.server && { server: {} }),
+      bug: {},
+      hostBug: () => undefined,
+      off: [],
+      isStrict: true,
+    });
+    expect([outcomeOf(runCase(one)), outcomeOf(sound)]).toEqual([code, 'passed']);
+  },
+);
 
-it('a livelock of a library is its failure, and no error of Whitewater', () => {
+it('a livelock is reported as the library’s violation, not as an internal assertion', () => {
   const result = runCase(CASES['endless-exchange'], 'adapter');
   expect([result.verdict, outcomeOf(result)]).toEqual(['violated', 'endless-exchange']);
   const { title, facts } = openingOf(result.failure!, { columns: Infinity });
@@ -82,7 +85,7 @@ it('a livelock of a library is its failure, and no error of Whitewater', () => {
   expect(facts.join()).not.toContain('assertion');
 });
 
-it('an entry that is on disk without its term is not said to be on no disk', () => {
+it('the report of `no-quorum` says so if the disks have the entry but not its term', () => {
   const hostBug = ({ nodes }: World): void => {
     for (const { disk } of nodes)
       Object.defineProperty(disk, 'term', { get: () => 0, set: Number });
@@ -102,7 +105,7 @@ it('an entry that is on disk without its term is not said to be on no disk', () 
   `);
 });
 
-it('a snapshot with no voters is a wrong one', () => {
+it('a snapshot without voters violates `snapshot-has-other-members`', () => {
   const bug = takesSnapshotsWith({ configuration: NO_CONFIGURATION });
   expect(runCase({ ...CASES['snapshot-has-other-members'], bug }).failure?.finding).toMatchObject({
     rule: 'snapshot-has-other-members',

@@ -1,4 +1,4 @@
-// A forced campaign ends the contact of the nodes that it reaches, and of no others.
+// Only the nodes that a forced campaign reaches count as having lost contact with their leader.
 // fixtures/legal/etcd-3.7.0/pre-vote-after-a-forced-campaign.raft has the legal case.
 
 import { expect, test } from 'vitest';

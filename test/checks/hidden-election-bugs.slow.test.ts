@@ -65,6 +65,6 @@ const BUGS: readonly FaultyTrial[] = [
   },
 ];
 
-it.each(BUGS)('$failsBy fails a Raft that $mistake', async (bug) => {
+it.each(BUGS)('the rule $failsBy fails a Raft that $mistake', async (bug) => {
   expect((await runTrial(bug)).map(outcomeOf)).toEqual([bug.failsBy, bug.failsBy]);
 });

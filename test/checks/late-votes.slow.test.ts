@@ -13,26 +13,29 @@ const LATE_VOTES: readonly Edit[] = [
 ];
 const STAYS_DEAF = before('election.ts', 'if (vote.refused ||', 'if (node.term > 3) return;');
 
-describe.each(['separate-vote', 'rpc'])('%s', (design) => {
-  const run = (timeout: string, ...edits: Edit[]) =>
-    runTrial({
-      design,
-      edits: [...LATE_VOTES, ...edits],
-      lines: `cluster of 2 with preVote off, electionTimeout ${timeout}; set disk.latency to 2..2; tick 60`,
+describe.each(['separate-vote', 'rpc'])(
+  'with slow disks and the design %s, the final check',
+  (design) => {
+    const run = (timeout: string, ...edits: Edit[]) =>
+      runTrial({
+        design,
+        edits: [...LATE_VOTES, ...edits],
+        lines: `cluster of 2 with preVote off, electionTimeout ${timeout}; set disk.latency to 2..2; tick 60`,
+      });
+
+    it('exempts a stall if a vote takes as long as the longest election timeout', async () => {
+      for (const result of await run('8..8')) {
+        expect(result.failure).toBeUndefined();
+        expect(result.waived).toContain('no-leader/slow-messages');
+      }
     });
 
-  it('waives a stall if a vote takes as long as the longest election timeout', async () => {
-    for (const result of await run('8..8')) {
-      expect(result.failure).toBeUndefined();
-      expect(result.waived).toContain('no-leader/slow-messages');
-    }
-  });
+    it('fails a candidate that gives up although its timeout is long enough', async () => {
+      expect((await run('9..9')).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
+    });
 
-  it('fails a candidate that gives up although its timeout is long enough', async () => {
-    expect((await run('9..9')).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
-  });
-
-  it('fails a candidate that does not win with a fast disk either', async () => {
-    expect((await run('8..8', STAYS_DEAF)).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
-  });
-});
+    it('fails a candidate that does not win with a fast disk either', async () => {
+      expect((await run('8..8', STAYS_DEAF)).map(outcomeOf)).toEqual(['no-leader', 'no-leader']);
+    });
+  },
+);

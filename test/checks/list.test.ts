@@ -10,11 +10,11 @@ const listed = readFileSync(`${FOLDER}/index.ts`, 'utf8').match(
   /(?<=^export \* from '\.\/).*(?=';)/gm,
 )!;
 
-it('has every file of its folder, once', () => {
+it('rules/index.ts exports every file of its folder exactly once', () => {
   expect([...listed, 'index.ts'].sort()).toEqual(readdirSync(FOLDER).sort());
 });
 
-it('gives the order of the rules, and so does each file', () => {
+it('rules are ordered as their files are in rules/index.ts, and then as they are within each file', () => {
   const rules: Record<string, { code: string }> = declared;
   const names = listed.flatMap(
     (file) => readFileSync(`${FOLDER}/${file}`, 'utf8').match(/(?<=^export const )\w+/gm) ?? [],
@@ -22,10 +22,10 @@ it('gives the order of the rules, and so does each file', () => {
   expect(RULES.map(({ code }) => code)).toEqual(names.map((name) => rules[name].code));
 });
 
-it('misses no rule that its file declares without exporting it', () => {
+it('every declared rule is exported and appears in `RULES`', () => {
   expect(RULES.map(({ place }) => place)).toEqual([...RULES.keys()]);
 });
 
-it('has no code twice', () => {
+it('no two rules have the same code', () => {
   expect(new Set(RULES.map(({ code }) => code)).size).toBe(RULES.length);
 });

@@ -1,4 +1,4 @@
-// States in which the checks do something else than usual, and which still hide no bug.
+// The checks treat these states specially, but must still find bugs in them.
 
 import { expect, test } from 'vitest';
 import { step } from '../../core/index.ts';
@@ -15,7 +15,7 @@ slow.test('a backlog extends the deadline of the final check only while it shrin
   expect(outcomeOf(runCase({ given, bug: ignores('snapshot-response') }))).toBe('member-behind');
 });
 
-test('an excuse that its rule does not declare is none under a leader that lasts', () => {
+test('a short `maxLeaderTicks` does not exempt a read-only peer that never catches up under a stable leader', () => {
   const given = `${CORE_LED}; set 1.maxLeaderTicks to 2; attach 3 to 2`;
   const bug = instead('fetch-response', (node, response, out) => {
     // The retimed copy of the final check has no `maxLeaderTicks`, and so would recover.
@@ -34,23 +34,26 @@ slow.test.each([
     "{ ...node.missed, data: node.missed.data.replace('apple', 'pear') }",
     'other-entry-applied',
   ],
-])('a node applies %s in the answer that installs a snapshot', async (_, entry, outcome) => {
-  const trial = paper(
-    `${LED}; client 1 sends apple to 0; tick until 2.lastIndex is 2; isolate 2; client 2 sends b to 0; tick 9; compact 0`,
-    before(
-      'follower.ts',
-      'node.snapshot = snapshot;',
-      `[node.missed] = node.log.after(1); node.outbox.open.committed = [${entry}];`,
-    ),
-  );
-  expect((await runTrial(trial)).map(outcomeOf)).toEqual([outcome, outcome]);
-});
+])(
+  'applied entries are still checked in a call that also installs a snapshot: %s',
+  async (_, entry, outcome) => {
+    const trial = paper(
+      `${LED}; client 1 sends apple to 0; tick until 2.lastIndex is 2; isolate 2; client 2 sends b to 0; tick 9; compact 0`,
+      before(
+        'follower.ts',
+        'node.snapshot = snapshot;',
+        `[node.missed] = node.log.after(1); node.outbox.open.committed = [${entry}];`,
+      ),
+    );
+    expect((await runTrial(trial)).map(outcomeOf)).toEqual([outcome, outcome]);
+  },
+);
 
 test.each([
   ['answers', 'input = node.held', 'passed'],
   ['drops', '', 'unanswered-read'],
 ])(
-  'a sole voter holds a read back until it needs a new voter, and %s it',
+  'a read that a sole voter delays until a second voter joins must still be answered (the leader %s it)',
   async (_, then, outcome) => {
     const trial = paper(
       'cluster of 1 with 1 learner; elect 0; tick 9; set client.retry to 1000; client 1 reads x from 0; tick 5; promote 1; tick 120',

@@ -1,4 +1,4 @@
-// A rule hears each of its events on every path. The rules of probe/ are added to the list like any other.
+// A rule receives each of its events on every execution path. The rules in probe/ record events, and are registered like any other.
 
 import { describe, expect, it } from 'vitest';
 import { IS_IN_CORE_SEARCH, type RuleEvent } from '../../sim/checks/events.ts';
@@ -17,7 +17,7 @@ const { CASES, hearing, outcomeOf, randomRun, runCase, search, walk } = await wi
 
 const EVENTS = Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[];
 
-/** By reason: the events that a path does not have. */
+/** The events that a path never raises, keyed by the reason. */
 type Absent = Readonly<Record<string, readonly RuleEvent[]>>;
 
 function expectAllBut(
@@ -51,7 +51,7 @@ const OF_ADAPTERS: Absent = {
   'the core declares no operations': ['operationOverdue'],
 };
 
-/** What a correct cluster can show. */
+/** A scenario that raises the events that a correct cluster can cause. */
 const TOUR: Case = {
   given: [
     LED,
@@ -62,7 +62,7 @@ const TOUR: Case = {
   ].join('; '),
 };
 
-/** Their cases have the other events. */
+/** The test cases of these rules raise the remaining events. */
 const SHOWING: readonly RuleCode[] = [
   'term-not-durable',
   'position-reused',
@@ -116,7 +116,7 @@ it('the fast and the general path raise all events, with the same details in the
   );
 });
 
-it('behind an adapter, rules hear all events, and the same rules fire', () => {
+it('behind an adapter, rules receive every applicable event, and the same rules fire', () => {
   const codes = [
     ...SHOWING,
     'shutdown-hangs',
@@ -161,7 +161,7 @@ it('behind an adapter, rules hear all events, and the same rules fire', () => {
   );
 });
 
-describe('in a search', () => {
+describe('during `explore`', () => {
   function following(one: Case, script: string) {
     const lines = script.split('; ');
     const steps = walk(one, () => lines.shift());
@@ -195,7 +195,7 @@ describe('in a search', () => {
     'a search refuses slow disks': ['written'],
   };
 
-  it('the core alone raises each marked event as a whole world does, and that has the others', () => {
+  it('a search over the built-in Raft alone raises the same rule events as one over whole worlds, except those that need a world', () => {
     const steps = [
       ...['1', '2', '3'].flatMap((seed) => [
         ...atRandom(PLAIN, seed),
@@ -222,7 +222,7 @@ describe('in a search', () => {
       ...withBug('other-entry-applied', `campaign 0; ${COMMAND}`),
     ];
     for (const { line, core, worlds } of steps) {
-      // It has no clients that could be answered.
+      // A search over the built-in Raft alone has no clients to answer.
       const expected = worlds.core.lines.filter((text) => !text.includes('client-response'));
       expect(core.core.lines, line).toEqual(expected);
     }
@@ -281,11 +281,11 @@ describe('in a search', () => {
   it.each([
     ['the core', false],
     ['whole worlds', true],
-  ])('over %s, each state has its own memory of a rule', (over, worlds) => {
+  ])('over %s, each explored state has its own copy of a rule’s state', (over, worlds) => {
     const heard = search(PLAIN, '2 campaigns, 1 partition, 0 interruptions, 3 lines', worlds);
     expect([heard.over, heard.result.verdict, heard.memory.wrong]).toEqual([over, 'passed', 0]);
     expect(heard.memory.right).toBeGreaterThan(heard.states);
-    // A rule with an event that is not marked is off over the core, even for its other events.
+    // If a rule needs an event outside `IS_IN_CORE_SEARCH`, the search without worlds turns the whole rule off.
     expect([heard.core, heard.all].map(({ events }) => events.has('elected'))).toEqual([
       true,
       worlds,

@@ -14,7 +14,7 @@ async function expectOutcome(trial: Trial, outcome: string): Promise<void> {
 const TRUNCATE = 'log.truncateFrom(2); node.store({ truncate: 2 });';
 
 it.each(['paper', 'blocking'])(
-  'a stored term that no leader has ends no promise, with %s',
+  'a follower must not drop an acknowledged entry after storing a newer term that has no leader (design %s)',
   async (design) => {
     const edits: Edit[] = [
       before(
@@ -32,21 +32,24 @@ it.each(['paper', 'blocking'])(
   },
 );
 
-it('a restart ends no promise', async () => {
+it('a follower must not drop an acknowledged entry when it restarts', async () => {
   const edits = [onStart(`if (log.last.index === 2) { ${TRUNCATE} }`)];
   const lines = `${MINORITY}; ${WRITE}; crash 1; restart 1; tick`;
   await expectOutcome({ design: 'paper', edits, lines }, 'acknowledged-entry-removed');
 });
 
-it.each([0, 1])('one blocking write of n%i may have the newer term and its entries', async (id) => {
-  const oneWrite = before(
-    'inputs.ts',
-    'node.enterTerm(message.term);',
-    `if (message.entries?.at(-1)?.term === message.term && node.log.holds(message.previous))
+it.each([0, 1])(
+  'n%i may store a newer term and replace its entries in one blocking write',
+  async (id) => {
+    const oneWrite = before(
+      'inputs.ts',
+      'node.enterTerm(message.term);',
+      `if (message.entries?.at(-1)?.term === message.term && node.log.holds(message.previous))
        node.hard = { ...node.hard, term: message.term, vote: -1 }; else`,
-  );
-  await expectOutcome(
-    { design: 'blocking', edits: [...HOLDS_STATUS, oneWrite], lines: replacedOn(id) },
-    'passed',
-  );
-});
+    );
+    await expectOutcome(
+      { design: 'blocking', edits: [...HOLDS_STATUS, oneWrite], lines: replacedOn(id) },
+      'passed',
+    );
+  },
+);

@@ -1,4 +1,4 @@
-// A write that a library rejects has no effect, whatever retries and sessions make of it.
+// A write that a library rejects must have no effect, even if retries and sessions would hide that effect.
 
 import { describe, expect, it } from 'vitest';
 import type { RunOptions } from '../../dsl/index.ts';
@@ -30,13 +30,13 @@ it('a rejected write passes if its entry is replaced', () => {
 });
 
 describe.each([{ protocol: 2 }, { protocol: 4 }, { protocol: 4, failOn: 'convention' }])(
-  'an adapter with %o',
+  'applying a rejected write, behind an older adapter that declares %o,',
   (hello) => {
-    it('gets a warning', () => {
+    it('only gives a warning by default', () => {
       expect(run(RETRIED, hello)).toMatchObject({ verdict: 'passed', warnings: [{ rule: RULE }] });
     });
 
-    it('fails if the user asks for conventions', () => {
+    it('fails with `--fail-on convention`', () => {
       expect(outcomeOf(run(RETRIED, hello, { failOn: 'convention' }))).toBe(RULE);
     });
   },

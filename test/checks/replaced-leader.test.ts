@@ -17,9 +17,12 @@ const acceptsEveryChange: Bug = {
 test.each([
   ['earlier-change-open', `${GIVEN}; elect 0; tick 5`, `isolate 0; ${REJECTED} remove 4 through 0`],
   ['no-commit-in-term', `${GIVEN}, noOp off; elect 0; tick 5`, 'isolate 0'],
-])('%s fires on a leader whose successor has committed', (rule, given, first) => {
-  const replaced = 'tick 2; elect 1; client 2 sends a to 1; tick 9';
-  const lines = `${first}; ${replaced}; ${REJECTED} remove 3 through 0; tick 2`;
-  expect(outcomeOf(runCase({ given, lines, bug: acceptsEveryChange }, 'fast'))).toBe(rule);
-  expect(outcomeOf(runCase({ given, lines, bug: {} }, 'fast'))).toBe('passed');
-});
+])(
+  'the rule %s fails a deposed leader’s premature membership change, even if its successor has committed',
+  (rule, given, first) => {
+    const replaced = 'tick 2; elect 1; client 2 sends a to 1; tick 9';
+    const lines = `${first}; ${replaced}; ${REJECTED} remove 3 through 0; tick 2`;
+    expect(outcomeOf(runCase({ given, lines, bug: acceptsEveryChange }, 'fast'))).toBe(rule);
+    expect(outcomeOf(runCase({ given, lines, bug: {} }, 'fast'))).toBe('passed');
+  },
+);

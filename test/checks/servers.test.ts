@@ -1,4 +1,4 @@
-// What fails although an adapter reports no messages, or no log.
+// Violations that are found even if an adapter reports no messages, or no log.
 
 import { expect, it } from 'vitest';
 import { type EditionName, REPORTS } from '../../sim/index.ts';
@@ -42,13 +42,13 @@ it.each([
   ['tick', 1, 'passed'],
   ['stop', 1, 'leader-adopts-term'],
 ] as const)(
-  'a leader that steps down at `%s`, with interleavesIo %i: %s',
+  'a deposed leader that reports its step-down only at the call `%s`, with interleavesIo %i, ends as `%s`',
   async (call, io, result) => {
     expect(await outcome(server(stepsDownAt(call)), `${deposedWith(io)}; tick 9`)).toBe(result);
   },
 );
 
-it('a status from the middle of an update does not make the next leader a second one', async () => {
+it('a deposed leader that still reports its old role while it stores the new term is not a second leader', async () => {
   const lines = `${LED}; disk 0 slow 9; campaign 1 by force; tick 20; check 1.state is leader`;
   expect(await outcome(server(stepsDownAt('written')), lines)).toBe('passed');
 });
@@ -65,10 +65,13 @@ it('a term that falls, or that a restart loses, fails', async () => {
 it.each([
   ['is overtaken', 'cut c1 -> all; elect 1; client 2 sends b to 1; tick 9; no convergence'],
   ['comes back by a retry', 'crash 0; elect 1; tick until client 1 is answered; no convergence'],
-])('a confirmed write that %s fails', async (_, rest) => {
-  const lines = `${LED}; isolate 0; client 1 sends a to 0; tick 1; ${rest}`;
-  expect(await outcome(server(confirmsAtOnce), lines, '0.5')).toBe(LOST);
-});
+])(
+  'a write that is confirmed to the client before it commits, and then %s, is a violation',
+  async (_, rest) => {
+    const lines = `${LED}; isolate 0; client 1 sends a to 0; tick 1; ${rest}`;
+    expect(await outcome(server(confirmsAtOnce), lines, '0.5')).toBe(LOST);
+  },
+);
 
 it('a write may be confirmed and retried before it is applied, unless logs show that it is not committed', async () => {
   const lines = `${LED}; cut {1 2} -> 0; client 1 sends a to 0; tick 3; crash 0; tick until client 1 is answered`;

@@ -16,7 +16,7 @@ async function reported(lines: string, ...edits: Edit[]): Promise<string[]> {
 
 const WARNED = ['passed', 'stalls-under-delays', 'convergence/slow-disk'];
 
-it('a Raft that needs four writes for a vote gets a warning', async () => {
+it('a Raft that stalls on a slow disk because a vote takes four writes passes with a warning', async () => {
   const saves = before('node.ts', 'this.hard = hard;', 'this.store({ term, vote });'.repeat(3));
   expect(await reported('cluster of 3; set disk.latency to 3', saves)).toEqual(WARNED);
 });

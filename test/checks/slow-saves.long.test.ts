@@ -1,4 +1,4 @@
-// With power cuts, a save of 1.0's example server is three writes, and a vote is two saves. Its disk rests between elections.
+// With power cuts, the example server of 1.0 needs three writes per save, and two saves per vote. Its disk is idle between elections.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -25,7 +25,7 @@ it('a server whose votes take too many writes gets a warning', async () => {
   expect(status).toBe(0);
 });
 
-it('it fails if the lost elections leave damage that a fast disk does not cure', async () => {
+it('a server that loses elections on a slow disk fails if it elects no leader on a fast disk afterwards', async () => {
   const { status, out } = await run(
     read('server.mjs').replace('if (success) votes', 'if (success && term < 9) votes'),
   );

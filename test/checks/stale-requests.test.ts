@@ -18,7 +18,10 @@ it.each([
     'cluster of 1 with jointConsensus off; recover 0 as sole voter; campaign 0; tick 12',
     [],
   ],
-])('%s fails after %s', (rule, given, voters) => {
-  const bug = onTick(0, (node, out) => appendVoters(node, out, voters));
-  expect(outcomeOf(runCase({ given, bug }))).toBe(rule);
-});
+])(
+  'an operator’s earlier request does not permit a later configuration entry: %s fires after `%s`',
+  (rule, given, voters) => {
+    const bug = onTick(0, (node, out) => appendVoters(node, out, voters));
+    expect(outcomeOf(runCase({ given, bug }))).toBe(rule);
+  },
+);

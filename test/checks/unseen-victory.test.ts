@@ -1,4 +1,4 @@
-// A victory that a write has hidden is judged by the voters of its time, not by those of a later change.
+// If a pending write hid an election win, its quorum is checked against the configuration at that time, not a later one.
 
 import { expect, it } from 'vitest';
 import { outcomeOf } from './case.ts';
@@ -24,10 +24,10 @@ async function outcomesOf(size: number, change: string): Promise<string[]> {
   return results.map(outcomeOf);
 }
 
-it('accepts two of three votes after a fourth voter has joined', async () => {
+it('an unobserved election win with two of three votes stays valid after a fourth voter joins', async () => {
   expect(await outcomesOf(3, 'add 3')).toEqual(['passed', 'passed']);
 });
 
-it('rejects two of four votes after a voter has left', async () => {
+it('a claimed election win with two of four votes stays invalid after a voter leaves', async () => {
   expect(await outcomesOf(4, 'remove 2')).toEqual(['leader-never-elected', 'leader-never-elected']);
 });

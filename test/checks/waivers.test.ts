@@ -1,4 +1,4 @@
-// A rule that lets something pass names a waiver, and one that does not fit an implementation is off.
+// Each world records the exemptions that its rules used. A rule is off if the implementation lacks what it needs.
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
@@ -19,7 +19,7 @@ function lacking(capability: Capability): Partial<Implementation> {
   return { can: new Set([...CORE.about.can].filter((one) => one !== capability)) };
 }
 
-it('a copy of a world takes over the states and waivers of rules, and then goes its own way', () => {
+it('a copied world inherits the rules’ state and used exemptions, and changes them without affecting the original', () => {
   const text = `${LED}; set 1.leaderTimeout to 3; tick 2; isolate 1; no convergence`;
   const run = new TestRun(parseFile('a.raft', text.replaceAll('; ', '\n')).tests[0]);
   while (!run.advance(100)) continue;
@@ -38,8 +38,8 @@ it('a copy of a world takes over the states and waivers of rules, and then goes 
   expect([world.checks.rules.states, world.checks.rules.waived]).toEqual([states, []]);
 });
 
-describe('a rule that needs something', () => {
-  it('is off without it, and says why', () => {
+describe('a rule that needs a capability', () => {
+  it('is off if the implementation lacks it, and the rule coverage says why', () => {
     const declares = lacking('timeouts');
     const off = rulesOff({ ...CORE.about, ...declares });
     const code = 'vote-restarts-no-timer';
@@ -55,7 +55,7 @@ describe('a rule that needs something', () => {
     );
   });
 
-  it('is off on the built-in Raft only if its case needs another implementation', () => {
+  it('is off on the built-in Raft exactly if the rule’s test case needs another implementation', () => {
     const others = Object.entries(CASES).filter(
       // The host carries out the shutdown of the built-in Raft, so no case of it breaks those rules.
       ([code, { adapter, declares, reports, server }]) =>

@@ -55,20 +55,23 @@ test.each([
     ' || configuration.index > node.commit',
     undefined,
   ],
-  ['may not step down before', '', 'steps-down-early'],
-])('a leader that writes its term again %s', async (_, condition, rule) => {
-  const create = await planted({
-    design: DESIGN,
-    edit: [
-      'leader.ts',
-      ' || configuration.index > node.commit) return;',
-      `${condition}) return; node.become({ kind: 'follower' }); node.save({}); return;`,
-    ],
-  });
-  const text = CHANGE.replace('remove 2', 'remove 0');
-  const { verdict, failure } = runText(() => steppingDownFirst(create()), text);
-  expect([verdict, failure?.finding?.rule]).toEqual([rule ? 'violated' : 'passed', rule]);
-});
+  ['may not step down before a quorum has its removal', '', 'steps-down-early'],
+])(
+  'a leader that removes itself, and reports its new role before its commit index, %s',
+  async (_, condition, rule) => {
+    const create = await planted({
+      design: DESIGN,
+      edit: [
+        'leader.ts',
+        ' || configuration.index > node.commit) return;',
+        `${condition}) return; node.become({ kind: 'follower' }); node.save({}); return;`,
+      ],
+    });
+    const text = CHANGE.replace('remove 2', 'remove 0');
+    const { verdict, failure } = runText(() => steppingDownFirst(create()), text);
+    expect([verdict, failure?.finding?.rule]).toEqual([rule ? 'violated' : 'passed', rule]);
+  },
+);
 
 test('a leader may not leave a joint configuration that no quorum has', async () => {
   const create = await planted({

@@ -12,25 +12,28 @@ import { runText } from './run-text.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 
-/** The first run finds the bug until the generator changes. */
+/** How many seeds to try. The first one finds the bug, unless the generator has changed. */
 const RUNS_MAX = 200;
 
-slow.test.each(sampleOf(BUGS, 2))('$design, if it $mistake, breaks $rule', async (bug) => {
-  const faulty = await planted(bug);
-  const shows = attemptsAt(bug).find((run) => run(faulty).failure?.finding?.rule === bug.rule);
-  expect(shows, 'a run that breaks the rule').toBeDefined();
-  const { verdict, failure } = shows!(() => createDesign(bug.design));
-  expect(verdict, `without the bug: ${failure?.message ?? verdict}`).toBe('passed');
-});
+slow.test.each(sampleOf(BUGS, 2))(
+  'the design $design violates a rule if it $mistake: $rule',
+  async (bug) => {
+    const faulty = await planted(bug);
+    const shows = attemptsAt(bug).find((run) => run(faulty).failure?.finding?.rule === bug.rule);
+    expect(shows, 'a run that breaks the rule').toBeDefined();
+    const { verdict, failure } = shows!(() => createDesign(bug.design));
+    expect(verdict, `without the bug: ${failure?.message ?? verdict}`).toBe('passed');
+  },
+);
 
-test('an early purge is a broken rule, so a run can go on to the harm', () => {
+test('compacting beyond the snapshot is classed as a specific invariant violation, not as a user-visible failure', () => {
   expect(levelOf('snapshot-integrity', 'compacted-beyond-snapshot')).toBe('rule');
   expect(levelOf('snapshot-integrity')).toBe('harm');
   const finding = { property: 'snapshot-integrity', facts: [], after: [] };
   expect(isSpecific({ ...finding, rule: 'compacted-beyond-snapshot' })).toBe(true);
 });
 
-test('each design has a bug', () => {
+test('every group of design variants has at least one planted bug', () => {
   const buggy = new Set(BUGS.map(({ design }) => design));
   expect(Object.values(VARIANTS).filter((all) => !all.some((one) => buggy.has(one)))).toEqual([]);
 });

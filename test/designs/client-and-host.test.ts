@@ -10,7 +10,7 @@ import { full, slow } from '../setup/tier.ts';
 import { edited } from './planted.ts';
 import { runText } from './run-text.ts';
 
-/** Changes what one node answers. Each start of a node has its own. */
+/** Changes one node's answers. It is instantiated again at each start of the node. */
 type Habit = (id: number) => (output: AdapterOutput, call: Call) => void;
 
 const LED = 'cluster of 3; campaign 0; settle; tick 3';
@@ -67,7 +67,7 @@ function polls(target: number, hops: number, when: Call['call']): Habit {
 }
 
 slow.test(
-  'votes that may come after the deadline of an RPC excuse a stall, but only if a fast disk ends it',
+  'a stall is exempt if slow disks make votes miss the RPC deadline, but only if a fast disk ends it',
   async () => {
     const endWith = async (ticks: number, deadline: number) => {
       const create = await edited('blocking+rpc', [
@@ -92,7 +92,7 @@ slow.test(
 );
 
 describe('`time out`', () => {
-  test('goes on past messages that ask for no vote', () => {
+  test('advances the node until it campaigns, even if it sends other messages first', () => {
     const lines = 'no convergence; cluster of 3; time out 0; check 0.state is pre-candidate';
     expect(endOf(run(lines, polls(1, 0, 'tick')))).toBe('passed');
   });
@@ -107,16 +107,19 @@ describe('`time out`', () => {
   });
 });
 
-test.each(['0.5', '0.7'])('in edition %s, a client leaves a node that names itself', (edition) => {
-  const namesItself: Habit = (id) => (output) => {
-    if (id === 2 && output.status?.role === 'follower') output.status.leader = 2;
-  };
-  const lines = `edition ${edition}; no convergence; ${LED}; client 1 sends a to 2; settle; eventually 0 has applied a within 15`;
-  expect(endOf(run(lines, namesItself, [], { failOn: 'outcome' }))).toBe('passed');
-});
+test.each(['0.5', '0.7'])(
+  'in edition %s, a client tries another node if a follower redirects it to itself',
+  (edition) => {
+    const namesItself: Habit = (id) => (output) => {
+      if (id === 2 && output.status?.role === 'follower') output.status.leader = 2;
+    };
+    const lines = `edition ${edition}; no convergence; ${LED}; client 1 sends a to 2; settle; eventually 0 has applied a within 15`;
+    expect(endOf(run(lines, namesItself, [], { failOn: 'outcome' }))).toBe('passed');
+  },
+);
 
 describe('`settle`', () => {
-  test('gives up without a finding while nodes poll for a leader', () => {
+  test('gives up with a note, and the test passes, if nodes poll for a leader endlessly', () => {
     const result = run('edition 0.6; no convergence; cluster of 2; settle', polls(1, 1e9, 'start'));
     expect([endOf(result), result.notes.join()]).toEqual([
       'passed',
@@ -124,13 +127,16 @@ describe('`settle`', () => {
     ]);
   });
 
-  full.test('does the same if the leader answers the polls', () => {
-    const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
-    const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
-    expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('gave up')]);
-  });
+  full.test(
+    'gives up with a note, and the test passes, if the leader answers endless polls',
+    () => {
+      const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
+      const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
+      expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('gave up')]);
+    },
+  );
 
-  full.test('does not blame nodes for the requests of clients', () => {
+  full.test('fails as a statement, not as a livelock, if clients send too many requests', () => {
     const lines = `edition 0.6; ${LED}; repeat 2000 times; client 1 sends a; end; settle`;
     const { verdict, failure } = run(lines, usual, [], { trace: false });
     expect([verdict, failure?.property, failure?.statement]).toEqual([
@@ -141,7 +147,7 @@ describe('`settle`', () => {
   });
 });
 
-test('a wiped node hears from a node that it has called, before it is a member', () => {
+test('a wiped node receives replies to its own messages before it is a member again', () => {
   const lines = `no convergence; ${LED}; remove 2; tick 10; wipe 2; hold client-request; add 2; tick 4`;
   const { trace = [] } = run(lines, polls(0, 1, 'start'));
   const last = trace.findLast(({ message }) => message?.kind === 'other' && message.to === 2);
@@ -149,7 +155,7 @@ test('a wiped node hears from a node that it has called, before it is a member',
 });
 
 describe('a request without an answer', () => {
-  /** A node keeps its first confirmed read to itself, until it gets the command `late`. */
+  /** A node withholds its first confirmed read until it gets the command `late`. */
   const keepsRead: Habit = () => {
     let kept: AdapterOutput['reads'];
     return (output, call) => {
@@ -159,12 +165,12 @@ describe('a request without an answer', () => {
   };
   const READ = `${LED}; client 1 reads x from 0 without redirects; tick 70`;
 
-  test('is a convention within the bound', () => {
+  test('fails with `--fail-on convention` once it is overdue', () => {
     const { finding, evidence } = run(READ, keepsRead).failure ?? {};
     expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'convention']);
   });
 
-  test('only warns under `act` if the answer comes', () => {
+  test('only warns with `--fail-on act` if the answer comes late', () => {
     const result = run(`${READ}; client 2 sends late; tick 5`, keepsRead, [], { failOn: 'act' });
     expect([endOf(result), result.warnings?.map(({ rule }) => rule)]).toEqual([
       'passed',
@@ -172,23 +178,23 @@ describe('a request without an answer', () => {
     ]);
   });
 
-  slow.test('is an outcome after the recovery', () => {
+  slow.test('fails even with `--fail-on outcome` if it is still open after the final check', () => {
     const { finding, evidence } = run(READ, keepsRead, [], { failOn: 'outcome' }).failure ?? {};
     expect([finding?.rule, evidence]).toEqual(['unanswered-read', 'outcome']);
   });
 });
 
-test('a learner that is still not promoted after the recovery is an outcome', () => {
+test('a learner that is still not promoted after the final check fails even with `--fail-on outcome`', () => {
   const { failure } = runCase(CASES['no-promotion'], 'fast', { failOn: 'outcome' });
   expect([failure?.finding?.rule, failure?.evidence]).toEqual(['no-promotion', 'outcome']);
 });
 
-describe('a node that stops', () => {
+describe('a node that shuts itself down', () => {
   const stopsAtSecondEntry: Habit = (id) => (output) => {
     if (id === 2 && output.write?.entries?.at(-1)?.index === 2) output.stopped = 'goodbye';
   };
 
-  test('may do so at its removal', () => {
+  test('passes if it is being removed', () => {
     const lines = `no convergence; ${LED}; remove 2; eventually 2.state is down`;
     expect(endOf(run(lines, stopsAtSecondEntry, ['tells-removed']))).toBe('passed');
   });
@@ -203,7 +209,7 @@ describe('a node that stops', () => {
     expect(endAfter('crash 2; remove 2')).toContain('did not fail with');
   });
 
-  test('may do so once its addition is lost, but not while that may still commit', () => {
+  test('passes if the entry that adds it is lost, but fails while that entry may still commit', () => {
     const stopsLate: Habit = (id) => {
       let ticks = 0;
       return (output, { call }) => {
@@ -216,7 +222,7 @@ describe('a node that stops', () => {
     expect(endAfter('tick until 1.term is 2; client 2 sends a to 1')).toBe('passed');
   });
 
-  test('is a finding while it is a member', () => {
+  test('fails the run if it is still a member', () => {
     const result = run(`${LED}; client a; tick 5`, stopsAtSecondEntry);
     expect(result.verdict).toBe('violated');
     expect(endOf(result)).toMatchInlineSnapshot(
@@ -255,11 +261,11 @@ slow.describe(
         `edition ${edition}\ncluster of 2\nelect 0\nremove 0\ntick 100`,
       );
 
-    test('is left to lead until the successor knows of the removal', async () => {
+    test('keeps running until its successor knows of the removal, so the cluster recovers', async () => {
       expect((await outcomeIn('0.9')).verdict).toBe('passed');
     });
 
-    test('stalls in an older edition, and the report names the host', async () => {
+    test('stalls the cluster in edition 0.8, and the report says that the host stopped it again', async () => {
       const { failure } = await outcomeIn('0.8');
       expect(failure?.reasons?.[0][0]).toMatchObject({ code: 'stopped-again', nodes: [0] });
     });

@@ -15,7 +15,7 @@ import { slow } from '../setup/tier.ts';
 
 type Value = string | number | boolean | undefined;
 
-/** For each field: designs, and what is true of them. */
+/** For each field of `hello`, its true value in some designs. */
 const TRUTHS: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
   'contract.configuration': {
     paper: 'append',
@@ -56,22 +56,25 @@ test('every field that can be declared is tested', () => {
   expect(Object.keys(TRUTHS).sort()).toEqual(fields.sort());
 });
 
-slow.describe.each(Object.entries(TRUTHS))('%s', (name, truths) => {
-  test.each(sampleOf(Object.entries(truths), 1))('of %s is %s', (design, truth) => {
-    const advice =
-      truth === undefined
-        ? `leave out \`${name}\``
-        : `declare \`${name}: ${JSON.stringify(truth)}\``;
-    for (const value of new Set(Object.values(truths))) {
-      // `never-reused` may be a rule for hosts, which a library does not enforce.
-      const isTrue = value === truth || value === 'never-reused';
-      const { outcome, advice: given } = declaring(design, name, value);
-      expect(outcome, String(value)).toBe(isTrue ? 'passed' : 'failed');
-      if (isTrue) continue;
-      expect(given).toContain(advice);
-      expect(given).toMatch(/a bug that looks the same: (?!undefined)/);
-    }
-  });
+slow.describe.each(Object.entries(TRUTHS))('the conformance check of `%s`', (name, truths) => {
+  test.each(sampleOf(Object.entries(truths), 1))(
+    'on the design %s accepts the true value %s, and suggests it in place of a wrong one',
+    (design, truth) => {
+      const advice =
+        truth === undefined
+          ? `leave out \`${name}\``
+          : `declare \`${name}: ${JSON.stringify(truth)}\``;
+      for (const value of new Set(Object.values(truths))) {
+        // `never-reused` may be a rule for hosts, which a library does not enforce.
+        const isTrue = value === truth || value === 'never-reused';
+        const { outcome, advice: given } = declaring(design, name, value);
+        expect(outcome, String(value)).toBe(isTrue ? 'passed' : 'failed');
+        if (isTrue) continue;
+        expect(given).toContain(advice);
+        expect(given).toMatch(/a bug that looks the same: (?!undefined)/);
+      }
+    },
+  );
 });
 
 slow.test.each([
@@ -79,12 +82,15 @@ slow.test.each([
   ['rpc', 'contract.rpcTimeout', 10, 2],
   ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 10, 5],
   ['derived-heartbeat', 'contract.heartbeatsPerTimeout', 2, 5],
-])('%s cannot declare %s as %i', (design, name, value, truth) => {
-  expect(declaring(design, name, value).advice).toContain(`declare \`${name}: ${truth}\``);
-});
+])(
+  'the conformance check suggests the true value if the design %s declares %s as %i',
+  (design, name, value, truth) => {
+    expect(declaring(design, name, value).advice).toContain(`declare \`${name}: ${truth}\``);
+  },
+);
 
 test.each(Object.entries(TRUTHS).filter(([name]) => name.startsWith('fixed.')))(
-  '%s cannot be listed as an option',
+  'the conformance check suggests `%s` if an adapter lists that fixed setting as an option',
   (name, truths) => {
     const option = name.slice('fixed.'.length);
     for (const [design, truth] of Object.entries(truths)) {
@@ -101,7 +107,7 @@ test.each([
     answering(({ write }) => write?.entries?.forEach((entry) => delete entry.members)),
   ],
   ['the progress of peers', answering((output) => delete output.progress)],
-])('%s notices what is not reported', (name, mistake) => {
+])('the conformance check "%s" notices a field that the adapter omits', (name, mistake) => {
   const [result] = checkConformance(
     connectionTo(() => mistake(createDesign('paper'))),
     name,
@@ -109,7 +115,7 @@ test.each([
   expect(result.answered).toMatchSnapshot();
 });
 
-slow.test('the order of keys means nothing', () => {
+slow.test('the conformance checks ignore the order of JSON keys in answers', () => {
   let answers = 0;
   const reversed = <T extends object>(value: T): T =>
     Object.fromEntries(Object.entries(value).reverse()) as T;
@@ -139,7 +145,7 @@ slow.test('an adapter for version 1 gets only the calls and fields of that versi
   );
 });
 
-/** How the conversation about a field goes, if a design declares this value. */
+/** The result of a field's conformance check, if a design declares this value. */
 function declaring(design: string, name: string, value: Value) {
   const [group, field] = name.split('.') as ['contract' | 'fixed', string];
   const create = greeting(design, (hello) => ({

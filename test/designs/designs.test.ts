@@ -1,4 +1,4 @@
-// No check accuses a legal design. `npm run designs` makes many more runs.
+// No check raises a false alarm on a legal design. `npm run designs` makes many more runs.
 
 import { expect, test } from 'vitest';
 import { createDesign, DESIGNS } from '../../tools/designs/designs.ts';
@@ -64,7 +64,7 @@ test.each([
     client 1 reads x from 0
     tick 10`,
   ],
-])('%s is not accused if %s', (design, _, lines) => {
+])('the design %s raises no false alarm if %s', (design, _, lines) => {
   const text = `cluster of 3\nelect 0\ntick 5\n${lines}`;
   const { verdict, failure } = runText(() => createDesign(design), text);
   expect(verdict, failure?.message).toBe('passed');
@@ -81,7 +81,7 @@ test('a wiped first voter that joins again starts no cluster of its own', () => 
   expect(verdict, failure?.message).toBe('passed');
 });
 
-test('a wiped node that leads by the configuration of its former self is not accused', () => {
+test('a test is skipped, not failed, if a wiped node leads because an old configuration has its id as the sole voter', () => {
   const text =
     'cluster of 2; set snapshot.every to 10; elect 1; tick 5; remove 0; tick 20; client a b c d e f g h i; tick 40; add 2; tick 20; add 3; tick 20; ' +
     'wipe 1; tick until one leader; add 1; tick 60';

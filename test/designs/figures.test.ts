@@ -14,7 +14,7 @@ const [figure8] = suiteTests(/figure-8\.raft/);
 const bug = loadBug('fixtures/bugs/commit-old-term-by-count');
 
 slow.test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'])(
-  'the figures pass on %s',
+  'the scenarios for Figures 7 and 8 of the paper pass on the design %s',
   (design) => {
     const results = runSuite(() => createDesign(design), figures);
     expect(results.map((result) => failureLine(result) ?? result.verdict)).toEqual(
@@ -24,7 +24,7 @@ slow.test.each(['required-calls', 'like-hashicorp', 'like-openraft', 'like-micro
 );
 
 slow.test(
-  'a commit of an older term fails Figure 8 in the core, and behind an adapter',
+  'Figure 8 catches committing an older term’s entry by counting replicas, in the built-in Raft and behind an adapter',
   async () => {
     const direct = (await plantBug(bug)).runTest(figure8);
     const behind = runTest(figure8, { raft: coreAdapter(await plantInCore(bug)) });
@@ -32,7 +32,7 @@ slow.test(
   },
 );
 
-test('and in a design with only the required calls', async () => {
+test('Figure 8 catches committing an older term’s entry in an adapter that has only the required calls', async () => {
   const create = await planted({
     design: 'required-calls+no-no-op',
     edit: ['leader.ts', ' || log.termAt(index) !== node.term', ''],

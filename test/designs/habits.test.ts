@@ -1,4 +1,4 @@
-// Habits of correct libraries raise no false alarm, and what an adapter may report for them hides no bug.
+// Unusual but correct behaviour of libraries raises no false alarm, and the fields that report it hide no bug.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -46,11 +46,14 @@ describe('a configuration that repeats the last one', () => {
     ['apply', ['members-on-apply']],
   ];
 
-  test.each(CONTRACTS)('is no change, on %s', (_, switches) => {
-    expect(endOf(`${TWICE}; calm`, [repeatsMembers], switches)).toBe('passed');
-  });
+  test.each(CONTRACTS)(
+    'does not count as a membership change, if configurations take effect on %s',
+    (_, switches) => {
+      expect(endOf(`${TWICE}; calm`, [repeatsMembers], switches)).toBe('passed');
+    },
+  );
 
-  test('may be a joint one', () => {
+  test('passes if it is a joint configuration', () => {
     const lines =
       'cluster of 3 with 2 learners; elect 0; client a; tick until all has applied a; hold append-response to 0; ' +
       'allow error timed-out, not-leader: reconfigure to {1 3 4}; tick until all.oldConfig is {0 1 2}; crash 0; elect 1; ' +
@@ -58,14 +61,17 @@ describe('a configuration that repeats the last one', () => {
     expect(endOf(lines, [repeatsMembers])).toBe('passed');
   });
 
-  test.each(CONTRACTS)('is told from a change, on %s', (_, switches) => {
-    const lines = TWICE.replace('of 3', 'of 2 with 1 learners');
-    const removesAndAdds = changing(({ write }) => {
-      for (const { index, members } of write?.entries ?? [])
-        members!.learners = index === 1 ? [] : [2];
-    });
-    expect(endOf(lines, [repeatsMembers, removesAndAdds], switches)).toMatch(/not committed$/);
-  });
+  test.each(CONTRACTS)(
+    'fails as a premature membership change if its learners differ, and configurations take effect on %s',
+    (_, switches) => {
+      const lines = TWICE.replace('of 3', 'of 2 with 1 learners');
+      const removesAndAdds = changing(({ write }) => {
+        for (const { index, members } of write?.entries ?? [])
+          members!.learners = index === 1 ? [] : [2];
+      });
+      expect(endOf(lines, [repeatsMembers, removesAndAdds], switches)).toMatch(/not committed$/);
+    },
+  );
 });
 
 test('a leader or follower may replace entries while its status is from before the blocked call', () => {
@@ -93,14 +99,14 @@ test('a leader or follower may replace entries while its status is from before t
   expect(endOf(withFollower, [holdsStatusBack], ['blocking'])).toBe('passed');
 });
 
-describe('a stored configuration', () => {
+describe('a configuration that a library stores outside its log', () => {
   const RESTART =
     'cluster of 4; elect 0; client a; tick until all has applied a; remove 3; tick until {0 1 2}.settledConfig is {0 1 2}; ' +
     'client b; tick until {0 1 2} has applied b; crash all; restart 0 1; eventually one leader; client c; eventually {0 1} has applied c';
   const endWith = (...habits: Habit[]): string =>
     endOf(RESTART, [storesMembers, ...habits], ['members-on-apply']);
 
-  test('counts before its entry is applied again', () => {
+  test('is in effect after a restart, before its entry is applied again', () => {
     expect(endWith()).toBe('passed');
     expect(endWith(changing((output) => delete output.storedMembers))).toMatch(/without the/);
   });
@@ -128,7 +134,7 @@ describe('a stored configuration', () => {
     expect(endAfter('cut 0 -> {2 3}')).toMatch(/uses the stored configuration/);
   });
 
-  test('must be a committed one', () => {
+  test('fails the run if it differs from the committed configuration', () => {
     const other = changing(({ storedMembers }) => storedMembers?.members.voters.pop());
     expect(endWith(other)).toMatchInlineSnapshot(
       `"n0 uses the stored configuration {0 1} of entry 3, which no node has applied there"`,
@@ -136,7 +142,7 @@ describe('a stored configuration', () => {
   });
 });
 
-test('a vote is not given as the reason for a rejected pre-vote', () => {
+test('the trace does not explain a rejected pre-vote by the node’s earlier vote', () => {
   const asksInOwnTerm = changing(({ messagesAfterWrite = [] }) => {
     for (const message of messagesAfterWrite) {
       if (message.kind === 'pre-vote-request') message.term -= 1;
@@ -155,7 +161,7 @@ test('a vote is not given as the reason for a rejected pre-vote', () => {
   expect(new Set(reasons)).toEqual(new Set(['unknown']));
 });
 
-describe('a disk thread', () => {
+describe('a library that writes on a background thread', () => {
   const WAITING =
     'cluster of 3; elect 0; tick until all follow 0; tick 3; disk 0 full; client 1 sends a to 0; tick 2; client 2 sends b to 0; tick 6';
   const SNAPSHOT =
@@ -164,17 +170,17 @@ describe('a disk thread', () => {
     'elect 0; client 1 writes x = 5 to 0; tick until {0 1}.stateMachine.x is 5; compact 0; disk 2 slow 3..3; heal; ' +
     'tick until event snapshot-installed on 2';
 
-  test('followers commit what the leader has only in memory', () => {
+  test('may let followers apply an entry that the leader has only in memory', () => {
     const lines = `${WAITING}; check {1 2} has applied b; crash 0; disk 0 works; restart 0; check 0 has not b`;
     expect(endOf(lines, [hasDiskThread], ['applies-during-write'])).toBe('passed');
   });
 
-  test('what is only in memory is not durable', () => {
+  test('fails if it acknowledges entries that it has only in memory', () => {
     const forgets = changing(({ write }) => delete write?.entries);
     expect(endOf(WAITING, [hasDiskThread, forgets])).toMatch(/are not on its disk$/);
   });
 
-  slow.test('a crash may come between a snapshot and the reset of the log', () => {
+  slow.test('may crash between storing a snapshot and resetting its log', () => {
     const starts: string[] = [];
     const watch: Habit = (inner, { snapshot, entries }) => {
       if (snapshot) starts.push(`${snapshot.term} ${entries.at(-1)?.term ?? 0}`);
@@ -187,14 +193,14 @@ describe('a disk thread', () => {
     expect(starts).toContain('2 1');
   });
 
-  test('the reset must remove the conflicting entries', () => {
+  test('fails if it keeps conflicting entries after installing a snapshot', () => {
     const keeps = changing(({ write }) => delete write?.truncate);
     expect(endOf(`${SNAPSHOT}; tick 20`, [hasDiskThread, keeps])).toMatch(
       /keeps the rest of its log/,
     );
   });
 
-  test('a snapshot may be stored and never loaded', () => {
+  test('may store a snapshot without loading it', () => {
     const lines =
       'cluster of 3; elect 0; tick until all follow 0; isolate 2; client 1 writes x = 5; tick until {0 1}.stateMachine.x is 5; ' +
       'compact 0; tick; heal; tick 5; check 2.stateMachine.x is not 5; crash 0; elect 1; eventually 2.stateMachine.x is 5; ' +
@@ -202,7 +208,7 @@ describe('a disk thread', () => {
     expect(endOf(lines, [onlyStoresSnapshotsOf(0)])).toBe('passed');
   });
 
-  test('the log may continue from an older snapshot, but only if that is stored too', () => {
+  test('may continue its log from an older snapshot, but only if it stores that snapshot too', () => {
     const lines =
       'cluster of 3; elect 0; tick until all follow 0; isolate 2; client a; tick until {0 1} has applied a; compact 1; ' +
       'client b; tick until {0 1} has applied b; compact 0; tick; heal; tick 5; crash 0; elect 1; eventually 2 has applied b';
@@ -217,7 +223,7 @@ describe('a disk thread', () => {
   });
 
   slow.test.each(Array.from({ length: sweep(sweep(40, 10), 2, 'long') }, (_, seed) => `${seed}`))(
-    'passes run %s',
+    'passes the random run with seed %s',
     (seed) => {
       const create = () => libraryWith([repeatsMembers, hasDiskThread]);
       expect(randomRun(create, seed).result.failure?.message).toBeUndefined();
@@ -232,7 +238,7 @@ describe('a disk thread', () => {
 });
 
 describe('a leader that lets a new node catch up first', () => {
-  test('reaches a wiped node, although it tells nodes of their removal', () => {
+  test('can add a wiped node again, in a design that tells nodes of their removal', () => {
     const lines =
       'cluster of 3; elect 0; tick until all follow 0; wipe 2; restart 2; add 2; tick until 0.settledConfig is {0 1}; eventually 2.settledConfig is {0 1 2}';
     expect(endOf(lines, [invitesFirst], ['tells-removed'])).toBe('passed');
@@ -244,10 +250,10 @@ describe('a leader that lets a new node catch up first', () => {
   });
 });
 
-describe('a shortest election timeout', () => {
+describe('an adapter’s declared minimum election timeout', () => {
   const hello: Partial<HelloAnswer> = { model: { electionTimeoutTicksMin: 8 } };
 
-  test('bounds the timeouts of random runs, by their latency', () => {
+  test('is the lower bound for election timeouts in random runs, in multiples of the network latency', () => {
     const { about } = adapterOf([], [], hello);
     const delaysOf = (text: string): number => {
       const latency = Number(/network\.latency to \d+\.\.(\d+)/.exec(text)?.[1] ?? 1);
@@ -274,7 +280,7 @@ describe('a shortest election timeout', () => {
   test.each([
     'cluster of 3 with electionTimeout 4..9',
     'cluster of 3; crash 1; set 1.electionTimeout to 7..9',
-  ])('is noted in `%s`', (lines) => {
+  ])('causes a note if a scenario sets a shorter timeout: `%s`', (lines) => {
     expect(run(lines, [], [], hello).notes.join()).toContain('shorter than 8 ticks');
   });
 });

@@ -33,26 +33,26 @@ describe.each<[string, RunOptions]>([
   ['a written test', {}],
   ['a plan', { plan: true }],
   ['a random run', { skipsLacks: true }],
-])('%s that cannot continue', (_, options) => {
+])('%s in which the adapter refuses a call that the run needs', (_, options) => {
   test.each([
     ['a statement', 'crash 1; restart 1; tick 9', 5],
     ['a statement within a tick', 'crash 1; client a; when 0 has applied a: restart 1; tick 9', 7],
     ['a search', 'explore 1 crash', 4],
-  ])('ends in %s', (_, lines, line) => {
+  ])('ends as skipped, with the reason and line, if that happens in %s', (_, lines, line) => {
     const { verdict, skipped, ticks } = run(`${LED}; ${lines}; no convergence`, options);
     expect([verdict, skipped]).toEqual(['skipped', { reason: REASON, line, tick: ticks }]);
   });
 
-  test('ends in the final check', () => {
+  test('ends as skipped if that happens in the final check', () => {
     expect(run(`${LED}; crash 1`, options).verdict).toBe('skipped');
   });
 
-  test('ends if only the copy in which a majority recovers alone cannot continue', () => {
+  test('ends as skipped if that happens only in the copied world of `recover alone`', () => {
     const { skipped } = run(`${LED}; crash 1; check {0 1} recover alone; no convergence`, options);
     expect(skipped).toMatchObject({ reason: REASON, line: 5 });
   });
 
-  test('ends if only the copy for the final reads cannot continue', () => {
+  test('ends as skipped if that happens only in the copied world of the final check’s reads', () => {
     const readIndex = (): never => {
       throw new Unsupported(REASON);
     };
@@ -64,7 +64,7 @@ describe.each<[string, RunOptions]>([
   });
 });
 
-test('a panic in a copy comes after the known violations of that copy', () => {
+test('a panic during `recover alone` lists the known bugs that preceded it in the copied world', () => {
   const compactsAndPanics: Habit = (inner) => {
     let hasCompacted = false;
     return (call) => {
@@ -83,7 +83,7 @@ test('a panic in a copy comes after the known violations of that copy', () => {
   });
 });
 
-test('a panic in a copy has the details of that copy', () => {
+test('a panic during `recover alone` takes its details from the copied world', () => {
   const panics: Habit = (inner) => (call) =>
     call.call === 'propose' ? { panic: 'no entries' } : inner(call);
   const detailsAfter = (nodes: string): readonly string[] => {
@@ -96,18 +96,18 @@ test('a panic in a copy has the details of that copy', () => {
   expect(detailsAfter('0 2')).not.toContain('after-a-restart');
 });
 
-test('a plan goes on past a statement that cannot run', () => {
+test('a recorded run skips an unsupported statement, lists it as not checked, and passes', () => {
   const { verdict, gaps = [] } = run(`plan; ${LED}; step down 0`);
   expect(verdict).toBe('passed');
   expect(gaps.map(({ code }) => code)).toContain('statements/needs-step-down');
 });
 
-test('a line that has failed before still fails the test', () => {
+test('an unmet expectation still fails a test that the adapter later cannot continue', () => {
   const lines = `${LED}; show state; > something else; crash 1; restart 1`;
   expect(run(`seed 1; ${lines}`).verdict).toBe('failed');
 });
 
-test('the answers until then are still checked', () => {
+test('the history is still checked for linearizability if the adapter cannot continue the run', () => {
   const readsAtOnce = changing((output, call) => {
     if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
   });
@@ -119,7 +119,7 @@ test('the answers until then are still checked', () => {
   expect(failure?.finding?.property).toBe('linearizability');
 });
 
-test('a failed assertion ends a run that does not check assertions', () => {
+test('with assertions turned off, a failed assertion ends the run as skipped', () => {
   const step = (): never => {
     throw new AssertionFailure('it is never called', 0);
   };
@@ -127,7 +127,7 @@ test('a failed assertion ends a run that does not check assertions', () => {
   expect(runCase(one, 'general').verdict).toBe('skipped');
 });
 
-test('the REPL takes no further statement, until `undo`', () => {
+test('after the adapter refuses a restart, the REPL accepts no statement until `undo`', () => {
   const session = new Session({ name: 'repl', raft: adapterWith(), isInteractive: true });
   const finish = (): void => {
     while (!session.advance(100)) continue;
@@ -140,7 +140,7 @@ test('the REPL takes no further statement, until `undo`', () => {
   expect(session.offer('tick').kind).toBe('taken');
 });
 
-test('a program that catches the failure cannot go on', () => {
+test('after the adapter refuses a restart, a cluster’s `tick` throws even if the program caught the first error', () => {
   const cluster = createCluster({ nodes: 3, adapter: adapterWith() });
   cluster.elect(0);
   cluster.crash(0);
@@ -148,7 +148,7 @@ test('a program that catches the failure cannot go on', () => {
   expect(() => cluster.tick()).toThrow(REASON);
 });
 
-test('nor can a program that drives a world by itself, or a copy of that', () => {
+test('after the adapter refuses a restart, a World and its copies throw instead of advancing', () => {
   const world = new World({ nodes: 3, seed: '1', raft: adapterWith().begin() });
   while (world.now < 50) world.tick();
   faults.crash(world, 0);
@@ -161,21 +161,27 @@ test('nor can a program that drives a world by itself, or a copy of that', () =>
   }
 });
 
-slow.test('shrinking goes on past smaller tests that cannot continue, and keeps none', () => {
-  let refusals = 0;
-  const counts = changing(({ refused }) => void (refusals += Number(refused === REASON)));
-  // The adapter refuses to restart a node with a term above 0, and n1 has never heard of one.
-  const lines =
-    'cluster of 3; isolate 1; elect 0; tick 5; crash 1; restart 1; heal; tick 5; check 1.term is 0';
-  const raft = adapterWith(counts);
-  const shrinker = new Shrinker(language, lines.replaceAll('; ', '\n'), { raft, budgetRuns: 200 });
-  while (!shrinker.advance(100)) continue;
-  expect(refusals).toBeGreaterThan(0);
-  expect([shrinker.obstacle, shrinker.isCut]).toEqual([undefined, false]);
-  expect(run(shrinker.best.text).verdict).toBe('failed');
-});
+slow.test(
+  'the shrinker discards candidates that the adapter cannot continue, and keeps shrinking',
+  () => {
+    let refusals = 0;
+    const counts = changing(({ refused }) => void (refusals += Number(refused === REASON)));
+    // The adapter refuses to restart a node with a term above 0, and n1 has never heard of one.
+    const lines =
+      'cluster of 3; isolate 1; elect 0; tick 5; crash 1; restart 1; heal; tick 5; check 1.term is 0';
+    const raft = adapterWith(counts);
+    const shrinker = new Shrinker(language, lines.replaceAll('; ', '\n'), {
+      raft,
+      budgetRuns: 200,
+    });
+    while (!shrinker.advance(100)) continue;
+    expect(refusals).toBeGreaterThan(0);
+    expect([shrinker.obstacle, shrinker.isCut]).toEqual([undefined, false]);
+    expect(run(shrinker.best.text).verdict).toBe('failed');
+  },
+);
 
-test('a series of seeds does not count such a run, and tries the other seeds', async () => {
+test('a sweep over seeds does not count a skipped run as passed, and tries the other seeds', async () => {
   const { seeds, result } = await sweep({ first: 1, last: 3 }, (seed) => {
     const result = run(seed === 2 ? `${LED}; crash 1` : LED, { seed: String(seed) });
     return Promise.resolve({ result } as TestOutcome);

@@ -24,7 +24,7 @@ tick until 2 has applied d
 tick 5
 client 2 reads x from 2`;
 
-/** A library that keeps its first snapshot back until a client reads, and then writes it so. */
+/** A library that delays its first snapshot until a client reads, and then stores it as `write` says. */
 function withOldSnapshot(
   write: (old: AdapterSnapshot) => NonNullable<AdapterOutput['write']>,
 ): Answerer {
@@ -43,12 +43,12 @@ function withOldSnapshot(
   };
 }
 
-test('a snapshot that is stored after a newer one has arrived leaves no gap', () => {
+test('a node may finish storing its own snapshot after it has installed a newer one', () => {
   const result = runText(() => withOldSnapshot((taken) => ({ taken })), `${OVERTAKEN}\ntick 3`);
   expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
 });
 
-test('a node that loads an old snapshot is accused of that, and of nothing else', () => {
+test('a node that loads an outdated snapshot violates `snapshot-behind-applied`, and no other rule', () => {
   const create = () => withOldSnapshot((snapshot) => ({ snapshot, keepsLog: true }));
   const text = `${OVERTAKEN}\ntick 1`;
   const { finding } = runText(create, text).failure!;
@@ -78,7 +78,10 @@ test.each([
     undefined,
   ],
   ['counts if none was lost', '', 'steps-down-with-quorum'],
-])('a response %s', (_, losses, rule) => {
-  const text = `cluster of 3\nno convergence\nelect 0\ntick 40\n${losses}\nclient 1 sends a to 0\ntick until 0.state is follower`;
-  expect(runText(stopsReading, text).failure?.finding?.rule).toBe(rule);
-});
+])(
+  'a leader with RPC timeouts may step down despite responses only after a loss: a response %s',
+  (_, losses, rule) => {
+    const text = `cluster of 3\nno convergence\nelect 0\ntick 40\n${losses}\nclient 1 sends a to 0\ntick until 0.state is follower`;
+    expect(runText(stopsReading, text).failure?.finding?.rule).toBe(rule);
+  },
+);

@@ -22,17 +22,17 @@ function run(edition: EditionName, lines: string): TestResult {
   return runTest(tests[0], { raft: withoutReadIndex(), edition });
 }
 
-test('a plain read takes an entry, and changes no key', () => {
+test('without ReadIndex, a read appends a log entry and leaves the value unchanged', () => {
   const lines = `crash all; restart all; elect 1; tick until all follow 1; mark 1; client 1 reads x expecting 5; client 2 reads x expecting 5; check 1.lastIndex > marked.lastIndex and 1.stateMachine.x is 5`;
   const { verdict, failure } = run('0.9', lines);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
 });
 
-test('an older edition skips it, and names the edition that does not', () => {
+test('without ReadIndex, edition 0.8 skips a test that reads, and suggests edition 0.9', () => {
   expect(run('0.8', 'client 1 reads x').skipped?.reason).toContain('`edition 0.9`');
 });
 
-test('`by index` still needs ReadIndex', () => {
+test('without ReadIndex, a test that reads `by index` is skipped', () => {
   expect(run('0.9', 'client 1 reads x by index').skipped?.reason).toBe(
     'it cannot serve ReadIndex reads (to declare it: `reads` in `can`)',
   );
@@ -50,7 +50,7 @@ test.each([
 });
 
 slow.test.each(['paper', 'like-hashicorp'])(
-  'random runs of %s read only from edition 0.9 on',
+  'without ReadIndex, random runs of the design %s include reads only from edition 0.9 on',
   (design) => {
     const text = 'cluster of 3\nrun random 200 ticks with reads, writes, crashes, snapshots';
     const hasRead = (edition: EditionName): boolean => {

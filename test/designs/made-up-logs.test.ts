@@ -26,7 +26,7 @@ function storingTermsOnce(fixed: Fixed): Answerer {
 const GIVEN =
   'cluster of 3 with logs [1 1 3 3] [1 1 2] [1]\nelect 0\neventually all has applied e4';
 
-test('given terms begin with an empty entry if the adapter declares that', () => {
+test('in a scenario’s initial logs, each term begins with a no-op if the adapter declares `fixed.noOp`', () => {
   const result = runText(
     () => storingTermsOnce({ noOp: true }),
     `${GIVEN}\ncheck 0 has not applied e3`,
@@ -34,12 +34,12 @@ test('given terms begin with an empty entry if the adapter declares that', () =>
   expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
 });
 
-test('all other libraries get a command in each entry', () => {
+test('in a scenario’s initial logs, every entry is a command by default', () => {
   const result = runText(() => createDesign('paper'), `${GIVEN}\ncheck 0 has applied e3`);
   expect([result.verdict, result.failure?.message]).toEqual(['passed', undefined]);
 });
 
-test('`check-adapter` says what to declare', () => {
+test('`check-adapter` suggests `fixed.noOp` for a library that stores terms only in no-op entries', () => {
   const held = (fixed: Fixed) =>
     [
       ...checkConformance(

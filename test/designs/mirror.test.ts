@@ -1,4 +1,4 @@
-// What the mirror and the host make up for in a library hides none of its bugs.
+// The host, and the simulator's mirror of a library's state, fill in what the library leaves out. That must hide no bug.
 
 import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '../checks/case.ts';
@@ -14,10 +14,10 @@ async function endOf(trial: Trial): Promise<string> {
   return [...new Set((await runTrial(trial)).map(outcomeOf))].join();
 }
 
-slow.describe('a wiped seed node', () => {
+slow.describe('a bootstrap node whose disk was wiped', () => {
   const edits = [bootstraps(0)];
 
-  test('must join the old cluster', async () => {
+  test('must join the existing cluster, and fails if it bootstraps a new one', async () => {
     const lines =
       'cluster of 3; elect 1; client 1 writes x = 1; tick until client 1 is answered; wipe 0; restart 0; add 0; tick 60; ' +
       'client 2 reads x from 0 expecting 1';
@@ -26,7 +26,7 @@ slow.describe('a wiped seed node', () => {
   });
 
   test.each(['first-entry', 'first-entry+sole-voter'])(
-    'must not found its first cluster again, with %s',
+    'fails if it bootstraps its original one-node cluster again, in the design %s',
     async (design) => {
       const lines =
         'cluster of 1; tick 40; add 1; tick 20; add 2; tick 20; wipe 0; tick until one leader; tick 5; ' +
@@ -50,7 +50,7 @@ describe('a snapshot', () => {
     'fail on convention; no convergence; cluster of 3; elect 0; client a b; tick 20; compact 2; tick';
   const endWith = (habit: Habit) => endOf({ library: () => libraryWith([habit]), lines });
 
-  test('hides no commit index that falls below it', async () => {
+  test('does not hide that the commit index falls below the snapshot’s index', async () => {
     const forgetsCommit = changing((output, { call }) => {
       if (call === 'compact')
         output.status = { role: 'follower', term: 1, vote: 0, leader: 0, commit: 0 };
@@ -68,13 +68,16 @@ describe('a snapshot', () => {
   });
 });
 
-slow.test('a key that the check has no model of hides no stale read of another key', async () => {
-  const readsAtOnce = changing((output, call) => {
-    if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
-  });
-  const lines =
-    'fail on outcome; no convergence; cluster of 3 with checkQuorum off; elect 0; client 3 writes y = 1; client 3 appends 2 to y; tick 20; ' +
-    'cut 0 <-> {1 2}; tick 5 timeouts; client 1 writes x = 1 to 1; tick until client 1 is answered; client 2 reads x from 0; tick 5';
-  expect(await endOf({ library: () => libraryWith([]), lines })).toBe('passed');
-  expect(await endOf({ library: () => libraryWith([readsAtOnce]), lines })).toBe('stale-read');
-});
+slow.test(
+  'a stale read of one key is found even if another key’s history cannot be checked',
+  async () => {
+    const readsAtOnce = changing((output, call) => {
+      if (call.call === 'read') output.reads = [{ request: call.request, index: 1 }];
+    });
+    const lines =
+      'fail on outcome; no convergence; cluster of 3 with checkQuorum off; elect 0; client 3 writes y = 1; client 3 appends 2 to y; tick 20; ' +
+      'cut 0 <-> {1 2}; tick 5 timeouts; client 1 writes x = 1 to 1; tick until client 1 is answered; client 2 reads x from 0; tick 5';
+    expect(await endOf({ library: () => libraryWith([]), lines })).toBe('passed');
+    expect(await endOf({ library: () => libraryWith([readsAtOnce]), lines })).toBe('stale-read');
+  },
+);

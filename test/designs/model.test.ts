@@ -45,43 +45,52 @@ test.each([
   'shuffle; client 1 sends a; client 2 sends b; client 3 sends c; tick 6',
   'hold from 0 to 1; tick 4; release; tick 3',
   'pause 1; tick 4; resume 1; tick 3',
-])('a link that does not reorder keeps its order, and loses nothing: %s', (lines) => {
-  expect(countOutOfTurn(run(`${LED}; ${lines}`, {}).trace)).toBeGreaterThan(0);
-  const { verdict, trace = [], notes } = run(`${LED}; ${lines}`, TCP);
-  expect([verdict, countOutOfTurn(trace), notes]).toEqual(['passed', 0, []]);
-  expect(trace.filter(({ kind }) => kind === 'lose')).toEqual([]);
-});
+])(
+  'if the fault model excludes reordering, messages arrive in order and none is lost: %s',
+  (lines) => {
+    expect(countOutOfTurn(run(`${LED}; ${lines}`, {}).trace)).toBeGreaterThan(0);
+    const { verdict, trace = [], notes } = run(`${LED}; ${lines}`, TCP);
+    expect([verdict, countOutOfTurn(trace), notes]).toEqual(['passed', 0, []]);
+    expect(trace.filter(({ kind }) => kind === 'lose')).toEqual([]);
+  },
+);
 
 test.each([
   ['duplicate 100%; tick 8', 'duplication'],
   ['reorder 50%; client a b; tick 20', 'reordering'],
   ['delay append-request with entries by 9; client a; tick 14', 'reordering'],
   ['hold append-request with entries; client a; tick 8; release; tick 2', 'reordering'],
-])('a test can name a fault outside the model, but the suite skips it: %s', (lines, fault) => {
-  const named = run(`${LED}; ${lines}`, TCP);
-  expect(countOutOfTurn(named.trace)).toBeGreaterThan(0);
-  expect(named.notes.join()).toContain('outside the library’s model');
-  const { verdict, gaps = [] } = run(`${LED}; ${lines}`, TCP, { staysInModel: true });
-  expect([verdict, gaps.at(-1)?.code]).toEqual(['skipped', `test/model-${fault}`]);
-});
+])(
+  'a fault outside the fault model runs with a note in a user’s test, but skips a test of the suite: %s',
+  (lines, fault) => {
+    const named = run(`${LED}; ${lines}`, TCP);
+    expect(countOutOfTurn(named.trace)).toBeGreaterThan(0);
+    expect(named.notes.join()).toContain('outside the library’s model');
+    const { verdict, gaps = [] } = run(`${LED}; ${lines}`, TCP, { staysInModel: true });
+    expect([verdict, gaps.at(-1)?.code]).toEqual(['skipped', `test/model-${fault}`]);
+  },
+);
 
 test.each([
   ['cluster of 2', 'skipped'],
   ['cluster of 3; crash 0; set 0.prevote to off', 'skipped'],
   ['cluster of 3; crash all; set all.prevote to off', 'passed'],
-])('in the suite, `%s` is %s', (lines, verdict) => {
-  const model = { ...TCP, clusterSizes: [3] };
-  expect(run(`no convergence; ${lines}`, model, { staysInModel: true }).verdict).toBe(verdict);
-});
+])(
+  'if the fault model allows only three nodes with equal options, the suite’s test `%s` is %s',
+  (lines, verdict) => {
+    const model = { ...TCP, clusterSizes: [3] };
+    expect(run(`no convergence; ${lines}`, model, { staysInModel: true }).verdict).toBe(verdict);
+  },
+);
 
-test('the suite does not skip a test for messages that only the final recovery releases', () => {
+test('the suite does not count held messages as reordering if only the final check releases them', () => {
   const lines =
     'cluster of 3; campaign 0; settle; hold append-request with entries; client a; tick 8';
   const { verdict, trace } = run(lines, TCP, { staysInModel: true });
   expect([verdict, countOutOfTurn(trace)]).toEqual(['passed', 0]);
 });
 
-slow.test('a test is not shrunk out of the model', () => {
+slow.test('the shrinker keeps to the cluster sizes that the fault model allows', () => {
   const sizeAfter = (model: FaultModel) => {
     const text = 'cluster of 3\ncheck 0.term is 9\n';
     const shrinker = new Shrinker(language, text, { raft: libraryWith(model), budgetRuns: 15 });
@@ -91,7 +100,7 @@ slow.test('a test is not shrunk out of the model', () => {
   expect([sizeAfter({}), sizeAfter({ clusterSizes: [2, 3] })]).toEqual(['1', '2']);
 });
 
-test('random clusters have a listed size and equal options', () => {
+test('random runs use only the fault model’s cluster sizes, and no per-node options if it excludes them', () => {
   const { about } = libraryWith({ ...TCP, clusterSizes: [5, 9] });
   const texts = Array.from({ length: 100 }, (_, seed) =>
     specText({ seed: `${seed}`, profile: 'everything', overrides: {}, edition: '0.7' }, about),
@@ -102,20 +111,23 @@ test('random clusters have a listed size and equal options', () => {
   expect(texts).not.toMatch(/^set \d/m);
 });
 
-slow.test('random runs stay within the model, say so, and replay', () => {
-  const raft = libraryWith(TCP);
-  for (let seed = 1; seed <= sweep(60, 2); seed++) {
-    const overrides = { ticks: 60, nodes: 3 };
-    const spec = { seed: `${seed}`, profile: 'network', overrides, edition: '0.7' } as const;
-    const random = new RandomRun(spec, { raft, trace: true });
-    while (!random.advance(1000));
-    const { verdict, trace, notes, gaps = [], hash } = random.result();
-    expect([seed, verdict, countOutOfTurn(trace)]).toEqual([seed, 'passed', 0]);
-    expect(notes.join()).not.toContain('model');
-    expect(gaps.map(({ code }) => code)).toContain('faults/outside-model');
-    expect(runTest(parseFile('plan.raft', random.planText()).tests[0], { raft }).hash).toBe(hash);
-  }
-});
+slow.test(
+  'random runs keep to the fault model, list the excluded faults as not checked, and replay with the same hash',
+  () => {
+    const raft = libraryWith(TCP);
+    for (let seed = 1; seed <= sweep(60, 2); seed++) {
+      const overrides = { ticks: 60, nodes: 3 };
+      const spec = { seed: `${seed}`, profile: 'network', overrides, edition: '0.7' } as const;
+      const random = new RandomRun(spec, { raft, trace: true });
+      while (!random.advance(1000));
+      const { verdict, trace, notes, gaps = [], hash } = random.result();
+      expect([seed, verdict, countOutOfTurn(trace)]).toEqual([seed, 'passed', 0]);
+      expect(notes.join()).not.toContain('model');
+      expect(gaps.map(({ code }) => code)).toContain('faults/outside-model');
+      expect(runTest(parseFile('plan.raft', random.planText()).tests[0], { raft }).hash).toBe(hash);
+    }
+  },
+);
 
 test.each([
   ['disk 1 slow 5', 'disk-faults'],
@@ -131,7 +143,7 @@ test.each([
 });
 
 slow.test(
-  'with only network faults left, random runs name no others, and end without a write',
+  'if the fault model allows only network faults, random runs inject no others, and send no client command',
   () => {
     const raft = libraryWith({ excludes: ['disk-faults', 'timing-faults', 'crashes', 'clients'] });
     for (let seed = 0; seed < 4; seed += 1) {

@@ -1,4 +1,4 @@
-// A test that takes a design for granted is skipped on the others. One that is written for them runs.
+// A test that assumes one design is skipped on the others. A test that allows for them runs.
 
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
@@ -11,7 +11,7 @@ test.each([
   ['first-entry', NO_OP],
   ['mapped-terms', 'check 0.term is 1'],
   ['mapped-terms', 'eventually all.log is [1]'],
-])('%s skips `%s`', (design, line) => {
+])('the design %s skips a test with `%s`, which assumes the paper’s design', (design, line) => {
   const { skipped } = resultOf(design, line);
   expect(skipped?.line).toBe(3);
   expect(skipped?.reason).toMatchSnapshot();
@@ -23,7 +23,7 @@ test.each([
   ['no-no-op', 'check not 0.commitIndex is 1'],
   ['first-entry', 'tick until all.commitIndex is 2 and all.term is 2'],
   ['mapped-terms', 'check 0.term is 1000 and 0.term >= 1'],
-])('%s runs `%s`', (design, lines) => {
+])('the design %s passes a test with `%s`, which fits that design', (design, lines) => {
   expect(resultOf(design, lines).verdict).toBe('passed');
 });
 

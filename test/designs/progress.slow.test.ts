@@ -19,7 +19,7 @@ const onHeartbeat = (code: string): Edit => before('replication.ts', 'leader.hea
 const NO_OP = "node.appendNew({ kind: 'no-op' });";
 
 describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
-  'in edition %s',
+  'the final check in edition %s',
   (edition) => {
     async function outcome(design: string, lines: string, ...edits: Edit[]): Promise<string> {
       const options = { edition, failOn: 'act' } as const;
@@ -28,13 +28,13 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
     }
 
     test.each([132, 250])(
-      'a leader may step back and forward through %i entries',
+      'waits for a leader that repairs a follower’s log of %i entries one by one',
       async (count) => {
         expect(await outcome('one-by-one', behindBy(count))).toBe('passed');
       },
     );
 
-    test('it may take a heartbeat for each step, while nothing can be committed', async () => {
+    test('waits for a log repair of one entry per heartbeat, even while nothing can commit', async () => {
       const lines = `${behindBy(200)}; check {1 2} recover alone`;
       expect(await outcome('one-by-one', lines, SENDS_ON_HEARTBEATS)).toBe('passed');
     });
@@ -42,12 +42,12 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
     test.each([
       ['stops', 'peer.next = Math.max(peer.next, 20);'],
       ['goes in circles', 'if (peer.next < 20) peer.next = 200;'],
-    ])('a probe that %s is a stall', async (_, code) => {
+    ])('reports a stall if the leader’s backtracking of nextIndex %s', async (_, code) => {
       const bug = before('replication.ts', 'peer.sent = 0;', code);
       expect(await outcome('one-by-one', behindBy(250), bug)).toBe('member-behind');
     });
 
-    test('endless elections serve no waiting client', async () => {
+    test('reports a waiting client if every leader steps down on its command', async () => {
       const code =
         "if (request.data.includes('later')) return node.now < 60 ? 'busy' : node.become({ kind: 'follower' });";
       const bug = before('requests.ts', 'node.appendNew({ data', code);
@@ -56,7 +56,7 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
       );
     });
 
-    test('endless no-ops are no load that explains a lagging member', async () => {
+    test('does not count endless no-ops as progress while the leader rejects all writes', async () => {
       const edits = [
         onHeartbeat(`if (node.now % 8 === 0) ${NO_OP}`),
         before('requests.ts', 'node.appendNew({ data', "if (node.now > 0) return 'busy';"),
@@ -70,7 +70,7 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
       expect(outcomeOf(result)).toBe('no-write');
     });
 
-    test('a candidate that does not wait for its timeout has no slow disk', async () => {
+    test('does not blame the slow disk if candidates restart their elections before the timeout', async () => {
       const bug: Edit = [
         'inputs.ts',
         '>= node.electionTimeout)',
@@ -81,7 +81,7 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
       ).toBe('no-leader');
     });
 
-    test('neither has a leader that floods its disk with no-ops', async () => {
+    test('does not blame the slow disk if the leader floods it with no-ops', async () => {
       const lines = 'cluster of 2; elect 0; tick 10; set disk.latency to 3; tick 100';
       const limit = before(
         'requests.ts',
@@ -93,7 +93,7 @@ describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
   },
 );
 
-test('a read that waits in the log excuses no leader that stops committing', async () => {
+test('a leader that stops committing fails, even while a read waits behind a backlog in its log', async () => {
   const [result] = await runTrial(readBehindBacklog(commitsUnless('node.commit > 40')), [false]);
   expect(outcomeOf(result)).toBe('quorum-is-ready');
 });

@@ -34,7 +34,7 @@ function expectToPass(create: () => Answerer, names: readonly string[]): void {
   expect(outcomes).toEqual(names.map(() => 'passed'));
 }
 
-/** The design with nothing to offer but these calls. */
+/** The design with only these capabilities, and no options. */
 function offering(create: () => Answerer, can: HelloAnswer['can']): () => Answerer {
   return () => {
     const answer = create();
@@ -47,22 +47,28 @@ const ALL = [...Object.values(REQUIRED), DEADLOCK];
 const CHANGING = DESIGNS.filter((design) => design !== 'required-calls');
 const MANY = sampleOf(CHANGING, Math.ceil(CHANGING.length / 4));
 
-test.each(sweep(MANY, ['like-microraft'], 'long'))('they pass on %s', (design) => {
-  expectToPass(() => createDesign(design), ALL);
-});
+test.each(sweep(MANY, ['like-microraft'], 'long'))(
+  'the required reconfiguration scenarios pass on the design %s',
+  (design) => {
+    expectToPass(() => createDesign(design), ALL);
+  },
+);
 
 test.each([
   ['never-joint', ['changes']],
   ['always-joint', ['changes', 'joint-consensus']],
-] as const)('they pass on %s without learners, campaigns, timers or options', (design, can) => {
-  const plain = `${design}+blocking+never-pre-vote+never-check-quorum`;
-  expectToPass(
-    offering(() => createDesign(plain), [...can]),
-    ALL,
-  );
-});
+] as const)(
+  'the required reconfiguration scenarios pass on the design %s without learners, campaigns, timers or options',
+  (design, can) => {
+    const plain = `${design}+blocking+never-pre-vote+never-check-quorum`;
+    expectToPass(
+      offering(() => createDesign(plain), [...can]),
+      ALL,
+    );
+  },
+);
 
-test('they pass where a leader rejects its own removal', async () => {
+test('the required reconfiguration scenarios pass if a leader rejects its own removal', async () => {
   const check = "if (target.voters.length === 0) return 'no voter would be left';";
   const stricter = "if (!isVoter(target, node.id)) return 'a leader stays';";
   expectToPass(await edited('paper', [['requests.ts', check, stricter]]), Object.values(REQUIRED));
@@ -85,7 +91,7 @@ test('a node that campaigns before it is added fails', async () => {
 });
 
 test.each(['always-joint', 'never-joint'])(
-  'with %s, a node that does not campaign outside its newest configuration fails',
+  'with the design %s, the suite finds the deadlock if a node does not campaign while its removal is uncommitted',
   async (design) => {
     const create = await edited(design, [
       ['election.ts', 'return index > commit &&', 'return false &&'],

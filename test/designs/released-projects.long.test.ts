@@ -15,7 +15,7 @@ const SAMPLE = [
 const ALL = [...SAMPLE, { release: '0.9.0', batch: 1 }, { release: '1.0.0', batch: 8 }];
 
 test.each(sweep(ALL, SAMPLE))(
-  'a project of $release with batches of $batch passes the present suite',
+  'a project that `init` of $release wrote, with batches of $batch, passes the current suite',
   async ({ release, batch }) => {
     const create = await slowTemplate(
       `fixtures/released/${release}/adapter`,

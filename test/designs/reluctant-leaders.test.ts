@@ -1,4 +1,4 @@
-// Leaders that ask for less, or offer less, than the one that ships.
+// Correct leaders that need smaller quorums, or reject more requests, than those of the built-in Raft.
 
 import { expect, test } from 'vitest';
 import { createDesign } from '../../tools/designs/designs.ts';
@@ -11,11 +11,14 @@ import { runText } from './run-text.ts';
 test.each([
   ['half of the voters', '0 1 | 2 3', 'is leader'],
   ['fewer', '0 | 1 2 3', 'is not leader'],
-])('where half of the voters commit, a leader that reaches %s', (_, groups, state) => {
-  const text = `cluster of 4\nelect 0\ntick 20\npartition ${groups}\ntick 60\ncheck 0.state ${state}`;
-  const { verdict, failure } = runText(() => createDesign('half-commits'), text);
-  expect([verdict, failure?.message]).toEqual(['passed', undefined]);
-});
+])(
+  'if half of the voters are a commit quorum, a leader steps down only below half: it reaches %s',
+  (_, groups, state) => {
+    const text = `cluster of 4\nelect 0\ntick 20\npartition ${groups}\ntick 60\ncheck 0.state ${state}`;
+    const { verdict, failure } = runText(() => createDesign('half-commits'), text);
+    expect([verdict, failure?.message]).toEqual(['passed', undefined]);
+  },
+);
 
 /** Refuses reads until it has taken a command. */
 function readsLate(): Answerer {
@@ -27,7 +30,7 @@ function readsLate(): Answerer {
   };
 }
 
-test('a client waits before it asks a leader again that refuses its read', () => {
+test('a client backs off before it retries a read that the leader rejected', () => {
   const text = `cluster of 3\nelect 0\nclient 1 reads x from 0\nsettle\nclient a\ntick 30`;
   const { verdict, failure } = runText(readsLate, text);
   expect([verdict, failure?.message]).toEqual(['passed', undefined]);
@@ -51,7 +54,7 @@ slow.test(
   },
 );
 
-test('a target that is ordered to campaign before it has the log may decline', async () => {
+test('the target of a leadership transfer may ignore a TimeoutNow that was sent before it had caught up', async () => {
   const hasty = await planted({
     design: 'blocking',
     edit: ['leader.ts', 'if (peers.get(transfer.to)?.match !== node.log.last.index) return;', ''],

@@ -8,7 +8,7 @@ import { sweep } from '../setup/sweep.ts';
 const DESIGNS = ['no-no-op', 'required-calls', 'like-hashicorp', 'like-openraft', 'like-microraft'];
 const all = suiteTests();
 
-test.each(DESIGNS)('%s', (design) => {
+test.each(DESIGNS)('the bundled suite raises no false alarm on the design %s', (design) => {
   const share = all.filter((_, at) => DESIGNS[at % DESIGNS.length] === design);
   const tests = sweep(all, share);
   const results = runSuite(() => createDesign(design), tests);

@@ -47,7 +47,7 @@ test.each<[string, string, Edit, string]>([
     ['node.ts', "if (hasChanged || role.kind !== 'follower') this", 'this'],
     'rejection-restarts-timer',
   ],
-])('%s', async (_, file, edit, rule) => {
+])('the suite finds the bug that %s, and passes without it', async (_, file, edit, rule) => {
   expect(findings(await edited('hobby', [edit]), file)).toContain(rule);
   expect(findings(() => createDesign('hobby'), file)).toEqual([]);
 });
@@ -70,7 +70,7 @@ function waitsByIndex(comparesEntries: boolean): Habit {
   };
 }
 
-test('a node that leads again confirms a replaced write', () => {
+test('the suite catches a re-elected leader that confirms a write whose entry was replaced', () => {
   const file = 'clients/leads-again';
   expect(findings(server(waitsByIndex(false), REPORTS), file)).toEqual([
     'uncommitted-write-confirmed',

@@ -11,13 +11,16 @@ test.each([
   ['one-by-one', 'remove-then-re-add'],
   ['lockstep', 'figure-8-with-a-backlog'],
   ['lockstep', 'append-of-an-old-leader'],
-])('%s passes %s if it sends entries only with heartbeats', async (design, name) => {
-  const create = await edited(design, [SENDS_ON_HEARTBEATS]);
-  const [result] = runSuite(create, suiteTests(new RegExp(`/${name}.raft`)), '3');
-  expect(failureLine(result) ?? result.verdict).toBe('passed');
-});
+])(
+  'the design %s passes the scenario %s even if it sends entries only with heartbeats',
+  async (design, name) => {
+    const create = await edited(design, [SENDS_ON_HEARTBEATS]);
+    const [result] = runSuite(create, suiteTests(new RegExp(`/${name}.raft`)), '3');
+    expect(failureLine(result) ?? result.verdict).toBe('passed');
+  },
+);
 
-test('the parts that a crash keeps are an aim in the suite, and only there', () => {
+test('a torn write that cannot be set up fails a user’s test, but is only listed as not checked in the suite', () => {
   const [own] = suiteTests(/two-changes-in-a-torn-write/);
   const [ofUser, ofSuite] = runSuite(() => createDesign('one-by-one'), [own, inSuite(own)]);
   expect(ofUser.verdict).toBe('failed');

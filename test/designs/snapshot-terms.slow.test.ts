@@ -33,7 +33,7 @@ test.each([
     edits: [['&& bringsTerm(', "&& message.kind !== 'snapshot-response' && bringsTerm("]],
     name: 'a snapshot of an earlier term',
   },
-])('the suite fails by an act if $mistake', async ({ edits, name }) => {
+])('a scenario of the suite fails with `--fail-on act` if $mistake', async ({ edits, name }) => {
   const create = await edited(
     'hobby',
     edits.map(([find, replacement]) => ['inputs.ts', find, replacement]),

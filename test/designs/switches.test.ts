@@ -91,18 +91,24 @@ const LACKS: Readonly<Record<string, string>> = {
   'no-timers': 'set 1.leaderTimeout to 0',
 };
 
-slow.test.each(Object.entries(SIGNS))('%s shows its behaviour', (design, [text, isSign]) => {
-  expect(stepsOf(design, text).some(isSign)).toBe(true);
-  expect(stepsOf('paper', text).some(isSign)).toBe(false);
-});
+slow.test.each(Object.entries(SIGNS))(
+  'the design switch %s causes behaviour that the paper’s design does not show',
+  (design, [text, isSign]) => {
+    expect(stepsOf(design, text).some(isSign)).toBe(true);
+    expect(stepsOf('paper', text).some(isSign)).toBe(false);
+  },
+);
 
-test.each(Object.entries(LACKS))('%s cannot do what the paper does', (design, line) => {
-  const verdictOf = (name: string) =>
-    runText(() => createDesign(name), `${LEADER}\n${line}`).verdict;
-  expect([verdictOf(design), verdictOf('paper')]).toEqual(['skipped', 'passed']);
-});
+test.each(Object.entries(LACKS))(
+  'the design %s skips a statement that the paper’s design runs',
+  (design, line) => {
+    const verdictOf = (name: string) =>
+      runText(() => createDesign(name), `${LEADER}\n${line}`).verdict;
+    expect([verdictOf(design), verdictOf('paper')]).toEqual(['skipped', 'passed']);
+  },
+);
 
-test('every other switch is declared', () => {
+test('every design switch without a test in this file changes what the adapter declares in `hello`', () => {
   const declaredBy = (design: string) => {
     const { contract, fixed } = createDesign(design)({ call: 'hello', protocol: 2 }) as HelloAnswer;
     return { contract, fixed };

@@ -1,4 +1,4 @@
-// A search that abandons lines claims no complete scope.
+// A search that abandons a step because it never settles must not claim to have covered its scope.
 
 import { expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
@@ -22,11 +22,14 @@ function polling(from: 'start' | 'campaign'): Adapter {
   return new Adapter(() => connectionTo(create));
 }
 
-it.each(['start', 'campaign'] as const)('nodes that poll from their %s on', (from) => {
-  const text = 'cluster of 2; no convergence; explore 1 campaign';
-  const { search, result } = explored(text, { raft: polling(from) });
-  expect([search.status, search.isComplete]).toEqual(['exhausted', false]);
-  expect(search.abandoned).toBeGreaterThan(0);
-  expect(result.gaps?.map(({ code }) => code)).toContain('explore/abandoned');
-  expect(result.notes.join()).toMatchSnapshot();
-});
+it.each(['start', 'campaign'] as const)(
+  'a search reports itself as incomplete if nodes exchange messages endlessly after `%s`',
+  (from) => {
+    const text = 'cluster of 2; no convergence; explore 1 campaign';
+    const { search, result } = explored(text, { raft: polling(from) });
+    expect([search.status, search.isComplete]).toEqual(['exhausted', false]);
+    expect(search.abandoned).toBeGreaterThan(0);
+    expect(result.gaps?.map(({ code }) => code)).toContain('explore/abandoned');
+    expect(result.notes.join()).toMatchSnapshot();
+  },
+);

@@ -25,7 +25,7 @@ describe('a search', () => {
     [`${PLAIN}; explore 1 crash, partitions`, 5],
     // Every node has one link cut. Two that are down are neighbours in the ring, or not.
     ['cluster of 4; cut 0 -> 1; cut 1 -> 2; cut 2 -> 3; cut 3 -> 0; explore 2 crashes', 4],
-  ])('counts the states of %s', (text, states) => {
+  ])('counts symmetric states only once: %s', (text, states) => {
     expect(explored(text).search.states).toBe(states);
   });
 
@@ -40,27 +40,30 @@ describe('a search', () => {
       1,
       'long',
     ),
-  )('counts the same over the core and over whole worlds: %s', (text) => {
+  )('finds as many states over the built-in Raft alone as over whole worlds: %s', (text) => {
     const [core, worlds] = bothWays(text);
     expect(worlds.over).toBe('whole worlds');
     expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted', abandoned: 0 });
   });
 
-  full.it('counts the same in both ways if partitions cover the node that joins', () => {
-    const [core, worlds] = bothWays(
-      'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
-    );
-    expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted' });
-  });
+  full.it(
+    'finds as many states over the built-in Raft alone as over whole worlds if partitions include a joining node',
+    () => {
+      const [core, worlds] = bothWays(
+        'edition 0.9; cluster of 2; campaign 0; settle; isolate 1; explore 1 change, 2 partitions',
+      );
+      expect(core).toEqual({ ...worlds, over: 'the core', status: 'exhausted' });
+    },
+  );
 
-  long.it('counts the same if it has to forget its calls', () => {
+  long.it('finds the same number of states if a memory limit evicts its cache of calls', () => {
     const text = `${PLAIN}; explore 2 terms, partitions`;
     expect(explored(text, { explore: { megabytes: 1 } }).search.states).toBe(
       explored(text).search.states,
     );
   });
 
-  slow.it('leaves the test as it was if nothing breaks', () => {
+  slow.it('does not change the hash of the surrounding test if it finds no violation', () => {
     const around = (line: string) =>
       explored(`cluster of 3; tick 20; client foo; ${line}; tick 9`).result;
     const { hash, notes } = around('explore 1 campaign, 1 crash');
@@ -70,7 +73,7 @@ describe('a search', () => {
     );
   });
 
-  long.it('finds the bug of Figure 8 in 6 lines, and not in 5', async () => {
+  long.it('finds the bug of Figure 8 at a depth of 6 statements, but not of 5', async () => {
     const engine = await plantBug(loadBug('fixtures/bugs/commit-old-term-by-count'));
     const text = `${PLAIN}, noOp off; explore 4 terms, 2 commands, partitions, 0 interruptions`;
     const { search, result, plan } = explored(text, {}, engine);
@@ -79,16 +82,19 @@ describe('a search', () => {
     expect(explored(`${text}, 5 lines`, {}, engine).search.status).toBe('exhausted');
   });
 
-  slow.it('lets a partition strike while a line settles', () => {
-    const text = `${PLAIN}; never 0.commitIndex is 1 and 1.votedFor is 0 and 1.lastIndex is 0; explore 1 term, 1 partition`;
-    expect(explored(text).search.finding).toEqual([
-      'campaign 0',
-      'deliver next 2',
-      'partition 0 2 | 1',
-      'settle',
-    ]);
-    expect(explored(`${text}, 0 interruptions`).search.status).toBe('exhausted');
-  });
+  slow.it(
+    'can inject a partition between two message deliveries, unless interruptions are 0',
+    () => {
+      const text = `${PLAIN}; never 0.commitIndex is 1 and 1.votedFor is 0 and 1.lastIndex is 0; explore 1 term, 1 partition`;
+      expect(explored(text).search.finding).toEqual([
+        'campaign 0',
+        'deliver next 2',
+        'partition 0 2 | 1',
+        'settle',
+      ]);
+      expect(explored(`${text}, 0 interruptions`).search.status).toBe('exhausted');
+    },
+  );
 
   it.each([
     'cluster of 3; explore 1 term',
@@ -96,7 +102,7 @@ describe('a search', () => {
     `${PLAIN}, maxLeaderTicks 30; explore 1 term`,
     'cluster of 9; explore 1 crash',
     `${PLAIN}; when one leader: crash 0; explore 1 term`,
-  ])('refuses %s', (text) => {
+  ])('does not start, and says why, for the unsupported scenario %s', (text) => {
     const { search, result } = explored(text);
     expect(search).toBeUndefined();
     expect(result.failure?.message).toMatchSnapshot();
@@ -111,7 +117,7 @@ describe('a search', () => {
     'lose 5%',
     'hold vote-request',
     'set network.latency to 1..3',
-  ])('refuses to follow `%s`, and names a line that helps', (fault) => {
+  ])('does not start after `%s`, and suggests a statement that lets it run', (fault) => {
     const { failure } = explored(`${PLAIN}; ${fault}; explore 1 term`).result;
     const [, repair] = /write `(.*?)` before/.exec(failure?.why.join() ?? '') ?? [];
     expect(explored(`${PLAIN}; ${fault}; ${repair}; explore 1 term`).search.status).toBe(
@@ -119,7 +125,7 @@ describe('a search', () => {
     );
   });
 
-  slow.it('works behind an adapter, which does not keep the nodes of every state', () => {
+  slow.it('works behind an adapter, and frees the adapter’s nodes of visited states', () => {
     const raft = new Adapter(() => connectionTo(createAdapter));
     expect(explored(TWO_LEADERS, { raft }).search).toMatchObject({ status: 'found', depth: 3 });
     const { search, result } = explored(`${PLAIN}; explore 1 term, 1 command, 1 crash`, { raft });
@@ -127,14 +133,14 @@ describe('a search', () => {
     expect(raft.nodes.size).toBeLessThan(10);
   });
 
-  it('lets heartbeats end a transfer', () => {
+  it('ticks the leader until a stuck leadership transfer ends, so that a command can commit', () => {
     const before = `${PLAIN}; campaign 0; tick 8; isolate 2; transfer leadership to 2`;
     expect(explored(`${before}; never 0.commitIndex > 1; explore 1 command`).search.status).toBe(
       'found',
     );
   });
 
-  it('says which limits it could not use', () => {
+  it('says which actions of its scope could never happen', () => {
     expect(
       explored(`${PLAIN}; explore 1 crash, 2 commands`).search.caveats.join(),
     ).toMatchInlineSnapshot(
@@ -142,14 +148,14 @@ describe('a search', () => {
     );
   });
 
-  it('has a list that names every planted bug once', () => {
+  it('is listed in bugs.json as finding or leaving out each planted bug, exactly once', () => {
     const listed = [...BUGS.found, ...BUGS.leftOut].flatMap(({ bugs }) => bugs);
     expect(listed.sort()).toEqual(bugIds('fixtures/bugs').sort());
   });
 });
 
-describe('the command', () => {
-  slow.it('saves a finding that `run` repeats', async () => {
+describe('`whitewater explore`', () => {
+  slow.it('saves a counterexample that `run` replays with the same hash', async () => {
     const folder = folderWith({ 'a.raft': TWO_LEADERS.replaceAll('; ', '\n') });
     const { status, out } = await whitewater(folder, ['explore', 'a.raft', '--json']);
     const found = JSON.parse(out) as { file: string; hash: string };
@@ -162,14 +168,14 @@ describe('the command', () => {
     expect((await whitewater(folder, ['run', found.file])).out).toContain(found.hash);
   });
 
-  it('puts --scope in the place of the file’s own', async () => {
+  it('lets --scope override the scope in the file', async () => {
     const folder = folderWith({ 'a.raft': `${PLAIN}\nnever 0.term > 0\nexplore 1 crash\ncrash 0` });
     expect(
       (await whitewater(folder, ['explore', 'a.raft', '--scope', '1 term, 1 line'])).status,
     ).toBe(1);
   });
 
-  it('counts as a check in strict runs', async () => {
+  it('has a statement, `explore`, that `run --strict` accepts as a test’s only check', async () => {
     const folder = folderWith({ 'a.raft': `${PLAIN}\nisolate 0\nexplore 1 term\nheal` });
     expect((await whitewater(folder, ['run', '--strict', 'a.raft'])).status).toBe(0);
   });

@@ -17,14 +17,14 @@ function symptom(code: string, facts: string[] = [], site?: string): Symptom {
   return { verdict: 'violated', level, evidence, finding, signature: `${code} ${facts.join()}` };
 }
 
-test('a panic is told by its function if that is known, and else by its message', () => {
+test('panics are grouped by their function if it is known, and otherwise by their message', () => {
   const [one, other] = ['red', 'green'].map((word) => keyOf(symptom('crash', [word], 'raft.step')));
   expect(one).toBe(other);
   expect(keyOf(symptom('crash', ['red'], 'raft.tick'))).not.toBe(one);
   expect(keyOf(symptom('crash', ['red']))).not.toBe(keyOf(symptom('crash', ['green'])));
 });
 
-test('groups join to the same in any order', () => {
+test('merging groups of failures gives the same result in any order', () => {
   const groups = [5, 3, 3, 9].map((size, index) => {
     const run = { index, size };
     return { name: index === 3 ? 'b' : 'a', runs: 1, first: run, smallest: run };
@@ -42,7 +42,7 @@ test('groups join to the same in any order', () => {
   expect(join([...join(groups.slice(2)), ...join(groups.slice(0, 2))])).toEqual(join(groups));
 });
 
-test('wrong data comes before a panic, a stall and a broken invariant', () => {
+test('failures sort by severity: wrong data, then panics, stalls and invariant violations', () => {
   const codes = ['stale-read', 'crash', 'no-leader', 'term-not-durable', 'vote-cleared'];
   const sorted = codes
     .toReversed()
@@ -51,7 +51,7 @@ test('wrong data comes before a panic, a stall and a broken invariant', () => {
   expect(sorted.map(({ finding }) => finding?.rule)).toEqual(codes);
 });
 
-test('a panic after a request that the library should have rejected comes last', () => {
+test('a panic after a request that the library should have rejected sorts as least severe', () => {
   const panic = symptom('crash');
   const avoidable = { ...panic, finding: { ...panic.finding!, details: ['no-voters-requested'] } };
   expect(bySeverity(avoidable, symptom('vote-cleared'))).toBeGreaterThan(0);
@@ -64,7 +64,7 @@ test('a panic after a request that the library should have rejected comes last',
   ).toEqual([[panic], [avoidable]]);
 });
 
-test('bugs share a block if they have the same rule and need the same settings', () => {
+test('bugs are reported together if they violate the same rule and need the same settings', () => {
   const bugs = [
     { name: 'panic', symptom: symptom('crash'), needs: ['leaseReads on'] },
     { name: 'a', symptom: symptom('stale-read', ['a']), needs: ['leaseReads on'] },
@@ -86,7 +86,7 @@ test('bugs share a block if they have the same rule and need the same settings',
   ]);
 });
 
-test('a result waits for no other', async () => {
+test('`asReady` yields finished results without waiting for an earlier, slower one', async () => {
   let release = (): void => undefined;
   const slow = new Promise<void>((resolve) => (release = resolve));
   const order: string[] = [];
@@ -105,7 +105,7 @@ test('a scenario is saved only if it parses in its own edition', () => {
   expect(folder.scenarios()).toEqual(['old.raft']);
 });
 
-test('remarks come back, also with CRLF, and no message can forge them', () => {
+test('a saved scenario’s metadata comments round-trip, also with CRLF, and other text cannot forge them', () => {
   const remarks = {
     key: 'assertion/crash (a)',
     rate: { count: 2, runs: 9, options: 'fuzz' },
@@ -117,7 +117,7 @@ test('remarks come back, also with CRLF, and no message can forge them', () => {
   expect(withRemarks('', { key: 'a\ntick' }).split('\n')).toHaveLength(2);
 });
 
-test('the former words of signatures are frozen', () => {
+test('former-words.ts, on which stored failure signatures depend, is unchanged', () => {
   const code = readFileSync('sim/same-bug/former-words.ts', 'utf8').replace(/^\/\/.*|\s/gm, '');
   // Programs and stored sessions depend on them, so do not update this value.
   expect(createHash('sha256').update(code).digest('hex').slice(0, 16)).toBe('d288379b5be8887d');

@@ -1,4 +1,4 @@
-// A history passes only with evidence, and with the first values that the user assumes.
+// A history passes only if some operation in it succeeded, and only with the initial values that the user allows.
 
 import { describe, expect, test } from 'vitest';
 import { checkFrom, valueFound } from '../../sim/linearizability/index.ts';
@@ -43,7 +43,7 @@ async function check(format: string, operations: string[], ...flags: string[]) {
 
 const NO_KEY = '[:key-does-not-exist "gone"]';
 
-describe.each(Object.keys(FORMATS))('in %s', (format) => {
+describe.each(Object.keys(FORMATS))('a history in the format %s', (format) => {
   test.each([
     ['unknown', ['write | 7 | info', 'read | nil | info']],
     ['unknown', ['write | 7 | fail']],
@@ -57,13 +57,13 @@ describe.each(Object.keys(FORMATS))('in %s', (format) => {
     ['linearizable', ['write | [5 7]', 'cas | [5 7 8]', 'read | [5 nil] | ok | [5 8]']],
     ['linearizable', ['write | [[:w 5 7]]', 'cas | [5 7 8]']],
     ['violated', ['write | [5 7]', 'cas | [5 6 8]']],
-  ])('%s: %j', async (verdict, operations) => {
+  ])('gets the verdict `%s` for the operations %j', async (verdict, operations) => {
     const status = verdict === 'linearizable' ? 0 : 1;
     expect(await check(format, operations)).toMatchObject({ verdict, status });
   });
 });
 
-test('neither an initial value nor a read that is left out is evidence', async () => {
+test('the verdict is `unknown` if the only operation is an ignored nil read, even with --initial', async () => {
   const flags = ['--initial', '1', '--ignore-nil-reads'];
   expect((await check('EDN', ['read | nil'], ...flags)).verdict).toBe('unknown');
 });
@@ -72,7 +72,7 @@ describe('--any-initial', () => {
   const earlier = ['read | [1 nil] | ok | [1 8]', 'read | [2 nil] | ok | [2 9]'];
 
   test.each([[earlier], [['append | 3', 'read | nil | ok | [1 2 3]']]])(
-    'is offered for %j, and passes',
+    'is suggested for the history %j, and makes it pass',
     async (operations) => {
       expect((await check('EDN', operations)).hint).toContain('--any-initial');
       expect((await check('EDN', operations, '--any-initial')).status).toBe(0);
@@ -82,7 +82,7 @@ describe('--any-initial', () => {
   test.each([
     [[...earlier, 'read | [2 nil] | ok | [2 8]']],
     [['append | 3', 'read | nil | ok | [1 3 2]']],
-  ])('is not offered for %j, and fails', async (operations) => {
+  ])('is not suggested for the history %j, which fails with it too', async (operations) => {
     expect((await check('EDN', operations)).hint).toBeUndefined();
     expect((await check('EDN', operations, '--any-initial')).verdict).toBe('violated');
   });
@@ -95,9 +95,12 @@ describe('--any-initial', () => {
     [['read | nil | ok | [1 2]', 'read | nil | ok | [1 2 3]'], 1],
     [['write | 5', 'read | nil | ok | [1 2 3]'], 1],
     [['write | 5', 'write | 6', 'write | [1 2]'], 2],
-  ])('without appends, gives %j the status %i', async (operations, status) => {
-    expect((await check('EDN', operations, '--any-initial')).status).toBe(status);
-  });
+  ])(
+    'gives the history %j, which has lists but no appends, the exit status %i',
+    async (operations, status) => {
+      expect((await check('EDN', operations, '--any-initial')).status).toBe(status);
+    },
+  );
 
   test('is not needed for a list that --initial gives', async () => {
     const reads = ['read | nil | ok | [1 2 3]'];
@@ -105,11 +108,11 @@ describe('--any-initial', () => {
     expect((await check('EDN', reads, '--initial', '[1 2]')).status).toBe(1);
   });
 
-  test('contradicts --initial', async () => {
+  test('is a usage error together with --initial', async () => {
     expect((await check('EDN', earlier, '--any-initial', '--initial', '1')).status).toBe(2);
   });
 
-  slow.test('agrees with trying every order from every first value', () => {
+  slow.test('agrees with a brute-force search over all orders and initial values', () => {
     const verdicts = Array.from({ length: 600 }, (_, seed) => {
       const whole = storeHistory(seed);
       const rest = whole.slice(2).map((one) => ({ ...one, versions: undefined }));

@@ -31,7 +31,7 @@ function history(...rows: string[]): HistoryOperation[] {
   });
 }
 
-describe('the sentence says why', () => {
+describe('the one-sentence explanation of a linearizability violation', () => {
   test.each([
     'c1 r4 1 2',
     'c1 w4! 1 2, c2 r4 3 4',
@@ -43,30 +43,30 @@ describe('the sentence says why', () => {
     'c1 w4 1 2, c2 c4>5~ 3 4',
     'c1 w4 1 9, c2 r4 2 3, c2 w5 4 5, c3 r4 6 7',
     'c1 w1 1 2, c2 r1 3 6, c3 rnil 4 5',
-  ])('%s', (rows) => {
+  ])('gives the cause for the history %s', (rows) => {
     const { window } = checkHistory(history(...rows.split(', ')));
     expect(windowSentence(window!)).toMatchSnapshot();
   });
 });
 
-describe('a simple sentence is used only if it is true', () => {
+describe('the explanation of a violation that involves a possibly late write', () => {
   test.each([
     // The first write of 4 may be late, but only once.
     ['c1 w4? 1 2', 'c2 w5 3 4', 'c2 r4 5 6', 'c2 w6 7 8', 'c2 r4 9 10'],
     // The write of 4 may come after that of 5, but not after the first read as well.
     ['c1 w4 1 6', 'c2 r4 2 3', 'c2 w5 4 5', 'c3 r4 7 8'],
-  ])('%s', (...rows) => {
+  ])('includes that write instead of giving a simpler, false cause: %s', (...rows) => {
     const { window } = checkHistory(history(...rows));
     expect(windowSentence(window!)).toMatchSnapshot();
     expect(window!.operations.map(({ invokedAt }) => invokedAt)).toContain(1);
   });
 });
 
-describe('a cas that found another value may have found any', () => {
+describe('the explanation of a violation with a mismatched cas', () => {
   const value = (all: readonly HistoryOperation[]): unknown[] =>
     all.map(({ call }) => (call.kind === 'write' ? call.value : call.kind));
 
-  test('so the lines mention values that are left out', () => {
+  test('mentions the value of an omitted write that the cas may have seen', () => {
     const { window } = checkHistory(history('c0 w5? 0', 'c1 w4 1 2', 'c2 c4>9~ 3 4', 'c1 r4 5 6'));
     expect(value(window!.operations)).toEqual(['cas', 'read']);
     expect(windowSentence(window!)).toMatchInlineSnapshot(
@@ -77,7 +77,7 @@ describe('a cas that found another value may have found any', () => {
     );
   });
 
-  test('so an operation stays if a second one like it would make the history linearizable', () => {
+  test('keeps an indeterminate write if repeating it would make the history linearizable', () => {
     const { window } = checkHistory(
       history('c0 w5? 0', 'c1 w4 1 2', 'c2 c4>9~ 3 4', 'c1 w4 5 6', 'c2 c4>8~ 7 8'),
     );
@@ -86,18 +86,18 @@ describe('a cas that found another value may have found any', () => {
   });
 });
 
-test('an operation called after a return does not explain it', () => {
+test('an indeterminate operation cannot explain a read that returned before it was invoked', () => {
   const all = history('c1 w1? 0', 'c2 r1 2 5', 'c3 cnil>1? 7', 'c2 w3 8 9', 'c2 r1 10 11');
   expect(checkHistory(all).verdict).toBe('violated');
 });
 
-test('the lines show the operations, where they start from, and what was left out', () => {
+test('the explanation lists the conflicting operations, the starting value and what it omits', () => {
   const rows = ['c1 w4? 1', 'c2 w5? 2', 'c3 r5 3 4', 'c1 r4 5 6', 'c3 c4>5 7 8', 'c2 r4 9 10'];
   const { window } = checkHistory(history(...rows));
   expect([windowSentence(window!, 'lines'), ...windowLines(window!, 'lines')]).toMatchSnapshot();
 });
 
-test('failed operations and stale reads are counted but not checked, and unknown reads show nothing', () => {
+test('failed operations, reads marked as stale and indeterminate reads are counted, but not checked', () => {
   const all = history('c1 w4! 1 2', 'c2 r9 3 4', 'c3 r8? 5');
   const stale = all.map((each) => (each.process === 'c2' ? { ...each, stale: true } : each));
   expect(checkHistory(stale)).toEqual({
@@ -110,7 +110,7 @@ test('failed operations and stale reads are counted but not checked, and unknown
   expect(checkHistory([])).toMatchObject({ verdict: 'linearizable', operations: 0, keys: 0 });
 });
 
-test('an unknown operation may take effect much later, but only once', () => {
+test('an indeterminate write may take effect much later, but only once', () => {
   const late = ['c1 w4? 1', 'c2 w5 2 3', 'c2 r5 4 5', 'c2 r4 6 7'];
   expect(checkHistory(history(...late)).verdict).toBe('linearizable');
   const twice = [...late, 'c2 w5 8 9', 'c2 r4 10 11'];

@@ -1,4 +1,4 @@
-// Every field is read or named, in every format, and what is not known is counted.
+// In every format, the history parser either uses a field or reports it as ignored or not checked.
 
 import { describe, expect, test } from 'vitest';
 import {
@@ -27,7 +27,7 @@ function resultOf(text: string) {
 const CLEAN = { verdict: 'linearizable', unchecked: [], ignored: [] };
 const naming = (name: string) => [expect.stringContaining(name) as string];
 
-describe('events', () => {
+describe('in a history of Jepsen events', () => {
   const write = (call: object, end: object = {}) =>
     lines(
       { process: 0, type: 'invoke', f: 'write', value: 1, ...call },
@@ -45,7 +45,9 @@ describe('events', () => {
     ['2: the field `time`, which goes back', write({ time: 10 }, { time: 9 })],
     ['2: the field `error`', '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\t:timeout\n'],
     ['1: the events of `:admin`', '{:process :admin :type :invoke :f :wipe}'],
-  ])('%s is named', (name, text) => expect(resultOf(text).ignored).toEqual(naming(name)));
+  ])('unused input is reported as ignored, at line %s', (name, text) =>
+    expect(resultOf(text).ignored).toEqual(naming(name)),
+  );
 
   const written =
     '{:type :invoke :process 0 :f :write :value 1}\n{:type :ok :process 0 :f :write}\n';
@@ -56,9 +58,11 @@ describe('events', () => {
     `${written}{:type :invoke :process 0 :f :read}\n{:type :fail :process 0 :error [##NaN #'a/b] :f :read}`,
     write({ latency: 7 }).replace('7', 'Infinity'),
     '{:process 0 :type :invoke :value [[:append 1 1]]}\n{:process 0 :type :ok :value [[:append 1 1]]}',
-  ])('%j needs no remark', (text) => expect(resultOf(text)).toMatchObject(CLEAN));
+  ])('%j is linearizable, with nothing reported as ignored or not checked', (text) =>
+    expect(resultOf(text)).toMatchObject(CLEAN),
+  );
 
-  test('a keyword can name a client', () => {
+  test('a process may be an EDN keyword, and its operations are checked', () => {
     const text = '{:process :a :type :invoke :f :read}\n{:process :a :type :ok :f :read :value 1}';
     expect(resultOf(text).verdict).toBe('violated');
   });
@@ -67,20 +71,20 @@ describe('events', () => {
     '2026-01-05 10:00:01,001{GMT}\tINFO\t[jepsen worker 0] jepsen.print: ',
     'INFO [2026-01-05 10:00:01,001] jepsen worker 0 - jepsen.util ',
     'INFO my.test - ',
-  ])('a log with %j is read', (lead) => {
+  ])('log lines with the prefix %j are parsed', (lead) => {
     const said = ['Waiting for n1', '0\t:invoke\t:read\tnil', '0\t:ok\t:read\t4'];
     const text = `# A comment\n${said.map((each) => `${lead}${each}\n`).join('')}`;
     expect(resultOf(text)).toMatchObject({ verdict: 'violated', outcomes: 'ok' });
   });
 
-  test('stale reads and scans are counted', () => {
+  test('reads marked as stale and scans are counted as left out of the check', () => {
     const done = (f: string, more: object) =>
       ['invoke', 'ok'].map((type) => ({ process: 0, type, f, value: 1, ...more }));
     expect(resultOf(lines(...done('read', { stale: true }), ...done('scan', {}))).leftOut).toBe(2);
   });
 });
 
-describe('an error points at the odd line', () => {
+describe('in a history with inconsistent or malformed values', () => {
   const done = (f: string, call: string, end = call) =>
     `{:process 0 :type :invoke :f :${f} :value ${call}}\n{:process 0 :type :ok :f :${f} :value ${end}}\n`;
   const keyed = done('write', '[7 1]');
@@ -107,12 +111,12 @@ describe('an error points at the odd line', () => {
       'needs `Call`',
       lines({ Input: {} }, ...[1, 2].map((Call) => ({ Input: { Op: 'get' }, Call, Return: 3 }))),
     ],
-  ])('line %i: %s', (line, words, text) => {
+  ])('the parse error points at line %i, and says "%s"', (line, words, text) => {
     const { error } = resultOf(text);
     expect([parseInt(error ?? ''), error]).toEqual([line, ...naming(words)]);
   });
 
-  test('the from and to of a cas with a revision are no key and value', () => {
+  test('the [from to] of a cas with `:if-version` is not mistaken for [key value]', () => {
     const text = done('write', '1') + done('cas', '[1 1] :if-version 1').repeat(3);
     expect(resultOf(text).error).toBeUndefined();
   });
@@ -146,7 +150,7 @@ describe("Porcupine's outputs", () => {
   const ETCD = { Ok: false, Exists: true, Value: 0, Unknown: false };
 
   test.each([{ Error: 'OK' }, { Err: '' }, { err: null }, { Errors: [] }, { Ok: true }, ETCD])(
-    '%j is a success',
+    '%j is parsed as a success',
     (output) => {
       const { verdict, outcomes, unchecked } = overwritten(output, output);
       expect([verdict, outcomes, unchecked]).toEqual(['violated', 'ok ok ok', []]);
@@ -159,7 +163,7 @@ describe("Porcupine's outputs", () => {
     { ErrorCode: 7 },
     { TimedOut: true },
     { Ok: false },
-  ])('%j is an unknown result', (output) =>
+  ])('%j is parsed as an indeterminate result', (output) =>
     expect(overwritten(output, { Ok: true })).toMatchObject({
       ...CLEAN,
       outcomes: 'ok unknown ok',
@@ -170,9 +174,11 @@ describe("Porcupine's outputs", () => {
     ['`Status`', { Status: 'timeout' }],
     ['the value that an update returns', { Value: 'c' }],
     ['the value that an update returns', 'timeout'],
-  ])('%s is named', (name, output) => expect(overwritten(output).ignored).toEqual(naming(name)));
+  ])('%s is reported as ignored', (name, output) =>
+    expect(overwritten(output).ignored).toEqual(naming(name)),
+  );
 
-  test('what may mean success or failure is not checked', () => {
+  test('an output that may mean success or failure is reported as not checked', () => {
     expect(overwritten({ Ok: false }).unchecked).toEqual(naming('`Ok` is false'));
     expect(overwritten({ Err: 'Fine' }, { Err: 'Fine' }).unchecked).toEqual(
       naming('every `Output`'),
@@ -180,7 +186,7 @@ describe("Porcupine's outputs", () => {
   });
 
   test.each([{ Err: 'ErrNoKey' }, { Found: false }, { ...ETCD, Exists: false }])(
-    '%j is a missing key',
+    '%j is parsed as a read of a missing key',
     (output) => {
       const get = [{ Op: 'get' }, { Value: '', ...output }] as const;
       expect(resultOf(records(get))).toMatchObject({ ...CLEAN, outcomes: 'ok' });
@@ -189,13 +195,13 @@ describe("Porcupine's outputs", () => {
   );
 
   test.each([{ Ok: false }, { Swapped: false }, false])(
-    '%j is a cas that found another value',
+    '%j is parsed as a cas whose comparison failed',
     (output) => {
       expect(resultOf(records([{ Op: 'cas', Value: [1, 2] }, output])).outcomes).toBe('mismatch');
     },
   );
 
-  test('fields beside and inside the input are named', () => {
+  test('unknown fields beside and inside `Input` are reported as ignored', () => {
     const text = lines({
       Input: { Op: 'get', Mode: 'local' },
       Call: 1,
@@ -207,7 +213,7 @@ describe("Porcupine's outputs", () => {
   });
 });
 
-describe("etcd's reports", () => {
+describe('in a report of etcd’s robustness tests', () => {
   const put = (Revision: number, keys = ['k1'], more = {}) => {
     const steps = keys.map((Key) => ({
       Type: 'put-operation',
@@ -222,7 +228,7 @@ describe("etcd's reports", () => {
       { Range: { KVs: [], Count: 0 }, Revision, Error: '', ...more },
     ] as const;
 
-  test('a range is older than an acknowledged write', () => {
+  test('a range read with an older revision than an acknowledged write is explained as a violation', () => {
     expect(resultOf(records(put(2), put(3), range(3), range(2))).shown).toMatchInlineSnapshot(`
       "process 3 got revision 2 for its range from "k" to "l" after process 1 wrote k1 = v (revision 3), but the store had already reached revision 3
       from whatever the store held before:
@@ -236,7 +242,9 @@ describe("etcd's reports", () => {
     ['another range', records(range(3), range(2))],
     ['a write, although it asks for a past revision', records(put(4), range(3, { Revision: 2 }))],
     ['a write, although it asks only for keys', records(put(3), range(2, { KeysOnly: true }))],
-  ])('a range is older than %s', (_, text) => expect(resultOf(text).verdict).toBe('violated'));
+  ])('a range read is a violation if its revision is older than that of %s', (_, text) =>
+    expect(resultOf(text).verdict).toBe('violated'),
+  );
 
   test.each([
     ['is current', records(put(3), range(3)), 1],
@@ -257,7 +265,7 @@ describe("etcd's reports", () => {
     expect(resultOf(text)).toMatchObject({ verdict: 'linearizable', leftOut }),
   );
 
-  test('a read without values is checked by its revisions', () => {
+  test('a keys-only read is checked by its revisions', () => {
     const found = (ModRevision: number) =>
       range(
         3,
@@ -274,7 +282,7 @@ describe("etcd's reports", () => {
     expect(resultOf(records(found(2))).verdict).toBe('violated');
   });
 
-  test('other fields and other keys are named', () => {
+  test('unsupported fields and unrequested keys of a range read are reported as ignored or not checked', () => {
     const get = (more: object) => resultOf(records(range(1, { End: '' }, more)));
     expect(resultOf(records(range(1, { CountOnly: true }))).unchecked).toEqual(
       naming('`CountOnly`'),

@@ -7,7 +7,7 @@ import { readHistory } from '../../sim/linearizability/index.ts';
 
 /** Adds the tests, with `runs` random texts each. */
 export function testGarbage(runs: number): void {
-  describe('a damaged history never throws', () => {
+  describe('the history parser never throws on input', () => {
     const pieces = [
       '{',
       '}',

@@ -24,7 +24,7 @@ async function fromInput(bytes: Buffer) {
   return { status: await runCommandLine(['history', '-'], host), out: captured.out.text() };
 }
 
-test('the first bytes say whether a file is compressed, and parts are joined', async () => {
+test('gzip is detected by its magic bytes, not by the file name, and concatenated members are read as one', async () => {
   const parts = Buffer.concat([gzipSync(EDN.slice(0, 50)), gzipSync(EDN.slice(50))]);
   const { out } = await history({ a: WHOLE, 'b.gz': EDN, c: parts }, 'a', 'b.gz', 'c');
   expect(out).toContain('0 linearizable, 3 not linearizable');
@@ -36,7 +36,7 @@ test('a Jepsen run with compressed files is one history', async () => {
   expect((await history(run, 'r')).out).toContain('1 not linearizable  (1 file)');
 });
 
-test('a report may mix plain and compressed files, and a copy counts once', async () => {
+test('an etcd report may mix plain and compressed files, and a file that exists in both forms counts once', async () => {
   const report = {
     'r/client-1/operations.json.gz': gzipSync(PUT),
     'r/client-2/operations.json': GET,
@@ -61,17 +61,20 @@ test.each([
   ['damaged', Buffer.concat([WHOLE.subarray(0, -8), Buffer.alloc(8, 1)])],
   ['more than 10 MB', Buffer.concat(Array.from({ length: 5000 }, () => MEGABYTE))],
   ['tar archive', gzipSync(`${'\0'.repeat(257)}ustar`)],
-])('a file is refused with "%s", wherever it is', async (words, bytes) => {
-  const report = { 'r/client-1/operations.json.gz': bytes, 'r/client-2/operations.json': GET };
-  const alone = await history({ 'h.gz': bytes }, 'h.gz');
-  for (const { status, out } of [alone, await history(report, 'r'), await fromInput(bytes)]) {
-    expect([status, out]).toEqual([2, expect.stringContaining(words)]);
-    expect(out).not.toContain('not linearizable');
-  }
-  expect(alone.out).toMatchSnapshot();
-});
+])(
+  'a bad gzip file is rejected with "%s": alone, in a folder and on standard input',
+  async (words, bytes) => {
+    const report = { 'r/client-1/operations.json.gz': bytes, 'r/client-2/operations.json': GET };
+    const alone = await history({ 'h.gz': bytes }, 'h.gz');
+    for (const { status, out } of [alone, await history(report, 'r'), await fromInput(bytes)]) {
+      expect([status, out]).toEqual([2, expect.stringContaining(words)]);
+      expect(out).not.toContain('not linearizable');
+    }
+    expect(alone.out).toMatchSnapshot();
+  },
+);
 
-test('an empty compressed file is not a client that did nothing', async () => {
+test('a .gz file of zero bytes is reported as cut off, not read as an empty history', async () => {
   const report = { 'r/client-1/operations.json.gz': '', 'r/client-2/operations.json': GET };
   expect((await history(report, 'r')).out).toContain('cut off');
 });

@@ -26,7 +26,7 @@ function historyOf(seed: string, over: Partial<HistoryShape> = {}): HistoryOpera
 
 const SEEDS = Array.from({ length: sweep(40, 2) }, (_, seed) => String(seed));
 
-describe('an atomic register is linearizable', () => {
+describe('a generated history of an atomic register is linearizable', () => {
   slow.test.each([
     ['as etcd', {}],
     ['with 20 processes', { processes: 20, operations: 400 }],
@@ -45,7 +45,7 @@ describe('an atomic register is linearizable', () => {
     }
   });
 
-  test('with very many operations, in steps that grow with their number', () => {
+  test('with thousands of operations, in fewer than ten search steps per operation', () => {
     const all = historyOf('large', {
       operations: sweep(100_000, 2_000),
       values: 'unique',
@@ -57,28 +57,31 @@ describe('an atomic register is linearizable', () => {
   });
 });
 
-describe.each(Object.entries(WORKLOADS).slice(1))('a store with %s', (_, workload) => {
-  slow.test.each([
-    { operations: sweep(2000, 400), unknownPercent: 2 },
-    { processes: 12, unknownPercent: 0 },
-  ])('is accepted in few steps: %j', (over) => {
-    const all = historyOf('store', { ...workload, ...over });
-    expect(checkHistory(all, 200 * all.length).verdict).toBe('linearizable');
-  });
+describe.each(Object.entries(WORKLOADS).slice(1))(
+  'a generated history of a store with %s',
+  (_, workload) => {
+    slow.test.each([
+      { operations: sweep(2000, 400), unknownPercent: 2 },
+      { processes: 12, unknownPercent: 0 },
+    ])('is found linearizable within 200 search steps per operation: %j', (over) => {
+      const all = historyOf('store', { ...workload, ...over });
+      expect(checkHistory(all, 200 * all.length).verdict).toBe('linearizable');
+    });
 
-  test('is not if it reads an old copy', () => {
-    expect(checkHistory(historyOf('store', { ...workload, stalePercent: 50 })).verdict).toBe(
-      'violated',
-    );
-  });
-});
+    test('is not linearizable if half of its reads are stale', () => {
+      expect(checkHistory(historyOf('store', { ...workload, stalePercent: 50 })).verdict).toBe(
+        'violated',
+      );
+    });
+  },
+);
 
 /** An answered read that is not among the first. */
 function someRead(all: readonly HistoryOperation[]): HistoryOperation {
   return all.filter(({ call, outcome }) => call.kind === 'read' && outcome === 'ok').at(-3)!;
 }
 
-describe('with one changed response it is not', () => {
+describe('a linearizable history becomes a violation if one read returns', () => {
   test.each(SEEDS)('a value that was never written, seed %s', (seed) => {
     const all = historyOf(seed);
     const read = someRead(all);
@@ -109,17 +112,17 @@ describe('with one changed response it is not', () => {
   });
 });
 
-test('reads of an old copy are found in histories like those of etcd', () => {
+test('stale reads are found in most generated etcd-like histories', () => {
   const verdicts = SEEDS.map((seed) => checkHistory(historyOf(seed, { stalePercent: 20 })).verdict);
   expect(verdicts.filter((verdict) => verdict === 'violated').length).toBeGreaterThan(
     0.75 * SEEDS.length,
   );
 });
 
-describe('the budget', () => {
+describe('the linearizability checker’s step budget', () => {
   const all = historyOf('budget', { operations: 400 });
 
-  test('counts steps, and ends the search when there are none left', () => {
+  test('ends the search with the verdict `unknown` when it runs out', () => {
     const { steps } = checkHistory(all);
     expect(checkHistory(all, steps)).toMatchObject({ verdict: 'linearizable', steps });
     const half = checkHistory(all, steps >> 1);

@@ -1,4 +1,4 @@
-// Histories as other tools write them, through the command.
+// `whitewater history` reads histories as other tools write them.
 
 import { describe, expect, test } from 'vitest';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
@@ -15,11 +15,14 @@ const WRITE = '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n';
 const LOG = WRITE.replace(/^0/gm, 'INFO  jepsen.util - 0');
 const EDN = '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write}\n';
 
-test.each(['Key', 'KEY', 'k', 'key_name'])('the field %s is the key', async (name) => {
-  const [x, y] = [{ [name]: 'x' }, { [name]: 'y' }];
-  const text = lines(...done('write', 1, x), ...done('write', 2, y), ...done('read', 2, x));
-  expect((await history({ h: text })).out).toMatchSnapshot();
-});
+test.each(['Key', 'KEY', 'k', 'key_name'])(
+  'a field named %s is recognized as the operation’s key',
+  async (name) => {
+    const [x, y] = [{ [name]: 'x' }, { [name]: 'y' }];
+    const text = lines(...done('write', 1, x), ...done('write', 2, y), ...done('read', 2, x));
+    expect((await history({ h: text })).out).toMatchSnapshot();
+  },
+);
 
 test.each<[string, string | Uint8Array]>([
   ['a foreign byte', Buffer.from(`${LOG}All done ©c\n`, 'latin1')],
@@ -45,7 +48,7 @@ test.each([
   '{“process”: 1}',
   lines({ Input: { Op: 1 }, Call: 1, Return: 2 }),
   lines({ Input: { Op: 'get' }, Call: 3, Return: 2 }),
-])('%j is refused', async (text) => {
+])('the malformed history %j is rejected with an error', async (text) => {
   expect((await history({ h: text })).out).toMatchSnapshot();
 });
 
@@ -75,20 +78,23 @@ test.each([
   [done('read', 'a'), '--initial a'],
   [[...done('write', 1), ...done('read', null)], '--ignore-nil-reads'],
   [[...done('read', 0), ...done('read', null)], '--initial 0 --ignore-nil-reads'],
-])('a report names the option that helps: %#', async (events, words) => {
-  const files = { h: lines(...events) };
-  expect((await history(files)).out).toMatchSnapshot();
-  const { status, out } = await history(files, 'h', ...words.split(' '));
-  expect([status, out]).toEqual([0, expect.stringContaining(`${words.replace(' --', ', --')})`)]);
-});
+])(
+  'a violation’s report suggests --initial or --ignore-nil-reads if that makes the history pass: %#',
+  async (events, words) => {
+    const files = { h: lines(...events) };
+    expect((await history(files)).out).toMatchSnapshot();
+    const { status, out } = await history(files, 'h', ...words.split(' '));
+    expect([status, out]).toEqual([0, expect.stringContaining(`${words.replace(' --', ', --')})`)]);
+  },
+);
 
-test('an initial value does not come back, and no hint says that it could', async () => {
+test('reading the initial value after a write is a violation, and --initial is not suggested', async () => {
   const files = { h: lines(...done('write', 1), ...done('read', 0)) };
   expect((await history(files)).out).not.toContain('hint');
   expect((await history(files, 'h', '--initial', '0')).out).toMatchSnapshot();
 });
 
-describe('operations with their times', () => {
+describe('histories with call and return timestamps', () => {
   const put = {
     ClientId: 1,
     Input: { Op: 'put', Key: 'x', Value: 'a' },
@@ -104,7 +110,7 @@ describe('operations with their times', () => {
     Return: 40,
   });
 
-  test('equal times overlap, and nanoseconds are exact', async () => {
+  test('operations with equal timestamps are concurrent, and nanosecond timestamps lose no precision', async () => {
     const missing = (call: number) => ({ ...get('', call), Output: null });
     const late = (text: string) => text.replace(/(?<="(?:Call|Return)":)/g, '17000000000000000');
     expect((await history({ h: late(lines(missing(20), put)) })).status).toBe(0);
@@ -184,7 +190,7 @@ describe('operations with their times', () => {
     ]);
   });
 
-  test('a condition is checked, whether it held or not', async () => {
+  test('the revision condition of an etcd transaction is checked, whether it succeeded or failed', async () => {
     const statusOf = async (ExpectedRevision: number, failed: boolean) =>
       (
         await report(
@@ -203,14 +209,14 @@ describe('operations with their times', () => {
     ]).toEqual([0, 0, 1, 1]);
   });
 
-  test('a long value equals its hash', async () => {
+  test('a read that reports only a hash matches the write of the value with that hash', async () => {
     const text = 'The quick brown fox jumps over the lazy dog';
     expect(
       (await report([etcdPut(0, text, 2)], [etcdGet(10, 2, { Hash: 0x048fff90 }, 2)])).status,
     ).toBe(0);
   });
 
-  test('what has no model is named, and raises no alarm', async () => {
+  test('leases and watches are listed as not checked or ignored, and the verdict is `unknown`', async () => {
     const grant = etcd(1, 0, { Type: 'leaseGrant', LeaseGrant: { LeaseID: 7 } }, { Revision: 1 });
     const { out } = await report([grant, etcdPut(10, 'a', 2, 7)], [etcdGet(20, 3)]);
     expect(out).toMatchInlineSnapshot(`
@@ -223,7 +229,7 @@ describe('operations with their times', () => {
     `);
   });
 
-  test('a damaged file of one client is an error of the whole', async () => {
+  test('one client’s truncated file makes the whole report an input error', async () => {
     const { status, out } = await report([etcdPut(0, 'a', 2)], '{"ClientId":2,"Inp');
     expect([status, out]).toEqual([
       2,

@@ -32,7 +32,7 @@ const edn = (...rows: string[]): string =>
     })
     .join('');
 
-describe('formats', () => {
+describe('the history parser', () => {
   test.each([
     [
       'stale-read.jsonl',
@@ -60,14 +60,14 @@ describe('formats', () => {
       'flip-back.log',
       ['0 write 1 ok 1-3', '1 cas 1>2 unknown 2-4', '0 read =2 ok 5-6', '0 read =1 ok 7-8'],
     ],
-  ])('%s', (name, operations) => {
+  ])('reads the operations of the fixture %s', (name, operations) => {
     expect(read(readFileSync(`fixtures/histories/${name}`, 'utf8'))).toEqual(operations);
   });
 
   test.each([
     ['an empty list', '[]', []],
     [
-      'one list on one line: events are counted',
+      'several events on one line',
       edn('0 invoke write 1', '0 ok write 1').replace('\n', ' '),
       ['0 write 1 ok 1-2'],
     ],
@@ -82,7 +82,7 @@ describe('formats', () => {
       ['0 read  unknown 2-'],
     ],
     [
-      'a mark of order before the text',
+      'a byte order mark',
       '\uFEFF{"process":0,"type":"invoke","f":"write","value":1}',
       ['0 write 1 unknown 1-'],
     ],
@@ -107,16 +107,16 @@ describe('formats', () => {
       ['0 read =1 ok stale 1-2'],
     ],
     [
-      'keywords that name a process are helpers',
+      'events of a second nemesis, which it skips',
       '{:process :nemesis-2 :type :info :f :kill}\n{:process 0 :type :invoke :f :read}',
       ['0 read  unknown 2-'],
     ],
-  ])('%s', (_, text, operations) => {
+  ])('reads this variant of a format: %s', (_, text, operations) => {
     expect(read(text)).toEqual(operations);
   });
 });
 
-describe('values', () => {
+describe('a value in a history', () => {
   const written = (value: string): string =>
     read(`{"process":0,"type":"invoke","f":"write","value":${value}}`)[0];
   test.each([
@@ -131,7 +131,7 @@ describe('values', () => {
     ['"\\u0041"', 'A'],
     ['true', 'true'],
     ['null', 'nil'],
-  ])('%s is %s', (value, shown) => {
+  ])('in JSON, %s, is normalized to %s', (value, shown) => {
     expect(written(value)).toBe(`0 write ${shown} unknown 1-`);
   });
 
@@ -142,19 +142,19 @@ describe('values', () => {
     ['"5"', '"5"'],
     ['\\a', 'a'],
     ['"a\\"b"', '"a\\"b"'],
-  ])('EDN: %s is %s', (value, shown) => {
+  ])('in EDN, %s, is normalized to %s', (value, shown) => {
     expect(read(edn(`0 invoke write ${value}`))).toEqual([`0 write ${shown} unknown 1-`]);
   });
 });
 
-describe('pairs of keys and values', () => {
-  test('are recognized if every value is one', () => {
+describe('[key value] pairs in a history', () => {
+  test('are detected if every operation’s value is a pair', () => {
     expect(
       read(edn('0 invoke write [1 2]', '1 invoke cas [1 [2 3]]', '2 invoke read [1 nil]')),
     ).toEqual(['0 1: write 2 unknown 1-', '1 1: cas 2>3 unknown 2-', '2 1: read  unknown 3-']);
   });
 
-  test('a cas of two values is not a pair, unless the option says so', () => {
+  test('are not assumed for a cas of [from to], which the option `keyed` rejects', () => {
     expect(read(edn('0 invoke cas [1 2]'))).toEqual(['0 cas 1>2 unknown 1-']);
     expect(read(edn('0 invoke cas [1 2]'), true)).toMatchInlineSnapshot(`
       [
@@ -163,7 +163,7 @@ describe('pairs of keys and values', () => {
     `);
   });
 
-  test('a mixture of pairs and other values is refused', () => {
+  test('are rejected if they are mixed with plain values', () => {
     expect(read(edn('0 invoke write [1 2]', '1 invoke write 2'))[0]).toMatchInlineSnapshot(
       `"1:47: the value of a write must be a number, a text, a keyword or nil; if values are pairs of a key and a value, all must be"`,
     );
@@ -175,7 +175,7 @@ describe('pairs of keys and values', () => {
   });
 });
 
-describe('mistakes are reported with their position', () => {
+describe('a malformed history is rejected with its line and column', () => {
   const json = (over: object): string =>
     JSON.stringify({ process: 0, type: 'invoke', f: 'read', ...over });
   test.each([

@@ -64,7 +64,7 @@ function until(
 /** Adds the tests, with `runs` histories each. */
 export function testSmallHistories(runs: number): void {
   describe('on random small histories', () => {
-    test('the verdict is the same as after trying every order', () => {
+    test('the checker agrees with a brute-force search over all orders', () => {
       fc.assert(
         fc.property(history(6), (all) => {
           expect(checkHistory(all).verdict).toBe(hasOrder(all) ? 'linearizable' : 'violated');
@@ -73,7 +73,7 @@ export function testSmallHistories(runs: number): void {
       );
     });
 
-    test('the window has no order, and the history is linearizable until its culprit returns', () => {
+    test('the reported operations are not linearizable, but the history is until the blamed operation returns', () => {
       fc.assert(
         fc.property(history(7), (all) => {
           const { window } = checkHistory(all);
@@ -99,7 +99,7 @@ export function testSmallHistories(runs: number): void {
       );
     });
 
-    test('with deletes, appends, versions and revisions, too', () => {
+    test('the checker agrees with brute force also with deletes, appends, versions and revisions', () => {
       let violated = 0;
       for (let seed = 0; seed < 4 * runs; seed++) {
         const all = storeHistory(seed);
@@ -123,7 +123,7 @@ export function testSmallHistories(runs: number): void {
       expect(violated).toBeLessThan(3 * runs);
     });
 
-    test('keys are independent', () => {
+    test('a history of two keys is linearizable exactly if each key’s history is', () => {
       fc.assert(
         fc.property(history(5), history(5), (a, b) => {
           const named = [

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory, readHistory, windowSentence } from '../../sim/linearizability/index.ts';
 
-/** The mistake in a history, its violation, what is not checked, or else `ok`. */
+/** A history's parse error, its violation, what is not checked, or else `ok`. */
 function resultOf(text: string): string {
   const read = readHistory(text);
   if (!read.ok) return `line ${read.line}: ${read.message}`;
@@ -33,7 +33,7 @@ const edn = (f: string, call: string, response = call): string =>
 const LOST = { type: 'info' };
 const Y = { key: 'y' };
 
-describe('correct histories', () => {
+describe('a correct history of a key-value store', () => {
   test.each([
     ['a delete', put(1) + del({ deleted: 1 }) + get(null) + del({ deleted: 0 })],
     [
@@ -75,10 +75,10 @@ describe('correct histories', () => {
         edn('cas', '[7 [nil [3 4]]]', '[7 [2 [3 4]]]'),
     ],
     ['one key of that test', edn('write', '[nil 3]', '[1 3]') + edn('read', '[nil nil]', '[1 3]')],
-  ])('%s', (_, text) => expect(resultOf(text)).toBe('ok'));
+  ])('passes with %s', (_, text) => expect(resultOf(text)).toBe('ok'));
 });
 
-describe('violations', () => {
+describe('a non-linearizable history of a key-value store', () => {
   const many = Array.from({ length: 40 }, (_, item) => item);
   test.each([
     ["c read x = 1 after c's delete had returned", put(1) + del() + get(1)],
@@ -121,10 +121,10 @@ describe('violations', () => {
       'nothing could have removed 2',
       edn('txn', '[[:append 7 1] [:append 8 2]]') + edn('txn', '[[:r 8 nil]]'),
     ],
-  ])('%s', (_sentence, text) => expect(resultOf(text)).toMatchSnapshot());
+  ])('is explained with: %s', (_sentence, text) => expect(resultOf(text)).toMatchSnapshot());
 });
 
-describe('what cannot be checked is named', () => {
+describe('an unsupported or invalid operation in a history', () => {
   test.each([
     ['line 1, unchecked: the atomicity of transactions', edn('txn', '[[:w 1 1] [:r 2 nil]]')],
     ['line 3, unchecked: `range` operations', put(1) + done('range', {}, { value: [['x', 1]] })],
@@ -146,5 +146,5 @@ describe('what cannot be checked is named', () => {
     ['line 2: a deleted key has version 0', del({ version: 3 })],
     ['line 1: a delete has no value', edn('delete', ':x')],
     ['line 1: a key with appends must hold only lists, or only texts', put(1) + append(2)],
-  ])('%s', (_message, text) => expect(resultOf(text)).toMatchSnapshot());
+  ])('is reported as: %s', (_message, text) => expect(resultOf(text)).toMatchSnapshot());
 });

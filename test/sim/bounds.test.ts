@@ -39,7 +39,7 @@ describe('a tick that does not end', () => {
     expect(violations).toHaveLength(1);
   });
 
-  long.it('may have a million events by default, and ends soon after', () => {
+  long.it('is stopped after a million events by default', () => {
     const { violation, eventOrdinal } = untilHalted(circling());
     expect(violation?.message).toMatchInlineSnapshot(
       `"a tick does not end: tick 15 has more than 1,000,000 events"`,
@@ -47,7 +47,7 @@ describe('a tick that does not end', () => {
     expect(eventOrdinal).toBe(1_000_000);
   });
 
-  it('also ends when assertions are not checked', () => {
+  it('is cut off at the event limit, without a violation, if assertions are turned off', () => {
     const world = circling({ eventsPerTick: 1000, off: ['assertion'] });
     let most = 0;
     while (world.now < 30) {
@@ -58,7 +58,7 @@ describe('a tick that does not end', () => {
     expect(world.violations).toEqual([]);
   });
 
-  it('has the same result in a copy', () => {
+  it('gives the same violation in a copied world', () => {
     const world = circling({ eventsPerTick: 1000 });
     const copy = circle(world.copy());
     expect(untilHalted(copy).violation).toEqual(untilHalted(world).violation);
@@ -80,12 +80,12 @@ long.it('a run whose messages multiply from tick to tick ends before memory is f
   );
 });
 
-describe('the limit', () => {
+describe('the limit of events per tick', () => {
   const files = { read: (): undefined => undefined };
   const clients = Array.from({ length: 60 }, (_, number) => `client ${number} writes x = 5\n`);
   const text = `cluster of 3\neventually one leader\n${clients.join('')}tick 50\n`;
 
-  it('can be set among the limits of a test', () => {
+  it('can be lowered for a test, which then ends as `broken`', () => {
     const [item] = parseFile('a.raft', text, files, { eventsPerTick: 40 }).tests;
     if (item === undefined) throw new Error('no test');
     const { verdict, failure } = runTest(item);
@@ -101,7 +101,7 @@ describe('the limit', () => {
     expect(runTest(item).verdict).toBe('passed');
   });
 
-  it('lets all nodes of a cluster campaign at once', () => {
+  it('grows with the cluster, so that an election among 60 nodes does not exceed it', () => {
     const world = new World({ nodes: 60, seed: '1', eventsPerTick: 1 });
     for (let ticks = 0; ticks < 60; ticks += 1) world.tick();
     expect(world.violations).toEqual([]);
@@ -116,14 +116,16 @@ describe('the limit', () => {
   });
 });
 
-it.each([false, true])('a call that sends without end is named, also if lenient: %s', (lenient) => {
-  const world = new World({ nodes: 3, seed: '1', lenient });
-  world.onArrival = (message) => {
-    for (;;) world.out.messages.push(message);
-  };
-  const { violation } = untilHalted(world);
-  expect(violation?.rule).toBe('endless-call');
-  expect([violation?.message, violation?.why]).toMatchInlineSnapshot(`
+it.each([false, true])(
+  'a call that sends messages endlessly violates `endless-call` (lenient world: %s)',
+  (lenient) => {
+    const world = new World({ nodes: 3, seed: '1', lenient });
+    world.onArrival = (message) => {
+      for (;;) world.out.messages.push(message);
+    };
+    const { violation } = untilHalted(world);
+    expect(violation?.rule).toBe('endless-call');
+    expect([violation?.message, violation?.why]).toMatchInlineSnapshot(`
     [
       "a call of a node does not end: its list of messages has grown to 1,024",
       [
@@ -131,9 +133,10 @@ it.each([false, true])('a call that sends without end is named, also if lenient:
       ],
     ]
   `);
-});
+  },
+);
 
-it('a flood ends within its tick', () => {
+it('more than two million messages in flight are reported as `flood` at once', () => {
   const world = new World({ nodes: 3, seed: '1' });
   const { wheel } = world.network;
   world.onArrival = (message) => {
@@ -149,12 +152,12 @@ describe('in edition 0.6', () => {
   const testOf = (text: string) =>
     parseFile('a.raft', `edition 0.6\ncluster of 3\n${text}\n`, { read: () => undefined }).tests[0];
 
-  it('a tick ends after about 20,000 events', () => {
+  it('an endless tick is reported after about 20,000 events', () => {
     const { violation, eventOrdinal } = untilHalted(circling({ edition: '0.6' }));
     expect([violation?.rule, eventOrdinal]).toEqual(['endless-tick', 20_120]);
   });
 
-  slow.it('steady traffic that nothing explains is a flood', () => {
+  slow.it('a steady 1,000 messages per tick in an idle cluster are reported as `flood`', () => {
     const world = new World({ nodes: 3, seed: '1', edition: '0.6' });
     const { wheel } = world.network;
     world.onArrival = (message) => {
@@ -164,7 +167,7 @@ describe('in edition 0.6', () => {
     expect(untilHalted(world).violation?.rule).toBe('flood');
   });
 
-  long.it('a log that grows with every acknowledgement is named', () => {
+  long.it('a log that grows with every acknowledgement is reported as growing without end', () => {
     const step: typeof CORE.step = (node, message, out) => {
       CORE.step(node, message, out);
       if (message.kind === 'append-response') propose(node, 'a', { client: 0, sequence: 0 }, out);
@@ -178,7 +181,7 @@ describe('in edition 0.6', () => {
     );
   });
 
-  slow.it('a program may propose any number of entries at once', () => {
+  slow.it('a program may propose 30,000 entries at once without hitting a limit', () => {
     const world = new World({ nodes: 1, seed: '1', edition: '0.6' });
     while (world.leader() === undefined) world.tick();
     const leader = world.leader()!;
@@ -190,7 +193,7 @@ describe('in edition 0.6', () => {
     expect([leader.core.commitIndex > 30_000, world.violation]).toEqual([true, undefined]);
   });
 
-  it('a plan ends at a `settle` that gives up', () => {
+  it('a recorded run fails with a livelock if `settle` reaches its limit of deliveries', () => {
     const run = new TestRun(testOf('campaign 0\nsettle\nsettle'), { plan: true });
     circle(run.scope.world);
     while (!run.advance(100)) continue;

@@ -20,7 +20,7 @@ function casesIn(...lines: string[]) {
   return Object.keys(result.coverage?.cases ?? {});
 }
 
-test('there are a few hundred cases, each with a sentence of its own', () => {
+test('there are fewer than 600 protocol cases, each with a unique id and description', () => {
   const cases = allCases();
   expect(cases.length).toBeLessThan(600);
   expect(new Set(cases.map(({ id }) => id)).size).toBe(cases.length);
@@ -32,12 +32,15 @@ test.each([
   ['vote-request/leader/newer', ['time out 1', 'tick 3']],
   ['first-step/start/append-request', ['crash 1', 'restart 1', 'tick 5']],
   ['leader-contact/minority', ['isolate 0', 'tick 3 timeouts']],
-])('%s is reached by its fault, and not without it', (id, lines) => {
-  expect(casesIn(...lines)).toContain(id);
-  expect(casesIn('tick 3 timeouts')).not.toContain(id);
-});
+])(
+  'the protocol case %s is covered by a scenario with the matching fault, and not by an idle cluster',
+  (id, lines) => {
+    expect(casesIn(...lines)).toContain(id);
+    expect(casesIn('tick 3 timeouts')).not.toContain(id);
+  },
+);
 
-test('a case counts only if the adapter can show it', () => {
+test('a protocol case applies to an adapter only if the adapter reports enough to detect it', () => {
   const idsWith = (...reports: ('status' | 'messages')[]) =>
     casesOn({ ...CORE.about, reports: new Set(reports) }).map(({ id }) => id);
   expect(idsWith()).toEqual([]);
@@ -45,7 +48,7 @@ test('a case counts only if the adapter can show it', () => {
   expect(idsWith('status', 'messages')).toContain('vote-request/leader/newer');
 });
 
-test('a pattern matches whole values', () => {
+test('a pattern for case ids matches whole segments, with `*` and `|`', () => {
   const patterns = ['a', 'a/*/c', 'a/x|bb', 'a/b', 'a/bb/d'];
   expect(patterns.map((one) => matchesCase(one, 'a/bb/c'))).toEqual([
     true,
@@ -56,7 +59,7 @@ test('a pattern matches whole values', () => {
   ]);
 });
 
-test('a design must reach each case, and none that is said to be impossible', () => {
+test('a design’s coverage check reports both missed protocol cases and reached ones that are listed as impossible', () => {
   const cases = { 'append-request/leader/same': 1 };
   const { problems } = reachOf('hobby', [
     { coverage: { runs: 1, situations: {}, messages: {}, cases } },

@@ -14,9 +14,9 @@ const STALL = CASES['idle-member-behind'];
 const hasProbe = ({ trace = [] }: TestResult): boolean =>
   trace.some(({ text }) => text.includes('converged'));
 
-describe('a stall that one write would end', () => {
+describe('a follower that would catch up only after another client write', () => {
   it.each(['0.5', '0.7'] as const)(
-    'fails in edition %s, with a trace that has no write',
+    'fails the final check in edition %s, and the trace has no write of that check',
     (edition) => {
       const result = runCase(STALL, 'fast', { edition, trace: true });
       expect([result.verdict, outcomeOf(result)]).toEqual(['stalled', 'idle-member-behind']);
@@ -26,7 +26,7 @@ describe('a stall that one write would end', () => {
   );
 
   slow.it.each<[Report[]]>([[[]], [['status']]])(
-    'fails if an adapter reports only %j',
+    'fails the final check even if the adapter reports only %j',
     (reports) => {
       const given = 'cluster of 3; pause 2; tick 40; resume 2; tick 9; isolate 2; client a; tick 9';
       expect(outcomeOf(runCase({ ...STALL, given, reports }))).toBe('idle-member-behind');
@@ -34,7 +34,7 @@ describe('a stall that one write would end', () => {
   );
 });
 
-it('a stall that no write ends keeps its rule, and in older editions its length', () => {
+it('a follower that never catches up is reported as `member-behind`, after a shorter wait in edition 0.6 than in 0.7', () => {
   const deaf: Case = { ...STALL, bug: misreads('append-request', () => ({ leaderCommit: 0 })) };
   const [old, newest] = (['0.6', '0.7'] as const).map((edition) =>
     runCase(deaf, 'fast', { edition }),
@@ -44,7 +44,7 @@ it('a stall that no write ends keeps its rule, and in older editions its length'
   expect(newest.ticks).toBeGreaterThan(800);
 });
 
-it('only the newest edition delays the write until a healthy member has caught up', () => {
+it('the final check writes only after lagging members have caught up in edition 0.7, but not in 0.6', () => {
   const order = (edition: '0.6' | '0.7'): readonly string[] => {
     const { trace = [] } = runCase({ given: STALL.given }, 'fast', { edition, trace: true });
     const write = trace.findIndex(({ text }) => text.includes('converged'));
@@ -62,7 +62,7 @@ it.each([
   ['a leader without a no-op', `cluster of 3 with noOp off; elect 0; client a; tick 9; crash all`],
   ['a removed node', `${LED}; isolate 2; remove 2; tick 9; client a; tick 9`],
   ['a wiped node', `${LED}; wipe 2; client a; tick 9`],
-])('%s is not expected to apply old entries, and causes no wait', (_name, lines) => {
+])('the final check does not wait for %s to apply old entries', (_name, lines) => {
   const [test] = parseFile('legal.raft', lines.replaceAll('; ', '\n')).tests;
   const { verdict, ticks } = runTest(test, { edition: '0.7' });
   expect(verdict).toBe('passed');
@@ -82,7 +82,7 @@ slow.describe('a follower that blocks on one write after another', () => {
       }),
     });
 
-  it('gets the time for a write for each entry', () => {
+  it('passes the final check if it catches up by one entry per write', () => {
     expect(outcomeOf(storing(1))).toBe('passed');
   });
 

@@ -1,5 +1,5 @@
-// The catalogue of situations, and the listener that records them. Recording does not change a run,
-// totals do not depend on the order, and similar situations are distinguished.
+// The catalogue of coverage points, and the listener that records them. Recording does not change a run,
+// totals do not depend on the order, and similar coverage points are distinguished.
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
@@ -21,8 +21,8 @@ function coverageOf({ coverage }: { coverage: { coverage: Coverage } | null }): 
   return coverage.coverage;
 }
 
-describe('the catalogue', () => {
-  it('has at least 60 situations, each with its own name, description and source', () => {
+describe('the catalogue of coverage points', () => {
+  it('has at least 60 points, each with a unique id, a unique description and a source', () => {
     expect(SITUATIONS.length).toBeGreaterThanOrEqual(60);
     expect(new Set(SITUATIONS.map(({ id }) => id)).size).toBe(SITUATIONS.length);
     expect(new Set(SITUATIONS.map(({ sentence }) => sentence)).size).toBe(SITUATIONS.length);
@@ -42,7 +42,7 @@ describe('the catalogue', () => {
 
 describe('recording coverage', () => {
   it.each(sampleOf(['storm-1', 'storm-2', 'storm-3', 'storm-4'], 1, 'slow'))(
-    'does not change %s',
+    'does not change the hash of the random run %s',
     (seed) => {
       const watched = runStorm(seed, 600, { coverage: true });
       const plain = runStorm(seed, 600);
@@ -81,7 +81,7 @@ describe('coverage', () => {
     for (const count of Object.values(straight.situations)) expect(count).toBeLessThanOrEqual(4);
   });
 
-  it('is the same after writing and reading it', () => {
+  it('survives a round trip through JSON', () => {
     const sum = sumOf(runs);
     const text = JSON.stringify(sum);
     const read = Coverage.fromJSON(JSON.parse(text) as CoverageData);
@@ -95,12 +95,12 @@ describe('coverage', () => {
     { runs: 1, situations: {}, messages: { leader: { gossip: 1 } } },
     { runs: -1, situations: {}, messages: {} },
     { runs: 1, situations: { 'split-vote': 0.5 }, messages: {} },
-  ])('refuses unknown input: %j', (data) => {
+  ])('rejects JSON with an unknown name or an invalid count: %j', (data) => {
     expect(() => Coverage.fromJSON(data as CoverageData)).toThrowErrorMatchingSnapshot();
   });
 });
 
-long.test('random runs reach most situations, but none of them in every run', () => {
+long.test('random runs reach most coverage points, but none of them in every run', () => {
   const sum = new Coverage(0);
   for (let number = 0; number < 24; number++) {
     const world = memberWorld(`members-${number}`, { coverage: true });
@@ -116,7 +116,7 @@ long.test('random runs reach most situations, but none of them in every run', ()
   expect(sum.missing().length).toBeLessThan(25);
 });
 
-/** The situations that occur in a test, which ends without convergence. */
+/** The coverage points that a test reaches, without the final check. */
 function seenIn(text: string): Coverage {
   const { tests, diagnostics } = parseFile('a.raft', `${text}\nno convergence\n`, {
     read: () => undefined,
@@ -133,7 +133,7 @@ function seenIn(text: string): Coverage {
 const LED = `set 0.leaderTimeout to 0
 tick until all.commitIndex is 1`;
 
-/** A situation, a scenario in which it occurs, and a similar one in which it does not. */
+/** A coverage point, a scenario that reaches it, and a similar one that does not. */
 const CASES: readonly (readonly [SituationId, string, string])[] = [
   [
     'split-vote',
@@ -401,7 +401,7 @@ tick 12`,
   ],
 ];
 
-describe.each(CASES)('%s', (id, reached, close) => {
+describe.each(CASES)('the coverage point %s', (id, reached, close) => {
   it('is recorded when it happens', () => {
     expect(seenIn(reached).situations[id]).toBe(1);
   });

@@ -14,29 +14,32 @@ function failureOf(...lines: readonly string[]): string | undefined {
 const WRITTEN = 'snapshot 2\nclient a b c\ntick 30\ncompact 2 to 2';
 const RESTART = 'crash 2\nrestart 2';
 
-describe.each(['entry 4', 'snapshot', 'term', 'vote'])('%s', (record) => {
-  describe.each(['', 'with zeros', 'with stale data'])('damaged %s', (how) => {
-    const damage = `corrupt 2 ${record} ${how}`;
+describe.each(['entry 4', 'snapshot', 'term', 'vote'])(
+  'the record `%s` on a node’s disk',
+  (record) => {
+    describe.each(['', 'with zeros', 'with stale data'])('damaged %s', (how) => {
+      const damage = `corrupt 2 ${record} ${how}`;
 
-    it('keeps the node from starting', () => {
-      expect(failureOf(WRITTEN, damage, RESTART, 'check 2.state is corrupt')).toBeUndefined();
+      it('keeps the node from starting', () => {
+        expect(failureOf(WRITTEN, damage, RESTART, 'check 2.state is corrupt')).toBeUndefined();
+      });
+
+      it('does not prevent a restart once the node has overwritten it', () => {
+        const replace = 'campaign 1 by force\ntick 10\ncompact 2 to 5';
+        expect(
+          failureOf(WRITTEN, damage, replace, RESTART, 'check 2.state is follower'),
+        ).toBeUndefined();
+      });
     });
+  },
+);
 
-    it('does no harm once it is replaced', () => {
-      const replace = 'campaign 1 by force\ntick 10\ncompact 2 to 5';
-      expect(
-        failureOf(WRITTEN, damage, replace, RESTART, 'check 2.state is follower'),
-      ).toBeUndefined();
-    });
-  });
-});
-
-it('a zeroed snapshot is not taken for an empty one', () => {
+it('a zeroed snapshot is detected as corrupt, not read as an empty one', () => {
   const damage = 'snapshot 2\ncorrupt 2 snapshot with zeros';
   expect(failureOf(damage, RESTART, 'check 2.state is corrupt')).toBeUndefined();
 });
 
-it('zeros in a torn tail are cut off', () => {
+it('a node discards a zeroed entry in the torn tail of its log, and restarts normally', () => {
   const tear = 'disk 2 slow 20\nclient a\ntick 8\ncrash 2 with torn tail';
   const damage = 'corrupt 2 entry 2 with zeros\nrestart 2';
   expect(failureOf(tear, damage, 'tick 50', RESTART, 'check 2.state is follower')).toBeUndefined();
@@ -48,6 +51,6 @@ it.each([
   'corrupt 2 entry 1 with stale data',
   'compact 2 to 1\ncorrupt 2 entry 1 with zeros',
   'disk 2 full\nclient a\ntick 8\ncorrupt 2 entry 2 with zeros',
-])('%j is refused', (lines) => {
+])('`corrupt` fails if the disk lacks the record or the stale data that it needs: %j', (lines) => {
   expect(failureOf(lines)).toMatchSnapshot();
 });

@@ -9,7 +9,7 @@ import { run } from '../dsl/helpers.ts';
 describe.each([
   ['dead-after-remove', 'needs-former-voter-that-is-ahead'],
   ['majority-cannot-recover', 'new-voter-does-not-know'],
-])('%s', (name, fact) => {
+])('the election deadlock %s', (name, fact) => {
   const text = readFileSync(`adapters/etcd/findings/${name}.raft`, 'utf8');
 
   test.for([
@@ -17,21 +17,25 @@ describe.each([
     ['etcd-3.7.0', 'prevote off', 'stalled'],
     ['etcd-3.7.0', 'electionTimeout 10..10', 'stalled'],
     ['raft-rs-0.7.0', '', 'passed'],
-  ])('on %s %s: %s', ([program, option, expected], { skip, onTestFinished }) => {
-    skip(!existsSync(`adapters/bin/${program}`));
-    const raft = startAdapter(`adapters/bin/${program}`);
-    onTestFinished(() => void raft.end());
-    const varied = text.replace(/^cluster .*/m, (line) =>
-      option === '' ? line : `${line}${line.includes('with') ? ',' : ' with'} ${option}`,
-    );
-    const { verdict, failure, gaps = [] } = run(varied, { raft });
-    expect(verdict).toBe(expected);
-    if (expected === 'stalled') expect(failure?.finding?.facts).toEqual([fact, 'no-node-can-win']);
-    expect(gaps.filter(({ kind }) => kind === 'excused')).toEqual([]);
-  });
+  ])(
+    'is never exempt: on %s with the option "%s", the verdict is `%s`',
+    ([program, option, expected], { skip, onTestFinished }) => {
+      skip(!existsSync(`adapters/bin/${program}`));
+      const raft = startAdapter(`adapters/bin/${program}`);
+      onTestFinished(() => void raft.end());
+      const varied = text.replace(/^cluster .*/m, (line) =>
+        option === '' ? line : `${line}${line.includes('with') ? ',' : ' with'} ${option}`,
+      );
+      const { verdict, failure, gaps = [] } = run(varied, { raft });
+      expect(verdict).toBe(expected);
+      if (expected === 'stalled')
+        expect(failure?.finding?.facts).toEqual([fact, 'no-node-can-win']);
+      expect(gaps.filter(({ kind }) => kind === 'excused')).toEqual([]);
+    },
+  );
 });
 
-test('a removed leader is stopped before its next write is confirmed', ({
+test('raft-rs passes if its leader is removed while writes are slow, because the host stops that leader in time', ({
   skip,
   onTestFinished,
 }) => {
@@ -42,7 +46,7 @@ test('a removed leader is stopped before its next write is confirmed', ({
   expect(run(text, { raft }).verdict).toBe('passed');
 });
 
-test('a forced campaign that shows only after a long write is no disruption', ({
+test('on etcd, a forced campaign that a slow write delays is not reported as a disruption', ({
   skip,
   onTestFinished,
 }) => {

@@ -19,11 +19,14 @@ function fingerprint(world: World): unknown {
 const seeds = Array.from({ length: sweep(25, 3) }, (_, number) => `determinism-${number}`);
 
 describe('a run', () => {
-  it.each(seeds)('of %s can be repeated, with and without a trace', (seed) => {
-    const first = fingerprint(runStorm(seed, 400));
-    expect(fingerprint(runStorm(seed, 400))).toEqual(first);
-    expect(fingerprint(runStorm(seed, 400, { trace: true }))).toEqual(first);
-  });
+  it.each(seeds)(
+    'with seed %s ends in the same state each time, with and without a trace',
+    (seed) => {
+      const first = fingerprint(runStorm(seed, 400));
+      expect(fingerprint(runStorm(seed, 400))).toEqual(first);
+      expect(fingerprint(runStorm(seed, 400, { trace: true }))).toEqual(first);
+    },
+  );
 
   it.each(seeds)('of %s reaches the same hash when it continues from a copy', (seed) => {
     const whole = runStorm(seed, 400);
@@ -59,7 +62,7 @@ describe('a run', () => {
   });
 });
 
-describe('draws', () => {
+describe('random draws', () => {
   it('depend on seed, stream, tick and ordinal, and on nothing else', () => {
     const salt = saltOf('7', 'timer/0');
     expect(saltOf('7', 'timer/0')).toBe(salt);

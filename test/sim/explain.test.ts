@@ -22,14 +22,14 @@ function why(text: string): readonly string[] {
   return failure(text).why;
 }
 
-describe('explains the result of elections:', () => {
-  it('a term, by its winner and the lack of later campaigns', () => {
+describe('a failed check about elections explains', () => {
+  it('an unexpected term by who won it, and that nobody has campaigned since', () => {
     expect(why('cluster of 3\ntick until one leader\ncheck leader.term is 2\n')).toEqual([
       'n1 won the first election, of term 1, in tick 18; no other node has campaigned since',
     ]);
   });
 
-  it('a role, by what the node did and why it cannot win, without entries', () => {
+  it('an unexpected role by the node’s campaign and why it cannot win, without mentioning commits', () => {
     const parted = `${LED}partition 0 | 1 2\nclient 1 writes x = 5\ntick 30\n`;
     const [first, second, ...rest] = why(`${parted}check 0.state is follower\n`);
     expect(first).toBe(
@@ -46,14 +46,14 @@ describe('explains the result of elections:', () => {
     expect(rest.join('\n')).not.toContain('commitIndex');
   });
 
-  it('a campaign that the scenario ordered', () => {
+  it('that the scenario itself started a node’s campaign', () => {
     const text = 'cluster of 3\nisolate 0\ntick 2\ncampaign 0\ncheck 0.state is follower\n';
     expect(why(text)[0]).toBe(
       'n0 asks for pre-votes for term 1, as the scenario ordered in tick 2',
     );
   });
 
-  it('a vote, by the refused candidates or the lack of requests', () => {
+  it('a missing vote by an earlier vote, or by the lack of requests', () => {
     expect(why('cluster of 3\ntick 2\ncheck 0.votedFor is 1\n')[0]).toMatchInlineSnapshot(
       `"no node has asked n0 for its vote in term 0"`,
     );
@@ -62,12 +62,12 @@ describe('explains the result of elections:', () => {
     ]);
   });
 
-  it('a node that is not running, by when it stopped', () => {
+  it('since when a crashed node has been down', () => {
     const text = `${LED}always 0.state is leader\ncrash 0\ntick 5\n`;
     expect(why(text)[0]).toBe('n0 has been down since tick 5 (crashed by the scenario)');
   });
 
-  it('nothing before the first tick', () => {
+  it('only that no tick has passed, if it fails before the first tick', () => {
     expect(why('cluster of 3\ncheck one leader\n')).toMatchInlineSnapshot(`
       [
         "no tick has passed yet",
@@ -85,7 +85,7 @@ describe('explains the result of elections:', () => {
     `);
   });
 
-  it('only those of several nodes that do not match', () => {
+  it('only the nodes that violate a condition on several nodes', () => {
     const reasons = why(`${LED}tick 5\ncrash 2\ncheck all.state is not down\n`);
     expect(reasons[0]).toMatchInlineSnapshot(
       `"n2 has been down since tick 10 (crashed by the scenario)"`,
@@ -93,7 +93,7 @@ describe('explains the result of elections:', () => {
     expect(reasons.join('\n')).not.toContain('n1');
   });
 
-  it('the role of a read-only peer, by its source', () => {
+  it('that a read-only peer never campaigns, and when its source last answered', () => {
     const attached = `${LED}attach 3 to 1\ntick 20\n`;
     expect(why(`${attached}check 3.state is follower\n`)[0]).toBe(
       'n3 is a read-only peer, which never campaigns; its source, n1, last answered 1 tick ago',
@@ -117,7 +117,7 @@ describe('explains the result of elections:', () => {
       ['lastIndex', '77'],
       ['config', '{0 5}'],
     ],
-  ])('%s, for any node in any role', (property, value) => {
+  ])('`%s` without printing "undefined", for a node in any role', (property, value) => {
     const setup = [
       ...['cluster of 5 with prevote off', 'campaign 0', 'attach 5 to 1', 'tick 9'],
       ...['crash 2', 'pause 1', 'isolate 3 4', 'tick 30'],
@@ -130,8 +130,8 @@ describe('explains the result of elections:', () => {
   });
 });
 
-describe('explains what clients wrote:', () => {
-  it('a key, by its last write and when that was committed', () => {
+describe('a failed check about client writes explains', () => {
+  it('a key’s value by its last write, and when that was committed', () => {
     const text = `${LED}client 1 writes x = 5\ntick 5\ncheck stateMachine.x is 6\n`;
     expect(why(text)).toMatchInlineSnapshot(`
       [
@@ -140,7 +140,7 @@ describe('explains what clients wrote:', () => {
     `);
   });
 
-  it('a key that exists only in another case, or not at all', () => {
+  it('that a key was never written, or differs only in upper and lower case', () => {
     const text = `${LED}client 1 writes X = 5\ntick 5\n`;
     expect(why(`${text}check stateMachine.x is 5\n`)).toMatchInlineSnapshot(`
       [
@@ -160,7 +160,7 @@ describe('explains what clients wrote:', () => {
     expect(reasons).toMatchSnapshot();
   });
 
-  it('a command, by the logs that contain it, or that it was never sent', () => {
+  it('which logs contain a command, or that no client sent it', () => {
     expect(why(`${LED}client foo\ntick 9\ncheck 1 has not foo\n`)[0]).toMatchInlineSnapshot(
       `"foo is entry 2@1 on n0, n1 and n2, committed in tick 8"`,
     );
@@ -179,15 +179,15 @@ describe('explains what clients wrote:', () => {
     );
   });
 
-  it('a log, by its last entry', () => {
+  it('an unexpected log by naming its last entry', () => {
     expect(why(`${LED}client foo\ntick 9\ncheck 0.log is [1 1 1]\n`)[0]).toBe(
       'n0’s log ends with 2@1 foo, of c0.1',
     );
   });
 });
 
-describe('explains why an action is impossible:', () => {
-  it('a request that was not refused, with the node and a way to get it refused', () => {
+describe('a failed statement explains', () => {
+  it('which node answered a request that was expected to fail, and how to prevent the redirect', () => {
     const { observed, why: reasons } = failure(
       `${LED}expect error not-leader: client 1 sends foo\n`,
     );
@@ -197,7 +197,7 @@ describe('explains why an action is impossible:', () => {
     );
   });
 
-  it('restarting a node that is running', () => {
+  it('that a running node must crash before it can restart', () => {
     expect(why('cluster of 3\nrestart 0\n')).toEqual([
       'n0 never crashed; crash it first: `crash 0`, or write `restart crashed`',
     ]);
@@ -206,13 +206,13 @@ describe('explains why an action is impossible:', () => {
     ]);
   });
 
-  it('damaging an entry that does not exist', () => {
+  it('that the entry to corrupt does not exist, and how to wait for it', () => {
     const { observed, why: reasons } = failure(`${LED}corrupt 1 entry 4\n`);
     expect(observed).toBe('n1’s log is empty');
     expect(reasons).toEqual(['wait for it first: `tick until 1.lastIndex >= 4`']);
   });
 
-  it('anything that needs a leader, without one', () => {
+  it('why there is no leader, if the statement needs one', () => {
     const { expected, why: reasons } = failure('cluster of 3\ntick 3\ncrash leader\n');
     expect(expected).toMatchInlineSnapshot(`"a leader, or a node by its name"`);
     expect(reasons[0]).toMatchInlineSnapshot(

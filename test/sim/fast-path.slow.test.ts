@@ -1,4 +1,4 @@
-// The fast path and the general path make the same run, and leave the checks knowing the same.
+// The fast path and the general path produce the same run, and leave the checks in the same state.
 
 import { expect, it } from 'vitest';
 import { type TestCase, TestRun } from '../../dsl/index.ts';
@@ -22,7 +22,7 @@ function endOf(test: TestCase, path: 'fast' | 'general') {
   return { hash, verdict, notes, known };
 }
 
-it('is taken only while nothing but the checks listens', () => {
+it('a world takes the fast path only without a trace, coverage or an extra listener', () => {
   const setup = { nodes: 3, seed: '1' };
   const world = new World(setup);
   expect([world.isFast, world.copy().isFast]).toEqual([true, true]);
@@ -32,13 +32,13 @@ it('is taken only while nothing but the checks listens', () => {
   expect(new World({ ...setup, coverage: true }).isFast).toBe(false);
 });
 
-it('agrees with the general path on every scenario', () => {
+it('the fast and the general path give the same hash, verdict and state of the checks on bundled scenarios', () => {
   for (const test of sampleOf(scenarios, 20).flatMap(({ tests }) => tests)) {
     expect(endOf(test, 'fast'), test.name).toEqual(endOf(test, 'general'));
   }
 });
 
-it('agrees with the general path on random runs', () => {
+it('the fast and the general path give the same hash, verdict and state of the checks on random runs', () => {
   for (let seed = 0; seed < sweep(100, 3); seed++) {
     const { test } = new RandomRun({ seed: `twin.${seed}`, profile: 'everything', overrides: {} });
     expect(endOf(test, 'fast'), `seed ${seed}`).toEqual(endOf(test, 'general'));

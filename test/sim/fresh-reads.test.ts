@@ -19,13 +19,16 @@ function worldOf(text: string): World {
 
 const TICKS = 60;
 
-describe('a cluster that recovered', () => {
+describe('the final check’s read', () => {
   test.each([
     ['with a no-op', 'cluster of 3\ntick until one leader\n'],
-    ['without one, and nothing committed yet', 'cluster of 3 with noop off\ncampaign 0\nsettle\n'],
+    [
+      'without a no-op, and with nothing committed yet',
+      'cluster of 3 with noop off\ncampaign 0\nsettle\n',
+    ],
     ['of one node', 'cluster of 1\ntick until one leader\n'],
     ['with a learner', 'cluster of 2 with 1 learners\ntick until one leader\ntick 10\n'],
-  ])('%s serves reads, and the check does not change it', (_, text) => {
+  ])('succeeds in a cluster %s, and leaves the world unchanged', (_, text) => {
     const world = worldOf(text);
     const { now, hash } = world;
     const before = hash.toString();
@@ -33,7 +36,7 @@ describe('a cluster that recovered', () => {
     expect([world.now, world.hash.toString()]).toEqual([now, before]);
   });
 
-  test('does not while no node can answer', () => {
+  test('names an isolated leader that cannot answer, and says why', () => {
     const world = worldOf('cluster of 3\ncampaign 0\nsettle\nisolate 0\n');
     expect(missingReads(world, 5)).toMatchObject({
       node: 0,
@@ -58,7 +61,7 @@ const MISTAKES: readonly (readonly [string, string, string])[] = [
   ],
 ];
 
-slow.describe('a mistake', () => {
+slow.describe('a planted bug', () => {
   test.each(MISTAKES)('by which %s is reported as a stall', async (_, find, replace) => {
     const engine = await plantBug({
       ...{ id: 'reads-lost', category: 'read', property: 'convergence' },

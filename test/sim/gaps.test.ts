@@ -16,7 +16,7 @@ const design = (name: string) => new Adapter(() => connectionTo(() => createDesi
 const codesOf = ({ gaps = [] }: TestResult) => gaps.map(({ kind, code }) => `${kind} ${code}`);
 const LED = 'cluster of 3\nelect 0\ntick 10\n';
 
-describe('the gaps of a run', () => {
+describe('the checks that a run lists as not made', () => {
   test.each([
     ['client a', []],
     ['no convergence', ['unchecked convergence/turned-off']],
@@ -29,7 +29,7 @@ describe('the gaps of a run', () => {
     expect([result.verdict, codesOf(result)]).toEqual(['passed', codes]);
   });
 
-  test('name what an implementation cannot do or show', () => {
+  test('include those that need a capability that the adapter lacks', () => {
     expect(codesOf(run(`plan\n${LED}step down 0\nremove 1`, { raft: skeleton() }))).toEqual([
       'unchecked replication-progress/needs-progress',
       'unchecked learner-catch-up/needs-automatic-promotion',
@@ -40,7 +40,7 @@ describe('the gaps of a run', () => {
     expect(uncheckedOn(CORE.about)).toEqual([]);
   });
 
-  test('name a single rule that is off, although the library could break it', () => {
+  test('include a rule that is off because the adapter cannot control timers', () => {
     const gap = 'unchecked vote-restarts-no-timer/needs-timeouts';
     expect(codesOf(run(LED, { raft: design('no-timers') }))).toContain(gap);
     expect(codesOf(run(LED, { raft: design('paper') }))).not.toContain(gap);
@@ -64,7 +64,7 @@ long.describe('random runs', () => {
     });
   }
 
-  test('count only faults that were carried out, and ask a majority to recover alone', () => {
+  test('count only the faults that the adapter supports, and always check that a majority recovers alone', () => {
     const runs = runsOn(skeleton());
     const faults = runs.flatMap((random) => [...random.faults]);
     expect(faults).toContain('crashes');
@@ -74,7 +74,7 @@ long.describe('random runs', () => {
     expect(runs.filter((random) => !random.planText().includes('recover alone'))).toEqual([]);
   });
 
-  test('keep a timeout that fits their latencies, if only the shortest can be chosen', () => {
+  test('still vary the election timeout, as T..2T, if the adapter lets only its minimum be set', () => {
     const create = () => {
       const answer = createAdapter();
       return (call: Call) =>
@@ -88,14 +88,14 @@ long.describe('random runs', () => {
     for (const [, least, most] of ranges) expect(Number(most)).toBe(2 * Number(least));
   });
 
-  test('go on without the start that a design cannot have', () => {
+  test('pass without initial logs if the design does not support them, and list them as skipped', () => {
     const results = runsOn(design('first-entry')).map((random) => random.result());
     expect(new Set(results.map(({ verdict }) => verdict))).toEqual(new Set(['passed']));
     expect(results.flatMap(codesOf)).toContain('skipped options/needs-given-logs');
   });
 });
 
-test('coverage demands everything of the core, and of others what they can show', () => {
+test('all coverage points apply to the built-in Raft, but only the observable ones to an adapter', () => {
   expect(situationsOn(CORE.about)).toHaveLength(SITUATIONS.length);
   const possible = situationsOn(skeleton().about);
   expect(possible).toContain('split-vote');
@@ -104,7 +104,7 @@ test('coverage demands everything of the core, and of others what they can show'
 });
 
 slow.describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the design %s', (name) => {
-  /** An implementation that takes one kind of call, and does nothing. */
+  /** An implementation that silently ignores one kind of call. */
   function ignoring(kind: Call['call']): Adapter {
     const create = () => {
       const answer = createDesign(name);
@@ -128,7 +128,7 @@ slow.describe.each(['paper', 'blocking', 'rpc'])('behind an adapter with the des
   });
 });
 
-describe('a stricter check', () => {
+describe('a liveness check that depends on the library’s design', () => {
   type Change = (call: Call) => Call | undefined;
   const dropsReads: Change = (call) => (call.call === 'read' ? undefined : call);
   const dropsEntries: Change = (call) =>
@@ -152,7 +152,7 @@ describe('a stricter check', () => {
       'slow-commits/unseen-wait',
     ],
   ])(
-    'is made if an adapter lists %s, and counted if not',
+    'runs if the adapter declares %s, and is otherwise listed as not checked',
     (capability, change, lines, rule, gap) => {
       const runWith = (...can: HelloAnswer['can']) =>
         runText(() => {
@@ -173,7 +173,7 @@ describe('a stricter check', () => {
     },
   );
 
-  test('of a removed leader is counted if the host stops that leader', () => {
+  test('is listed as not checked for a removed leader that the host stops', () => {
     const result = run(`${LED}remove 0\ntick 50`, { raft: design('keeps-leading') });
     expect(codesOf(result)).toContain('unchecked removed-leader/left-to-host');
   });

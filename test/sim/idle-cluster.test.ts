@@ -14,7 +14,7 @@ const OLD_JOINT = { ...JOINT, given: LED };
 
 const warnedOf = ({ warnings = [] }: TestResult): string[] => warnings.map(({ rule }) => rule);
 
-describe('a committed joint configuration that only a write would end', () => {
+describe('an idle cluster that stays in a committed joint configuration', () => {
   it('fails in edition 0.8, and only warns with `--fail-on act`', () => {
     expect(runCase(JOINT).failure).toMatchObject({ evidence: 'convention', inFinalCheck: true });
     const result = runCase(JOINT, 'fast', { failOn: 'act' });
@@ -31,19 +31,19 @@ describe('a committed joint configuration that only a write would end', () => {
     },
   );
 
-  it('does not hide that no write ends it', () => {
+  it('fails as `stays-joint` if it does not leave after a write either', () => {
     const stays = { ...CASES['stays-joint'], given: JOINT.given };
     expect(outcomeOf(runCase(stays))).toBe('stays-joint');
   });
 
   it.each([
-    ['is explicit', `${LED}; reconfigure to {0 1} staying joint; tick 30`],
+    ['was asked to stay joint', `${LED}; reconfigure to {0 1} staying joint; tick 30`],
     [
       'has a leader without a no-op',
       'cluster of 3 with noOp off; elect 0; client a; tick 9; reconfigure to {0 1}; ' +
         'tick until 1.oldConfig is {0 1 2}; crash 0',
     ],
-  ])('is legal if it %s', (_name, given) => {
+  ])('passes without a warning if it %s', (_name, given) => {
     const result = runCase({ given: `edition 0.8; ${given}` });
     expect([result.verdict, ...warnedOf(result)]).toEqual(['passed']);
     expect(result.ticks).toBeLessThan(200);
@@ -54,7 +54,7 @@ describe('a leader whose disk hangs, in a library that promises nothing about th
   const can = new Set([...CORE.about.can].filter((name) => name !== 'stalled-disks'));
   const hung: Case = { ...CASES['full-disk'], declares: { can } };
 
-  it('gets a warning that does not fail, and no command that claims to make it fail', () => {
+  it('gets only a warning if it keeps leading, and the suggested command has no `--fail-on`', () => {
     const result = runCase(hung, 'fast', { failOn: 'convention' });
     expect([result.verdict, ...warnedOf(result)]).toEqual(['passed', 'full-disk']);
     expect(result.gaps?.map(({ code }) => code) ?? []).not.toContain('full-disk/not-promised');
@@ -69,7 +69,7 @@ describe('a leader whose disk hangs, in a library that promises nothing about th
     `);
   });
 
-  it('gets none if it steps down', () => {
+  it('gets no warning if it steps down', () => {
     expect(warnedOf(runCase({ ...hung, bug: {} }))).toEqual([]);
   });
 });

@@ -34,7 +34,7 @@ function run(world: World, ticks: number): void {
 }
 
 describe('an isolated quorum', () => {
-  it('elects a leader and commits, without changing the world', () => {
+  it('elects a leader and commits in a copy, and leaves the original world unchanged', () => {
     const world = led();
     faults.partition(world, [[0, 1], [2], [3], [4]]);
     faults.crash(world, 2);
@@ -79,14 +79,14 @@ describe('an isolated quorum', () => {
     expect(checkIsolatedQuorum(world, [0, 1, 2]).state).toBe('recovered');
   });
 
-  it('gets no new members from a waiting operator', () => {
+  it('recovers although an operator has a pending request to add voters', () => {
     const world = led({ nodes: 3 });
     operators.changeMembers(world, { kind: 'set', voters: [0, 1, 2, 3, 4, 5, 6] }, { through: 0 });
     expect(checkIsolatedQuorum(world, [0, 1]).state).toBe('recovered');
   });
 });
 
-describe('not checked', () => {
+describe('`recover alone` is not checked, and says why, for', () => {
   function reasonOf(world: World, ids: readonly number[]): string {
     const { state, reason } = checkIsolatedQuorum(world, ids);
     expect(state).toBe('impossible');
@@ -99,7 +99,7 @@ describe('not checked', () => {
     );
   });
 
-  it('a majority of the old members while one of them has an entry with new ones', () => {
+  it('a majority of the old configuration, if one of its nodes has a newer one in which they are no majority', () => {
     const world = led({ nodes: 3 });
     faults.isolate(world, 0);
     operators.changeMembers(world, { kind: 'set', voters: [0, 3, 4] }, { through: 0 });
@@ -126,7 +126,7 @@ describe('not checked', () => {
   });
 });
 
-describe('a random majority', () => {
+describe('the random majority for `recover alone`', () => {
   const salt = saltOf('draw', 'alone');
 
   it('is a majority of every active configuration, of nodes that can serve', () => {

@@ -1,4 +1,4 @@
-// The core keeps its promises to a lease, and gives up campaigns that its disk cannot store.
+// In the built-in Raft, followers respect their leader's lease, and a candidate stops campaigning while its disk is full.
 
 import { describe, expect, it } from 'vitest';
 import { run } from '../dsl/helpers.ts';
@@ -16,7 +16,7 @@ function expectPass(text: string): void {
   expect([verdict, failure?.message, notes]).toEqual(['passed', undefined, []]);
 }
 
-describe('while a lease runs', () => {
+describe('while the leader’s lease is valid', () => {
   it('a follower refuses to forget its leader', () => {
     const { verdict, failure } = run(`edition 0.6\n${LED}isolate 0\nforget leader 1`);
     expect(verdict).toBe('failed');
@@ -28,7 +28,7 @@ describe('while a lease runs', () => {
   it.each([
     ['campaigns', 'campaign 1 2\nsettle\ncampaign 2'],
     ['short timers', 'set {1 2}.leaderTimeout to 0\ntick 1\nset 2.leaderTimeout to 0\ntick 1'],
-  ])('%s elect no other leader', (_what, orders) => {
+  ])('%s on the followers do not elect another leader', (_what, orders) => {
     expectPass(`edition 0.6\n${LED}isolate 0\n${orders}\nsettle\ncheck 2.state is not leader`);
   });
 
@@ -45,7 +45,7 @@ tick 10
 check 2.state is leader`);
   });
 
-  it('a late refusal of a higher term does not free a vote', () => {
+  it('a follower that learns a higher term from a late rejection still helps elect no other leader', () => {
     expectPass(`cluster of 3 with leaseReads on, preVote off
 hold vote-request from 1
 campaign 1
@@ -67,11 +67,14 @@ check 2.state is not leader`);
   });
 });
 
-it.each(['on', 'off'])('a candidate with a full disk waits for it, with preVote %s', (preVote) => {
-  expectPass(`cluster of 1 with preVote ${preVote}
+it.each(['on', 'off'])(
+  'a candidate with a full disk stops raising its term, and wins once the disk works, with preVote %s',
+  (preVote) => {
+    expectPass(`cluster of 1 with preVote ${preVote}
 disk 0 full
 tick 2000
 check 0.term <= 8
 disk 0 works
 eventually 0.state is leader`);
-});
+  },
+);

@@ -5,7 +5,7 @@ import { parseFile, runTest } from '../../dsl/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { answerer } from '../protocol/core-adapter.ts';
 
-/** The core, which campaigns by force instead of reading the next message after any order. */
+/** The built-in Raft, changed to delay each `campaign` call until its next message, and then to campaign by force. */
 function late(): (call: Call) => unknown {
   const answer = answerer();
   let order: Call<'campaign'> | undefined;
@@ -26,9 +26,12 @@ function late(): (call: Call) => unknown {
 test.each([
   ['campaign 1 by force', undefined],
   ['campaign 1', 'no-disruption'],
-])('%s during a write violates %s', (order, property) => {
-  const lines = `cluster of 3; elect 0; tick 10; disk 1 slow 2; client a; tick until 1 has a; ${order}; tick 20`;
-  const [one] = parseFile('a', lines.replaceAll('; ', '\n')).tests;
-  const { failure } = runTest(one, { raft: new Adapter(() => connectionTo(late)) });
-  expect(failure?.finding?.property ?? failure?.message).toBe(property);
-});
+])(
+  'a forced campaign that a blocking write delays is legal only if the scenario forced it: `%s` (violation: %s)',
+  (order, property) => {
+    const lines = `cluster of 3; elect 0; tick 10; disk 1 slow 2; client a; tick until 1 has a; ${order}; tick 20`;
+    const [one] = parseFile('a', lines.replaceAll('; ', '\n')).tests;
+    const { failure } = runTest(one, { raft: new Adapter(() => connectionTo(late)) });
+    expect(failure?.finding?.property ?? failure?.message).toBe(property);
+  },
+);

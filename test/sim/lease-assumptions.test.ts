@@ -1,5 +1,5 @@
-// Some orders in a scenario break the assumptions behind leases. Only the lease reads affected by
-// such an order are not checked.
+// Some statements in a scenario break the assumptions behind leases. Only the lease reads that such
+// a statement affects are not checked.
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
@@ -36,7 +36,7 @@ describe('lease reads are not checked', () => {
     ['a timer is advanced by the scenario', ['tick 1 3 times'], 12],
     // The request reaches n2 in tick 13, but not the leader, which would give up its lease.
     ['a forced campaign', ['cut 0 <-> 1', 'campaign 1 by force', 'tick 1'], 13],
-  ])('for one lease after %s', (_what, lines, since) => {
+  ])('for one lease duration after %s', (_what, lines, since) => {
     expect(doubtAfter(...lines)).toBe(since + LEASE);
   });
 
@@ -49,7 +49,7 @@ describe('lease reads are not checked', () => {
 
 describe('lease reads are checked', () => {
   it.each<[string, string[]]>([
-    ['without any orders', ['tick 50']],
+    ['in a run without faults', ['tick 50']],
     ['after an order to forget the leader', ['expect error refused: forget leader 1']],
     ['when a timer expires early', ['isolate 1', 'set 1.leaderTimeout to 6', 'tick 8']],
     [
@@ -64,7 +64,7 @@ describe('lease reads are checked', () => {
     expect(doubtAfter(...lines)).toBe(-1);
   });
 
-  it('without leases', () => {
+  it('as usual after a campaign if leases are turned off', () => {
     const { tests } = parseFile(
       'a.raft',
       'cluster of 3\ncampaign 0\ntick 5\ncampaign 1\ntick 1',
@@ -76,7 +76,7 @@ describe('lease reads are checked', () => {
   });
 });
 
-describe('an answer', () => {
+describe('a read', () => {
   /**
    * A forced election makes n1 leader while n0 still has its lease, and n1 commits a write to x.
    */
@@ -89,7 +89,7 @@ describe('an answer', () => {
   ];
   const READ = 'client 2 reads x by lease from 0 without redirects';
 
-  it('that is stale because of an order is not checked, and a note says so', () => {
+  it('by lease that is stale because of a forced campaign is not checked, and a note says so', () => {
     const world = worldAfter(...OVERTAKEN, READ, 'tick 2');
     const [read] = world.history.records.filter(({ ended }) => ended.operation.ask.kind === 'read');
     expect(read).toMatchObject({
@@ -118,7 +118,7 @@ describe('an answer', () => {
     expect([read.isDoubtful, world.checker.checks('linearizability')]).toEqual([true, true]);
   });
 
-  it('by lease is checked again after one lease, and by index always', () => {
+  it('by lease is checked again once the lease after a forced campaign has expired, and a ReadIndex read is always checked', () => {
     const healed = ['heal', 'tick 60', 'client 2 reads x by lease', 'client 3 reads x', 'tick 5'];
     const world = worldAfter(...OVERTAKEN, 'client 3 reads x by index', ...healed);
     const reads = world.history.records.filter(({ ended }) => ended.operation.ask.kind === 'read');

@@ -47,7 +47,7 @@ function tick(world: World, ticks: number): void {
 }
 
 describe('a clogged link', () => {
-  it('keeps arriving messages, and releases them in order before those due then', () => {
+  it('holds messages back, and then delivers them in order, ahead of those that are due in that tick', () => {
     const world = quietWorld();
     faults.clog(world, { from: 0, to: 1, bothWays: false }, 5);
     faults.delay(world, { min: 5, max: 5 }, { from: 0, to: 1, bothWays: false });
@@ -69,7 +69,7 @@ describe('a clogged link', () => {
     expect(arrivals(world)).toEqual(['6:1', '6:2']);
   });
 
-  it('is cleared with all faults, and the waiting messages arrive', () => {
+  it('is unclogged by `clearFaults`, and the waiting messages arrive', () => {
     const world = quietWorld();
     faults.clog(world, { from: 0, to: 1, bothWays: false }, 600);
     send(world, packet(1));
@@ -81,7 +81,7 @@ describe('a clogged link', () => {
     expect(arrivals(world)).toEqual(['5:1']);
   });
 
-  it('keeps its messages while the cluster settles, until they are cut off or delivered explicitly', () => {
+  it('holds its messages during `settle`, but lets a test deliver them explicitly or drop them by a cut', () => {
     const world = quietWorld();
     faults.clog(world, { from: 0, to: 1, bothWays: false }, 5);
     send(world, packet(1), packet(2));
@@ -100,14 +100,17 @@ describe('a latency with a distribution', () => {
   const count = (ticks: readonly number[], low: number, high: number): number =>
     ticks.filter((each) => each >= low && each <= high).length;
 
-  slow.it.each([undefined, 'exponential', 'bimodal'] as const)('%s: covers its range', (shape) => {
-    const latency = shape === undefined ? { min: 3, max: 22 } : { min: 3, max: 22, shape };
-    const ticks = drawn(latency);
-    expect([...new Set(ticks)].every((each) => Number.isInteger(each))).toBe(true);
-    expect([Math.min(...ticks), Math.max(...ticks)]).toEqual([3, 22]);
-    const only = shape === undefined ? { min: 4, max: 4 } : { min: 4, max: 4, shape };
-    expect(new Set(drawn(only))).toEqual(new Set([4]));
-  });
+  slow.it.each([undefined, 'exponential', 'bimodal'] as const)(
+    'of the shape %s is a whole number, and reaches both ends of its range',
+    (shape) => {
+      const latency = shape === undefined ? { min: 3, max: 22 } : { min: 3, max: 22, shape };
+      const ticks = drawn(latency);
+      expect([...new Set(ticks)].every((each) => Number.isInteger(each))).toBe(true);
+      expect([Math.min(...ticks), Math.max(...ticks)]).toEqual([3, 22]);
+      const only = shape === undefined ? { min: 4, max: 4 } : { min: 4, max: 4, shape };
+      expect(new Set(drawn(only))).toEqual(new Set([4]));
+    },
+  );
 
   it('is mostly short and sometimes long when it is exponential', () => {
     const ticks = drawn({ min: 0, max: 99, shape: 'exponential' });
@@ -127,7 +130,7 @@ describe('a latency with a distribution', () => {
   });
 });
 
-describe('a replay', () => {
+describe('the network fault `replay`', () => {
   it('delivers every packet once more, 10 to 60 ticks after it arrived', () => {
     const world = quietWorld();
     faults.setChance(world, 'replay', 100);
@@ -182,7 +185,7 @@ describe('a bounded queue', () => {
   });
 });
 
-describe('a shuffled order', () => {
+describe('shuffled delivery', () => {
   it('delivers all due packets in an order that depends on seed and tick', () => {
     const terms = Array.from({ length: 8 }, (_, at) => at + 1);
     const order = (seed: string, isOn = true): readonly string[] => {
@@ -204,7 +207,7 @@ describe('a shuffled order', () => {
     expect(first.map((each) => each.slice(2))).not.toEqual(second.map((each) => each.slice(2)));
   });
 
-  it('sometimes puts each of several candidates first', () => {
+  it('lets each of three simultaneous candidates win a node’s vote with some seed', () => {
     const firsts = new Set<number>();
     for (let seed = 1; seed <= sweep(40, 10); seed++) {
       const world = new World({ nodes: 5, seed: String(seed), options: { preVote: false } });
@@ -217,7 +220,7 @@ describe('a shuffled order', () => {
     expect([...firsts].sort((one, other) => one - other)).toEqual([0, 2, 4]);
   });
 
-  it('is cleared with all faults, and packets arrive in order again', () => {
+  it('is turned off by `clearFaults`, and packets arrive in order again', () => {
     const world = quietWorld();
     faults.setShuffle(world, true);
     faults.clearFaults(world);
@@ -293,7 +296,7 @@ describe('a paused node', () => {
     expect(backlog('1', faults.resume)).toBe('1 5 2 6 3 7 4');
   });
 
-  it('may read its connections in any order, each of which keeps its own', () => {
+  it('that resumes `in any order` interleaves its senders at random, but keeps each sender’s messages in order', () => {
     const orders = new Set(
       ['1', '2', '3', '4'].map((seed) => backlog(seed, faults.resumeInAnyOrder)),
     );

@@ -70,7 +70,7 @@ test('a copy of the world has a copy of its listener', () => {
   expect(String(copy.hash)).toBe(String(world.hash));
 });
 
-test('events without a listener cost nothing', () => {
+test('by default, a world takes the fast path, and its optional events have no listeners', () => {
   const { on, isFast } = new World({ nodes: 3, seed: '1' });
   expect(isFast).toBe(true);
   const heard = [on.diverted, on.called, on.writing, on.held];

@@ -65,7 +65,7 @@ describe('durable entries that are lost', () => {
     expect(world.violations).toEqual([]);
   });
 
-  it('no longer matter once a snapshot covers them, or only those it does not cover', () => {
+  it('stop preventing a restart once a snapshot covers all of them', () => {
     const world = worldWith(4);
     const { disk } = world.node(1);
     faults.loseSynced(world, 1, 3);
@@ -78,7 +78,7 @@ describe('durable entries that are lost', () => {
     expect(world.node(1).condition).toBe('up');
   });
 
-  it('no longer matter once the log is rewritten from there on', () => {
+  it('are repaired when a new leader overwrites that part of the log', () => {
     const world = worldWith(1);
     // n0 is isolated, so its entry is never committed, and then lost.
     faults.isolate(world, 0);
@@ -97,7 +97,7 @@ describe('durable entries that are lost', () => {
     expect(world.violations).toEqual([]);
   });
 
-  it('do not exist in an empty log, and stay lost in a copy', () => {
+  it('stay lost in a copied world, and an empty log has none to lose', () => {
     const world = worldWith(2);
     faults.loseSynced(world, 1, 1);
     expect(world.copy().node(1).disk.readableIndex).toBe(2);

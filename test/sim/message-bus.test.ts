@@ -73,13 +73,13 @@ describe('the message bus', () => {
     expect(world.node(1).core?.votedFor).toBe(0);
   });
 
-  it('reports no result during send or cancel', () => {
+  it('does not call back synchronously from `send` or `cancel`', () => {
     const { ask, bus, told } = bench();
     bus.cancel(ask());
     expect(told).toEqual([]);
   });
 
-  it('cancels once: the second time and an unknown id do nothing', () => {
+  it('reports a cancellation once, and ignores a repeated one or an unknown id', () => {
     const { ask, run, bus, told, world } = bench();
     const id = ask();
     bus.cancel(id);
@@ -100,7 +100,7 @@ describe('the message bus', () => {
     expect(told).toEqual([answered]);
   });
 
-  it('respects a partition when the request is sent', () => {
+  it('reports `unreachable` if the receiver is partitioned before the request is sent', () => {
     const { ask, run, told, world } = bench();
     faults.isolate(world, 1);
     ask();
@@ -109,7 +109,7 @@ describe('the message bus', () => {
     expect(world.node(1).core?.votedFor).toBe(-1);
   });
 
-  it('respects a partition when the request arrives', () => {
+  it('reports `unreachable` if the receiver is partitioned while the request is in flight', () => {
     const { ask, run, told, world } = bench();
     ask();
     faults.isolate(world, 1);
@@ -118,7 +118,7 @@ describe('the message bus', () => {
     expect(world.node(1).core?.votedFor).toBe(-1);
   });
 
-  it('respects a partition during the answer, so a completed request may report an error', () => {
+  it('reports `unreachable` if a partition drops the response, although the request took effect', () => {
     const { ask, run, told, world } = bench();
     ask();
     run(1);
@@ -138,7 +138,7 @@ describe('the message bus', () => {
     expect(told).toEqual([failed('timed-out')]);
   });
 
-  it('reports only the first of two answers, though the second also reaches the node', () => {
+  it('passes only the first of duplicated responses to the callback, and the others to the node', () => {
     const { ask, run, told, world } = bench();
     faults.setChance(world, 'duplicate', 100);
     const reached: string[] = [];

@@ -50,7 +50,7 @@ slow.it.each([
     'clients write faster than snapshots travel',
     'cluster of 3 with snapshotChunk 1; set client.timeout to 5000; set snapshot.every to 1; isolate 0; repeat 400 times; client 1 writes x = 5; end; tick 60',
   ],
-])('convergence is checked and holds if %s', (_, statements) => {
+])('the final check runs and passes even if %s', (_, statements) => {
   const { verdict, gaps = [] } = run(statements.replaceAll('; ', '\n'));
   expect(verdict).toBe('passed');
   expect(gaps.filter(({ code }) => code.startsWith('convergence'))).toEqual([]);

@@ -31,7 +31,7 @@ test('a world and its copies run the implementation they were given', () => {
   expect(String(world.hash)).toBe(String(run(CORE).hash));
 });
 
-test('the implementation decides what happens', () => {
+test('a world elects no leader if the Raft that it was given ignores ticks', () => {
   const patient: Raft = { ...CORE, tick: () => undefined };
   expect(run(patient).checker.elections).toBe(0);
   expect(run(CORE).checker.elections).toBeGreaterThan(0);

@@ -12,7 +12,7 @@ function after(statements: string): TestResult {
 const FENCED = 'recover 2 as sole voter, fencing all';
 const UNFENCED = 'recover 2 as sole voter; campaign 2';
 
-describe('the list of lost writes', () => {
+describe('after a forced recovery, the note that lists lost writes', () => {
   it.each([
     [
       'has what the survivor missed',
@@ -50,7 +50,7 @@ describe('the list of lost writes', () => {
   });
 });
 
-describe('a split brain', () => {
+describe('a split brain after a forced recovery', () => {
   it.each([
     ['no client asks the old majority', UNFENCED],
     ['the old majority is restarted', `crash 0 1; ${UNFENCED}; restart 0 1`],
@@ -82,6 +82,6 @@ it.each([
   'recover followers as sole voter',
   'recover 0 as sole voter, fencing leader',
   'corrupt 2 entry 1; recover 2 as sole voter',
-])('`%s` fails', (statements) => {
+])('the invalid recovery `%s` fails with an explanation', (statements) => {
   expect(after(statements).failure?.message).toMatchSnapshot();
 });

@@ -16,14 +16,14 @@ const REPLACES_ITS_ENTRY: Case = {
 };
 
 test.each(['fast', 'general'] as const)(
-  'on the %s path, a client does not get the result of its entry’s twin',
+  'on the %s path, a client does not get the result of another entry with the same index and term',
   (path) => {
     const off = ['leader-append-only', 'log-matching'] as const;
     expect(outcomeOf(runCase({ ...REPLACES_ITS_ENTRY, off }, path))).toBe('passed');
   },
 );
 
-test('the reuse itself still fails', () => {
+test('a leader that reuses an index and term for another entry violates `position-reused`', () => {
   const result = runCase({ ...REPLACES_ITS_ENTRY, off: ['leader-append-only'] }, 'fast');
   expect(outcomeOf(result)).toBe('position-reused');
 });

@@ -1,4 +1,4 @@
-// Where a safety rule ends: what it lets pass, and the nearest thing that it must still report.
+// The boundaries of safety rules: what each allows, and the nearest behaviour that it must still report.
 
 import { describe, expect, it } from 'vitest';
 import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
@@ -10,7 +10,7 @@ import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 
-/** The core after some lines, checked as an implementation that declares `declared`. */
+/** The built-in Raft after some statements, checked as an implementation that declares `declared`. */
 function worldAfter(text: string, declared: Partial<Implementation> = {}): World {
   const about = { ...CORE.about, ...declared };
   return worldOf({ about, begin: () => ({ ...CORE, about }), end: () => undefined }, text);
@@ -29,7 +29,7 @@ function rulesOfSending(world: World, fields: Partial<Packet>) {
   return world.violations.map(({ rule }) => rule);
 }
 
-describe('while a node writes its term', () => {
+describe('while a node’s new term is not durable yet', () => {
   const WRITING = 'cluster of 3\ndisk 2 slow 20\ncampaign 0\ntick 6\ncheck 2.term is 1';
   const HEARTBEAT_ANSWER = { kind: 'append-response', success: true, matchIndex: 0 } as const;
 
@@ -50,13 +50,13 @@ describe('while a node writes its term', () => {
     expect(rulesOfSending(worldAfter(WRITING), fields)).toContain('term-not-durable');
   });
 
-  it('a term that it does not write at all is reported', () => {
+  it('even a heartbeat response is a violation if no write of the term is pending', () => {
     const world = worldAfter(WRITING);
     world.node(2).disk.pending = [];
     expect(rulesOfSending(world, HEARTBEAT_ANSWER)).toEqual(['term-not-durable']);
   });
 
-  it('a candidate may begin its write after a rejection, but not after a vote request', () => {
+  it('a candidate may send a rejection before it starts the write, but not a vote request', () => {
     const world = worldAfter('cluster of 3 with preVote off\ndisk 2 slow 20\ncampaign 2');
     world.node(2).disk.pending = [];
     expect(rulesOfSending(world, { ...HEARTBEAT_ANSWER, success: false })).toEqual([]);
@@ -70,7 +70,7 @@ it.each([
   [5, 5, []],
   [6, 5, ['entries-not-durable']],
 ])(
-  'a late answer may confirm what its term brought: %i, if %i waited',
+  'a late AppendEntries response may acknowledge only entries that the node received in that term: matchIndex %i, with entries up to %i received during a write',
   (matchIndex, got, rules) => {
     const world = worldOf(
       coreAdapter(),
@@ -94,13 +94,13 @@ it.each([
   },
 );
 
-it('a message that only leaders send is checked as an election', () => {
+it('a candidate that sends AppendEntries without a quorum of votes violates `too-few-votes`', () => {
   const world = worldAfter('cluster of 3 with preVote off\nisolate 2\ncampaign 2');
   const heartbeat = { kind: 'append-request', entries: [], leaderCommit: 0 } as const;
   expect(rulesOfSending(world, heartbeat)).toEqual(['too-few-votes']);
 });
 
-it('a leader that applies during its write cannot count that write', () => {
+it('a leader must not count its own pending write toward a commit, even if it may apply during writes', () => {
   const text =
     'cluster of 3\ncampaign 2\nsettle\ncrash 1\ndisk 2 slow 20\nclient 1 sends a to 2\ntick 5';
   const world = worldAfter(text, { appliesDuringWrite: true });
@@ -108,7 +108,7 @@ it('a leader that applies during its write cannot count that write', () => {
   expect(rulesOfSending(world, commit)).toEqual(['own-write-counted-early']);
 });
 
-it('a second change is reported where members count once applied', () => {
+it('a second uncommitted membership change is a violation also if configurations take effect when applied', () => {
   const world = worldAfter('cluster of 3\ncampaign 0\nsettle', { membersCountOn: 'apply' });
   const leader = world.leader()!;
   const { log } = leader.core;
@@ -130,21 +130,24 @@ it('a second change is reported where members count once applied', () => {
 it.each([
   [1, []],
   [2, ['elected-by-old-members']],
-])('a node that is %i added voters behind is elected by the old ones', (behind, rules) => {
-  const additions = [3, 4].slice(0, behind).map((id) => `add ${id}\ntick 9`);
-  const world = worldAfter(
-    `cluster of 3\ncampaign 0\nsettle\n${additions.join('\n')}\nhold vote-response\ncampaign 1 by force\nsettle\ndeliver next vote-response from 2`,
-  );
-  Object.assign(world, { raft: { about: { ...CORE.about, membersCountOn: 'apply' } } });
-  const checker = world.checker.copy(world);
-  checker.leaders.delete(2);
-  const server = world.node(1);
-  const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
-  server.configurations = [old];
-  const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
-  noteFirstAct(checker, server, node, node.currentTerm);
-  expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
-});
+])(
+  'a node may be elected by a configuration that is one change old, but not two: %i behind',
+  (behind, rules) => {
+    const additions = [3, 4].slice(0, behind).map((id) => `add ${id}\ntick 9`);
+    const world = worldAfter(
+      `cluster of 3\ncampaign 0\nsettle\n${additions.join('\n')}\nhold vote-response\ncampaign 1 by force\nsettle\ndeliver next vote-response from 2`,
+    );
+    Object.assign(world, { raft: { about: { ...CORE.about, membersCountOn: 'apply' } } });
+    const checker = world.checker.copy(world);
+    checker.leaders.delete(2);
+    const server = world.node(1);
+    const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
+    server.configurations = [old];
+    const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
+    noteFirstAct(checker, server, node, node.currentTerm);
+    expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
+  },
+);
 
 it.each([
   ['', 'joint-left-wrongly'],
@@ -172,7 +175,7 @@ describe('a leader loses an entry in a crash', () => {
   const LOSS =
     'campaign 0\ntick 10\ndisk 0 slow 20\nclient 1 sends a to 0\ntick 3\ncrash 0\nrestart 0';
 
-  it('it may use the position again if the entry never left', () => {
+  it('it may reuse the index and term if it never sent the entry', () => {
     const raft = new Adapter(() => connectionTo(() => createDesign('sole-voter')));
     const leads = (client: number): string =>
       `crash 0\nrestart 0\nclient ${client} sends v${client}\ntick 1\ncheck 0.term is 2 and 0.lastIndex is 3`;
@@ -181,24 +184,27 @@ describe('a leader loses an entry in a crash', () => {
     expect([verdict, failure?.message]).toEqual(['passed', undefined]);
   });
 
-  it.each([0, 2])('if it was sent, another entry there on n%i is reported with both', (id) => {
-    const world = worldAfter(`cluster of 3\nwhen 2.commitIndex is 1: isolate 2\n${LOSS}`);
-    const server = world.node(id);
-    const { log } = server.core!;
-    const content = {
-      kind: 'no-op',
-      command: '',
-      configuration: null,
-      request: NO_REQUEST,
-    } as const;
-    callNode(world, server, server.core!, () =>
-      log.append(makeEntry(log.lastChecksum, 2, 1, content)),
-    );
-    expect(world.violation?.message).toMatchSnapshot();
-  });
+  it.each([0, 2])(
+    'if it had sent the entry, reusing the index and term on n%i is a violation that shows both entries',
+    (id) => {
+      const world = worldAfter(`cluster of 3\nwhen 2.commitIndex is 1: isolate 2\n${LOSS}`);
+      const server = world.node(id);
+      const { log } = server.core!;
+      const content = {
+        kind: 'no-op',
+        command: '',
+        configuration: null,
+        request: NO_REQUEST,
+      } as const;
+      callNode(world, server, server.core!, () =>
+        log.append(makeEntry(log.lastChecksum, 2, 1, content)),
+      );
+      expect(world.violation?.message).toMatchSnapshot();
+    },
+  );
 });
 
-it('evidence tells a ballot that arrived from one that was only sent, and from silence', () => {
+it('`world.evidence` distinguishes votes that were received, only sent, and never sent', () => {
   const text = 'cluster of 5\ncrash 4\nhold vote-response from 3\ncampaign 0\nsettle';
   const world = worldAfter(text).copy();
   const { sent, received } = world.evidence.campaignOf(0)!;

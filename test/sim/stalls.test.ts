@@ -34,7 +34,7 @@ function write(world: World, value: string, to = 0): void {
   submit(world, 1, { ask: commandAsk({ kind: 'value', value }), to, redirects: false });
 }
 
-describe('no leader', () => {
+describe('`explainStall` says why there is no leader if', () => {
   it('too many nodes are down', () => {
     const world = led();
     faults.crash(world, 1);
@@ -189,7 +189,7 @@ describe('no leader', () => {
   });
 });
 
-describe('a leader that cannot commit', () => {
+describe('`explainStall` says why replication is stuck if', () => {
   it('disks are full', () => {
     const world = led();
     faults.fillDisk(world, 1);
@@ -224,7 +224,7 @@ describe('a leader that cannot commit', () => {
     expect(explainStall(world).join('\n')).toMatchSnapshot();
   });
 
-  it('entries of an older term wait for one of its own', () => {
+  it('entries of an older term wait for one of the leader’s term', () => {
     const world = new World({
       nodes: 3,
       seed: '1',
@@ -259,7 +259,7 @@ describe('a leader that cannot commit', () => {
   });
 });
 
-describe('a client that waits', () => {
+describe('`explainStall` says why a client waits if the client', () => {
   it('asks a node that is down', () => {
     const world = led();
     faults.crash(world, 2);
@@ -291,15 +291,15 @@ describe('a client that waits', () => {
   });
 });
 
-describe('convergence', () => {
-  it('of a healthy cluster has nothing to explain', () => {
+describe('the final check of convergence', () => {
+  it('passes on a healthy cluster, with no stall to explain', () => {
     const world = led();
     const convergence = new Convergence(world);
     while (convergence.advance() === 'running');
     expect([convergence.advance(), explainStall(world)]).toEqual(['converged', []]);
   });
 
-  it('is bounded by 20 maximum election timeouts and names what blocks', () => {
+  it('reports a stall and its cause after 20 maximum election timeouts', () => {
     const world = led();
     faults.stepDown(world, 0);
     breakTimers(world);
@@ -315,7 +315,7 @@ describe('convergence', () => {
     `);
   });
 
-  it('is not checked from the tick in which a fault makes the cluster unrecoverable', () => {
+  it('is skipped at once, with a note, if a majority has lost its disks', () => {
     const world = led();
     for (const id of [1, 2]) {
       faults.wipe(world, id);
@@ -474,7 +474,7 @@ describe('convergence is still checked when', () => {
   });
 });
 
-it('after a node has found damage, the others get the whole time to recover', () => {
+it('the final check extends its deadline if a node finds disk corruption just before it', () => {
   const world = led();
   const convergence = new Convergence(world);
   world.beforeEvent = (_, packet) => packet === null;

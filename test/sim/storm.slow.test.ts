@@ -1,4 +1,4 @@
-// The clean core violates nothing under random faults, and recovers when they are cleared.
+// The built-in Raft violates nothing under random faults, and recovers when they are cleared.
 
 import { describe, expect, it } from 'vitest';
 import { Convergence } from '../../sim/index.ts';

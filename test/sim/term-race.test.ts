@@ -22,9 +22,9 @@ const REJECTS_STRANGERS = instead('vote-request', (node, request, out) => {
   core.step(node, isKnown ? request : { ...request, lastLogIndex: 0, lastLogTerm: 0 }, out);
 });
 
-describe('a race for terms', () => {
+describe('an election in which a rival keeps raising its term ahead of the only possible winner', () => {
   slow.it.each(['1', '2', '3', '4', '5', '6'])(
-    'gets the time that it needs with seed %s',
+    'gets enough time to finish, and is not reported as a stall, with seed %s',
     (seed) => {
       expect(outcomeOf(runCase(RACE, 'fast', { seed }))).toBe('passed');
     },
@@ -45,16 +45,22 @@ describe('a rival with a shorter timeout than the only possible winner', () => {
     lines: 'check {1 3} recover alone',
   });
 
-  slow.it.each(['4', '5..7', '8..11', '9..14'])('is no stall with a timeout of %s', (timeout) => {
-    for (const seed of ['1', '2', '3'])
-      expect(outcomeOf(runCase(outrun(timeout), 'fast', { seed }))).toBe('passed');
-  });
+  slow.it.each(['4', '5..7', '8..11', '9..14'])(
+    'is not reported as a stall if its timeout is %s',
+    (timeout) => {
+      for (const seed of ['1', '2', '3'])
+        expect(outcomeOf(runCase(outrun(timeout), 'fast', { seed }))).toBe('passed');
+    },
+  );
 
-  slow.it('is a stall if it would not vote for that node in a later term either', () => {
-    expect(outcomeOf(runCase({ ...outrun('5..7'), bug: REJECTS_STRANGERS }))).toBe('no-leader');
-  });
+  slow.it(
+    'causes a reported stall if it would not vote for that node in a later term either',
+    () => {
+      expect(outcomeOf(runCase({ ...outrun('5..7'), bug: REJECTS_STRANGERS }))).toBe('no-leader');
+    },
+  );
 
-  it('is a stall if it does not tell that node its term', () => {
+  it('causes a reported stall if it ignores that node’s outdated vote requests instead of rejecting them', () => {
     const bug = instead('vote-request', (node, request, out) => {
       if (request.term >= node.currentTerm) core.step(node, request, out);
     });
@@ -62,7 +68,7 @@ describe('a rival with a shorter timeout than the only possible winner', () => {
   });
 });
 
-describe('a leader that is elected just before the deadline', () => {
+describe('a leader that is elected just before the deadline of `recover alone`', () => {
   const LATE: Case = {
     given: [
       'edition 0.5; cluster of 3 with preVote off',
@@ -73,11 +79,11 @@ describe('a leader that is elected just before the deadline', () => {
     lines: 'check {2 3} recover alone',
   };
 
-  it('gets the time for a write', () => {
+  it('gets extra time to commit a write', () => {
     expect(outcomeOf(runCase(LATE, 'fast', { seed: '88' }))).toBe('passed');
   });
 
-  it('stalls if it accepts no write in that time', () => {
+  it('fails as `no-write` if it accepts no write in the extra time', () => {
     const bug = {
       propose: (node, ...rest) =>
         node.id === 3

@@ -11,7 +11,7 @@ function run(text: string): TestResult {
   return runTest(tests[0], { plan: true });
 }
 
-slow.describe('not checked, because', () => {
+slow.describe('a stalled cluster passes, with a note on its timing, if', () => {
   it.each([
     [
       'a round trip takes longer than the timeout',
@@ -94,7 +94,7 @@ slow.describe('not checked, because', () => {
   });
 });
 
-it('timeouts were too similar if candidates tied until the end, even if there is a leader now', () => {
+it('`recover alone` is not checked if equal election timeouts split the vote until just before the deadline', () => {
   const text = [
     'cluster of 7 with electionTimeout 12..12, logs [] [] [] [] [1 1] [1 1] []',
     ...['set network.latency to 2..3', 'tick 21', 'check {0 1 4 5} recover alone', ''],
@@ -106,7 +106,7 @@ it('timeouts were too similar if candidates tied until the end, even if there is
   );
 });
 
-it('a cluster with one voter waits only for its disk', () => {
+it('a sole voter is exempt from the final check if its disk is too slow, but not if the network is', () => {
   expect(run('cluster of 1\nset network.latency to 9..9\ntick 50\n').notes).toEqual([]);
   expect(run('cluster of 1\nset disk.latency to 30..30\ntick 50\n').notes).toMatchInlineSnapshot(`
     [
@@ -115,7 +115,7 @@ it('a cluster with one voter waits only for its disk', () => {
   `);
 });
 
-it('elections with frequent ties get more time', () => {
+it('the final check waits longer, and passes, if similar timeouts often split the vote', () => {
   const text = [
     'seed "1.3.15402"',
     'cluster of 5 with prevote off, electionTimeout 32..33',

@@ -21,11 +21,14 @@ function outcomeWith(admitted: number, edition: '0.8' | '0.9' = '0.9'): string {
   return outcomeOf(runCase(queue, 'general', { edition }));
 }
 
-test('the final check waits while the queue shrinks, from edition 0.9 on', () => {
+test('the final check waits while the queue of client commands shrinks, from edition 0.9 on', () => {
   expect(outcomeWith(Infinity)).toBe('passed');
   expect(outcomeWith(Infinity, '0.8')).toBe('no-write');
 });
 
-test.each([0, CLIENTS - 5, CLIENTS])('a leader that stops after %i commands stalls', (admitted) => {
-  expect(outcomeWith(admitted)).toBe('no-write');
-});
+test.each([0, CLIENTS - 5, CLIENTS])(
+  'a leader that accepts no more commands after %i fails the final check as `no-write`',
+  (admitted) => {
+    expect(outcomeWith(admitted)).toBe('no-write');
+  },
+);

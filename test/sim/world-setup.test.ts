@@ -8,7 +8,7 @@ function untyped(over: object): WorldSetup {
   return { nodes: 3, seed: '1', ...over };
 }
 
-describe('a setup', () => {
+describe('a world’s setup', () => {
   it('with the defaults has no problems', () => {
     expect(setupProblems(untyped({}))).toEqual([]);
   });
@@ -26,12 +26,12 @@ describe('a setup', () => {
     { nodes: 1, logs: [[1], [1]] },
     { logs: [[2, 1]] },
     { off: ['gravity'] },
-  ])('%o is refused', (over) => {
+  ])('%o is rejected with an explanation', (over) => {
     expect(setupProblems(untyped(over)).join('\n')).toMatchSnapshot();
     expect(() => new World(untyped(over))).toThrowErrorMatchingSnapshot();
   });
 
-  it('is refused with all its problems at once', () => {
+  it('is rejected with one error that lists all its problems', () => {
     const broken = untyped({ nodes: 0, seed: '', options: { heartbeatTicks: 99 } });
     expect(() => new World(broken)).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: a world cannot begin so: nodes must be a whole number from 1 to 1001 (got 0); seed must be a text that is not empty (got ''); heartbeatTicks must be smaller than electionTimeoutTicksMin (got 99 and 10)]`,
