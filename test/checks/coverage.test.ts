@@ -93,10 +93,8 @@ slow.it.each([
   ['suite', ['suite', 'transfer']],
 ])('`%s --coverage` lists every rule', async (_name, words) => {
   const folder = folderWith({ 'a.raft': HURRIED });
-  const [plain, listing] = [
-    await whitewater(folder, words),
-    await whitewater(folder, [...words, '--coverage']),
-  ];
+  const plain = await whitewater(folder, words);
+  const listing = await whitewater(folder, [...words, '--coverage']);
   expect([plain.status, listing.status]).toEqual([0, 0]);
   expect([codesIn(plain).size, codesIn(listing).size]).toEqual([0, RULES.length]);
 });
@@ -125,10 +123,8 @@ it('merged shards of 0.6.0 have no rule coverage, because that release counted n
 });
 
 it('totals have no rule coverage if some of their runs counted no exemptions', () => {
-  const [old, counted] = [
-    { ...NOTHING, runs: 1 },
-    { ...NOTHING, runs: 1, waived: {} },
-  ];
+  const old = { ...NOTHING, runs: 1 };
+  const counted = { ...NOTHING, runs: 1, waived: {} };
   expect(rulesIn(sumOf(NOTHING, counted), reachOf())).toHaveLength(RULES.length);
   expect(rulesIn(sumOf(sumOf(old, counted), counted), reachOf())).toBeUndefined();
 });

@@ -87,7 +87,8 @@ export const repeatsMembers: Habit = (inner, start) => {
  */
 export const hasDiskThread: Habit = (inner, { snapshot: first, entries, term, vote }) => {
   const queue: { write: Write; waiting: AdapterMessage[]; isAwaited: boolean }[] = [];
-  let [stored, isWriting] = [{ term, vote }, false];
+  let stored = { term, vote };
+  let isWriting = false;
   const enqueue = (write: Write, isAwaited = false): void =>
     void queue.push({ write: { ...stored, ...write, diskOnly: true }, waiting: [], isAwaited });
   const reset = (index: number): void => enqueue({ truncate: index + 1, compact: index });
@@ -168,7 +169,8 @@ export const invitesFirst: Habit = (inner, { id, members: first, options }) => {
   const other = (to: number, name: string): AdapterMessage => {
     return { kind: 'other', term: 0, to, name, body: `${name} ${id}` };
   };
-  let [members, leads] = [first, false];
+  let members = first;
+  let leads = false;
   let open: { call: Call<'change'>; absent: number[]; ticks: number } | undefined;
   const end = (output: AdapterOutput, why: string | undefined): AdapterOutput => {
     const request = open?.call.request ?? '';

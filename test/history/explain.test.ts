@@ -24,7 +24,11 @@ function history(...rows: string[]): HistoryOperation[] {
       c: { kind: 'cas' as const, from: first, to: second ?? null },
     }[f as 'r' | 'w' | 'c'];
     return operation({
-      ...{ process, key: 'x', call, invokedAt: Number(from), result: f === 'r' ? first : null },
+      process,
+      key: 'x',
+      call,
+      invokedAt: Number(from),
+      result: f === 'r' ? first : null,
       ...(to === undefined ? {} : { returnedAt: Number(to) }),
       outcome: ({ '?': 'unknown', '!': 'fail', '~': 'mismatch' } as const)[mark as '?'] ?? 'ok',
     });

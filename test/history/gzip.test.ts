@@ -11,7 +11,8 @@ const history = (files: Record<string, string | Uint8Array>, ...words: string[])
 const EDN = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 1}\n';
 const record = (ClientId: number, Op: string, Output: object) =>
   JSON.stringify({ ClientId, Input: { Op, Value: 1 }, Call: ClientId, Output, Return: ClientId });
-const [PUT, GET] = [record(1, 'put', { Err: 'timeout' }), record(2, 'get', { Value: 1 })];
+const PUT = record(1, 'put', { Err: 'timeout' });
+const GET = record(2, 'get', { Value: 1 });
 const WHOLE = gzipSync(EDN);
 const MEGABYTE = gzipSync(Buffer.alloc(1_000_000, ' '));
 
@@ -50,7 +51,9 @@ test('an etcd report may mix plain and compressed files, and a file that exists 
     "
   `);
   expect(JSON.parse((await history(report, 'r', '--json')).out.split('\n')[0])).toMatchObject({
-    ...{ operations: 2, unknownResults: 1, readsLeftOut: 0 },
+    operations: 2,
+    unknownResults: 1,
+    readsLeftOut: 0,
     ignored: [{ count: 1, file: 'r/client-3/watch.json.gz' }],
   });
 });

@@ -18,7 +18,8 @@ const EDN = '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :o
 test.each(['Key', 'KEY', 'k', 'key_name'])(
   'a field named %s is recognized as the operation’s key',
   async (name) => {
-    const [x, y] = [{ [name]: 'x' }, { [name]: 'y' }];
+    const x = { [name]: 'x' };
+    const y = { [name]: 'y' };
     const text = lines(...done('write', 1, x), ...done('write', 2, y), ...done('read', 2, x));
     expect((await history({ h: text })).out).toMatchSnapshot();
   },

@@ -64,8 +64,11 @@ const MISTAKES: readonly (readonly [string, string, string])[] = [
 slow.describe('a planted bug', () => {
   test.each(MISTAKES)('by which %s is reported as a stall', async (_, find, replace) => {
     const engine = await plantBug({
-      ...{ id: 'reads-lost', category: 'read', property: 'convergence' },
-      ...{ summary: 'A read is lost.', source: 'made up' },
+      id: 'reads-lost',
+      category: 'read',
+      property: 'convergence',
+      summary: 'A read is lost.',
+      source: 'made up',
       edits: [{ file: 'core/reads.ts', find, replace }],
     });
     const [found] = engine.parseFile('test.raft', 'cluster of 3\ntick until one leader\n').tests;

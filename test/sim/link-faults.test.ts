@@ -203,7 +203,8 @@ describe('shuffled delivery', () => {
     expect(shuffled).not.toEqual(plain);
     expect(order('1')).toEqual(shuffled);
     expect(order('2')).not.toEqual(shuffled);
-    const [first, second] = [shuffled.slice(0, 8), shuffled.slice(8)];
+    const first = shuffled.slice(0, 8);
+    const second = shuffled.slice(8);
     expect(first.map((each) => each.slice(2))).not.toEqual(second.map((each) => each.slice(2)));
   });
 
@@ -236,7 +237,8 @@ slow.describe('all link faults together', () => {
     const salt = saltOf(world.seed, 'test');
     const draw = (ordinal: number, max: number): number =>
       drawBetween(salt, world.now, ordinal, 0, max);
-    const [from, to] = [draw(1, 4), draw(2, 4)];
+    const from = draw(1, 4);
+    const to = draw(2, 4);
     const shapes: readonly LatencyShape[] = ['exponential', 'bimodal'];
     if (from !== to) {
       if (draw(0, 9) === 0)

@@ -54,7 +54,8 @@ type Hearing = ReturnType<typeof hearing>;
 export function walk(one: Case, choose: (lines: string[]) => string | undefined) {
   const steps: { line: string; core: Hearing; worlds: Hearing }[] = [];
   const onStart = (started: Exploration): void => {
-    let [alone, whole] = [started['path'][0].cluster, started['start']];
+    let alone = started['path'][0].cluster;
+    let whole = started['start'];
     for (let commands = 0; !whole.hasFailed;) {
       const possible = started['moves'].filter(({ node, applies }) =>
         applies(alone.nodes[node], commands),
