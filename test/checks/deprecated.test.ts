@@ -17,11 +17,9 @@ describe('world.listeners', () => {
     const world = led();
     const { coverage, trace, checker, evidence, history, ...watches } = world.listeners;
     expect([coverage, trace]).toEqual([null, null]);
-    expect([
-      checker === world.checker,
-      evidence === world.evidence,
-      history === world.history,
-    ]).toEqual([true, true, true]);
+    expect(checker).toBe(world.checker);
+    expect(evidence).toBe(world.evidence);
+    expect(history).toBe(world.history);
     expect(Object.keys(watches).sort().join(' ')).toBe(
       'catchUps commits disruption leadership leases promotions reads receivers refusals requests snapshots staleReads',
     );

@@ -11,7 +11,8 @@ import { runTrial } from './exemptions/trial.ts';
 slow.test('a backlog extends the deadline of the final check only while it shrinks', () => {
   const given = `cluster of 3 with snapshotChunk 1; campaign 0; settle; isolate 2; client 1 writes x = ${'a'.repeat(400)} to 0; settle; compact 0 to 2`;
   const slow = runCase({ given });
-  expect([outcomeOf(slow), slow.ticks > 800]).toEqual(['passed', true]);
+  expect(outcomeOf(slow)).toBe('passed');
+  expect(slow.ticks).toBeGreaterThan(800);
   expect(outcomeOf(runCase({ given, bug: ignores('snapshot-response') }))).toBe('member-behind');
 });
 

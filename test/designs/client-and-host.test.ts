@@ -103,7 +103,8 @@ describe('`time out`', () => {
       `"n1 did not ask for votes or pre-votes: it waits for a write; let that end first, with \`settle\`"`,
     );
     const { verdict, notes } = run(lines, usual, ['blocking']);
-    expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('n1 did not ask')]);
+    expect(verdict).toBe('passed');
+    expect(notes.join()).toContain('n1 did not ask');
   });
 });
 
@@ -121,10 +122,8 @@ test.each(['0.5', '0.7'])(
 describe('`settle`', () => {
   test('gives up with a note, and the test passes, if nodes poll for a leader endlessly', () => {
     const result = run('edition 0.6; no convergence; cluster of 2; settle', polls(1, 1e9, 'start'));
-    expect([endOf(result), result.notes.join()]).toEqual([
-      'passed',
-      expect.stringContaining('gave up'),
-    ]);
+    expect(endOf(result)).toBe('passed');
+    expect(result.notes.join()).toContain('gave up');
   });
 
   full.test(
@@ -132,7 +131,8 @@ describe('`settle`', () => {
     () => {
       const lines = 'edition 0.6; no convergence; cluster of 3; elect 0; settle';
       const { verdict, notes } = run(lines, polls(0, 1e9, 'start'), [], { trace: false });
-      expect([verdict, notes.join()]).toEqual(['passed', expect.stringContaining('gave up')]);
+      expect(verdict).toBe('passed');
+      expect(notes.join()).toContain('gave up');
     },
   );
 
@@ -151,7 +151,8 @@ test('a wiped node receives replies to its own messages before it is a member ag
   const lines = `no convergence; ${LED}; remove 2; tick 10; wipe 2; hold client-request; add 2; tick 4`;
   const { trace = [] } = run(lines, polls(0, 1, 'start'));
   const last = trace.findLast(({ message }) => message?.kind === 'other' && message.to === 2);
-  expect([last?.kind, (last?.tick ?? 0) > 13]).toEqual(['deliver', true]);
+  expect(last?.kind).toBe('deliver');
+  expect(last?.tick ?? 0).toBeGreaterThan(13);
 });
 
 describe('a request without an answer', () => {

@@ -176,7 +176,8 @@ slow.test(
     });
     while (!shrinker.advance(100)) continue;
     expect(refusals).toBeGreaterThan(0);
-    expect([shrinker.obstacle, shrinker.isCut]).toEqual([undefined, false]);
+    expect(shrinker.obstacle).toBeUndefined();
+    expect(shrinker.isCut).toBe(false);
     expect(run(shrinker.best.text).verdict).toBe('failed');
   },
 );

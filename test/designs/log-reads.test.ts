@@ -61,6 +61,7 @@ slow.test.each(['paper', 'like-hashicorp'])(
       expect(failure?.message).toBeUndefined();
       return faults.has('reads');
     };
-    expect([hasRead('0.8'), hasRead('0.9')]).toEqual([false, true]);
+    expect(hasRead('0.8')).toBe(false);
+    expect(hasRead('0.9')).toBe(true);
   },
 );

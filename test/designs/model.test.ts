@@ -155,7 +155,8 @@ slow.test(
       const asks = trace.map(
         ({ message }) => message?.kind === 'client-request' && message.ask.kind,
       );
-      expect([verdict, asks.includes('command')]).toEqual(['passed', false]);
+      expect(verdict).toBe('passed');
+      expect(asks).not.toContain('command');
     }
   },
 );

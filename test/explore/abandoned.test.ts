@@ -27,7 +27,8 @@ it.each(['start', 'campaign'] as const)(
   (from) => {
     const text = 'cluster of 2; no convergence; explore 1 campaign';
     const { search, result } = explored(text, { raft: polling(from) });
-    expect([search.status, search.isComplete]).toEqual(['exhausted', false]);
+    expect(search.status).toBe('exhausted');
+    expect(search.isComplete).toBe(false);
     expect(search.abandoned).toBeGreaterThan(0);
     expect(result.gaps?.map(({ code }) => code)).toContain('explore/abandoned');
     expect(result.notes.join()).toMatchSnapshot();

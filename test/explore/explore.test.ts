@@ -188,10 +188,8 @@ describe('`whitewater explore`', () => {
       '--scope',
       '2 terms, 1 command, partitions',
     ]);
-    expect([status, out]).toEqual([
-      2,
-      expect.stringMatching(/limit of 1 MB after .* up to 7 lines/),
-    ]);
+    expect(out).toMatch(/limit of 1 MB after .* up to 7 lines/);
+    expect(status).toBe(2);
   });
 
   slow.it('says what it has covered when it is interrupted', async () => {

@@ -70,7 +70,8 @@ test.each([
     const report = { 'r/client-1/operations.json.gz': bytes, 'r/client-2/operations.json': GET };
     const alone = await history({ 'h.gz': bytes }, 'h.gz');
     for (const { status, out } of [alone, await history(report, 'r'), await fromInput(bytes)]) {
-      expect([status, out]).toEqual([2, expect.stringContaining(words)]);
+      expect(out).toContain(words);
+      expect(status).toBe(2);
       expect(out).not.toContain('not linearizable');
     }
     expect(alone.out).toMatchSnapshot();

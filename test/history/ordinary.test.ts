@@ -85,7 +85,8 @@ test.each([
     const files = { h: lines(...events) };
     expect((await history(files)).out).toMatchSnapshot();
     const { status, out } = await history(files, 'h', ...words.split(' '));
-    expect([status, out]).toEqual([0, expect.stringContaining(`${words.replace(' --', ', --')})`)]);
+    expect(out).toContain(`${words.replace(' --', ', --')})`);
+    expect(status).toBe(0);
   },
 );
 
@@ -185,10 +186,8 @@ describe('histories with call and return timestamps', () => {
       [etcdPut(0, 'a', 2), etcdPut(10, 'b', 3)],
       [etcdGet(20, 2, { Value: 'a' }, 2)],
     );
-    expect([status, out]).toEqual([
-      1,
-      expect.stringMatching(/> process 2 .*r\/client-2\/operations.json:1, time 20-25/),
-    ]);
+    expect(out).toMatch(/> process 2 .*r\/client-2\/operations.json:1, time 20-25/);
+    expect(status).toBe(1);
   });
 
   test('the revision condition of an etcd transaction is checked, whether it succeeded or failed', async () => {
@@ -232,9 +231,7 @@ describe('histories with call and return timestamps', () => {
 
   test('one client’s truncated file makes the whole report an input error', async () => {
     const { status, out } = await report([etcdPut(0, 'a', 2)], '{"ClientId":2,"Inp');
-    expect([status, out]).toEqual([
-      2,
-      expect.stringMatching(/client-2\/operations.json:1:15.*\n0 linearizable/),
-    ]);
+    expect(out).toMatch(/client-2\/operations.json:1:15.*\n0 linearizable/);
+    expect(status).toBe(2);
   });
 });

@@ -190,7 +190,8 @@ describe('in edition 0.6', () => {
       world.call(leader, leader.core, (out) => propose(leader.core, 'a', request, out));
     }
     for (let tick = 0; tick < 20; tick++) world.tick();
-    expect([leader.core.commitIndex > 30_000, world.violation]).toEqual([true, undefined]);
+    expect(leader.core.commitIndex).toBeGreaterThan(30_000);
+    expect(world.violation).toBeUndefined();
   });
 
   it('a recorded run fails with a livelock if `settle` reaches its limit of deliveries', () => {

@@ -25,7 +25,8 @@ function endOf(test: TestCase, path: 'fast' | 'general') {
 it('a world takes the fast path only without a trace, coverage or an extra listener', () => {
   const setup = { nodes: 3, seed: '1' };
   const world = new World(setup);
-  expect([world.isFast, world.copy().isFast]).toEqual([true, true]);
+  expect(world.isFast).toBe(true);
+  expect(world.copy().isFast).toBe(true);
   world.listen({ called: () => undefined, copy: () => null });
   expect(world.isFast).toBe(false);
   expect(new World({ ...setup, trace: true }).isFast).toBe(false);

@@ -77,6 +77,6 @@ slow.describe('a planted bug', () => {
     expect(failure?.observed).toMatchSnapshot();
     expect(failure?.why[0]).toMatchSnapshot();
     // The events are those of the copy in which the read was sent.
-    expect(failure?.events.some(({ text }) => text.includes('read of converged'))).toBe(true);
+    expect(failure?.events.map(({ text }) => text).join('\n')).toContain('read of converged');
   });
 });

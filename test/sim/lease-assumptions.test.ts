@@ -115,7 +115,8 @@ describe('a read', () => {
     expect(world.notes.join()).toMatchInlineSnapshot(
       `"some lease reads are not checked: the clock of n0 was stopped while it led (tick 0)"`,
     );
-    expect([read.isDoubtful, world.checker.checks('linearizability')]).toEqual([true, true]);
+    expect(read.isDoubtful).toBe(true);
+    expect(world.checker.checks('linearizability')).toBe(true);
   });
 
   it('by lease is checked again once the lease after a forced campaign has expired, and a ReadIndex read is always checked', () => {

@@ -70,9 +70,13 @@ describe('durable entries that are lost', () => {
     const { disk } = world.node(1);
     faults.loseSynced(world, 1, 3);
     faults.compact(world, 1, 4);
-    expect([disk.base.index, disk.readableIndex, disk.hasLost]).toEqual([4, 4, true]);
+    expect(disk.base.index).toBe(4);
+    expect(disk.readableIndex).toBe(4);
+    expect(disk.hasLost).toBe(true);
     faults.compact(world, 1, 5);
-    expect([disk.base.index, disk.readableIndex, disk.hasLost]).toEqual([5, 5, false]);
+    expect(disk.base.index).toBe(5);
+    expect(disk.readableIndex).toBe(5);
+    expect(disk.hasLost).toBe(false);
     faults.crash(world, 1);
     faults.restart(world, 1);
     expect(world.node(1).condition).toBe('up');
@@ -92,7 +96,8 @@ describe('durable entries that are lost', () => {
     tick(world, 60);
     faults.heal(world);
     tick(world, 60);
-    expect([disk.hasLost, disk.readableIndex]).toEqual([false, disk.lastIndex]);
+    expect(disk.hasLost).toBe(false);
+    expect(disk.readableIndex).toEqual(disk.lastIndex);
     expect(disk.entryAt(3)?.term).toBeGreaterThan(1);
     expect(world.violations).toEqual([]);
   });
