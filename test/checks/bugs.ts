@@ -1,4 +1,4 @@
-// Ways to make the core misbehave, and the situations that many cases begin with.
+// Bugs to plant in the built-in Raft, and the scenario prefixes that many test cases share.
 
 import { commitTo } from '../../core/commit.ts';
 import { adoptConfiguration } from '../../core/configuration-history.ts';

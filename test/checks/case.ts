@@ -14,30 +14,30 @@ import { answerer } from '../protocol/core-adapter.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';
 import { type Shape, viewedServer } from '../servers/kit.ts';
 
-/** Calls that replace those of the core. */
+/** Functions that replace those of the built-in Raft. */
 export type Bug = Partial<typeof core>;
 
 export interface Case {
-  /** Lines, separated by semicolons, in which all is well. */
+  /** The statements that run before the bug is active, separated by semicolons. */
   readonly given: string;
-  /** The lines after them, which meet the bug. Default: one tick. */
+  /** The statements that run with the bug. Default: one tick. */
   readonly lines?: string;
   readonly bug?: Bug;
   /** A mistake of the host, where no node can break the rule. */
   readonly hostBug?: (world: World) => void;
-  /** Properties whose rules would be reported first. */
+  /** Properties to turn off, because their rules would be reported first. */
   readonly off?: readonly PropertyId[];
-  /** Rules that would be reported first. */
+  /** Rules to waive, because they would be reported first. */
   readonly waive?: readonly string[];
   /** What the implementation says about itself, unlike the built-in Raft. */
   readonly declares?: Partial<Implementation>;
-  /** Set if it needs an adapter. Changes the answers of that. */
+  /** Runs the case behind an adapter, and changes that adapter's answers. */
   readonly adapter?: (answer: object, call: Call) => object;
   /** Set if it needs a whole server with a view. */
   readonly server?: Shape;
   /** Set if its adapter reports only this. */
   readonly reports?: readonly Report[];
-  /** The core's own assertions stop the run. Otherwise only the rules can find the bug. */
+  /** The built-in Raft's own assertions stop the run. Otherwise only the rules can find the bug. */
   readonly isStrict?: boolean;
 }
 

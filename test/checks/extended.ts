@@ -8,7 +8,7 @@ import { build, type Plugin } from 'esbuild';
 
 const FOLDER = resolve('sim/checks/rules');
 
-/** The exports of some modules, which share that build. `file`: what the file that the line names holds. */
+/** The exports of some modules, which share that build. `file`: the source of the rule file that the added line exports. */
 export async function withRule<Exports>(
   modules: readonly string[],
   line: string,

@@ -11,7 +11,7 @@ import type {
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { partialAnswerer } from '../protocol/partial-adapter.ts';
 
-/** Makes what changes the answers of one start of a node. */
+/** Called at each start of a node. Returns a function that changes that node's answers. */
 export type Habit = (id: number) => (output: AdapterOutput, call: Call) => AdapterOutput;
 
 export function server(habit: Habit, reports: readonly Report[] = ['status']): () => Answerer {

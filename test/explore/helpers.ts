@@ -28,7 +28,7 @@ export function explored(
   };
 }
 
-/** What a search over the core and one over whole worlds come to. */
+/** The results of one search over the built-in Raft alone and one over whole worlds. */
 export function bothWays(text: string) {
   return [false, true].map((worlds) => {
     const { over, status, states, depth, abandoned } = explored(text, {

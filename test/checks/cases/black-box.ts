@@ -1,4 +1,4 @@
-// What a black box applies.
+// Test cases for the rules on applied commands, if an adapter reports no log.
 
 import * as core from '../../../core/index.ts';
 import type { Case } from '../case.ts';

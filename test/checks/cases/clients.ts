@@ -1,4 +1,4 @@
-// What clients are answered, and whether they are.
+// Test cases for the rules on wrong or missing responses to clients.
 
 import * as core from '../../../core/index.ts';
 import { clientEndpoint, StateMachine } from '../../../sim/index.ts';

@@ -39,7 +39,7 @@ export interface ExemptionCases {
     /** No run can continue after this exemption, so it is skipped instead. */
     readonly endsRun?: true;
   };
-  /** The bug that looks most like it. */
+  /** The bug that is most similar to the legal behaviour. */
   readonly bug: FaultyTrial;
 }
 
@@ -49,7 +49,7 @@ async function designOf({ design, edits }: DesignTrial): Promise<() => Answerer>
   return edits === undefined ? () => createDesign(design) : await edited(design, edits);
 }
 
-/** The results as a written test and as a plan, or only in the forms of `asPlan`. */
+/** The results as a written test and as a recorded run, or only in the forms of `asPlan`. */
 export async function runTrial(trial: Trial, asPlan = [false, true]): Promise<TestResult[]> {
   const forms = asPlan.map((plan) => ({ edition: NEWEST_EDITION, ...trial.options, plan }));
   if ('given' in trial) return forms.map((options) => runCase(trial, 'fast', options));

@@ -8,7 +8,7 @@ import type { FaultyTrial, Trial } from '../exemptions/trial.ts';
 type Place = readonly [file: string, text: string];
 
 export interface NearBug extends Pick<FaultyTrial, 'mistake' | 'failsBy'> {
-  /** The correct Raft, and the scenario of both. */
+  /** The correct Raft, and the scenario that runs both with and without the bug. */
   readonly twin: Extract<Trial, { design: string }>;
   /** The mistake is `if (when) { does }` at this place. */
   readonly at: Place;

@@ -1,4 +1,4 @@
-// What the rules of rules.ts have heard.
+// Records the events that the rules of rules.ts receive.
 
 import type { RuleEvent } from '../../../sim/checks/events.ts';
 import { isClient } from '../../../sim/common/endpoint.ts';

@@ -14,7 +14,7 @@ import {
   WRITE,
 } from './common.ts';
 
-/** Each is followed by nodes. They do not get an entry, or the leader does not learn that they have it. */
+/** Statement prefixes that take a list of nodes. Those nodes do not get an entry, or the leader does not learn that they have it. */
 const UNSTORED = 'hold append-request to';
 const UNHEARD = 'hold append-response from';
 
