@@ -152,7 +152,7 @@ it('a candidate that ignores votes that take more than 6 ticks gets the warning 
 });
 
 long.it.each(HELD_UP_BUGS)(
-  'a planted bug is reported, and the same Raft without it passes: $name',
+  'a planted delay bug has its recorded outcome, and the same Raft without it passes: $name',
   async ({ design, lines, sound, at, when, does, report }) => {
     const bug = insert(at, `if (${when}) { ${does} }`);
     expect(await reported(lines, sound, design)).toEqual(['passed']);
