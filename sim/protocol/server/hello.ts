@@ -1,4 +1,4 @@
-// What the declarations of a server with a view amount to.
+// Derives a whole server's capabilities, contract and fault model from its adapter's declarations.
 
 import type { WholeServer } from '../../index.ts';
 import { adapterFault } from '../connection.ts';
@@ -20,7 +20,10 @@ export function wholeServerOf(server: ServerHello): WholeServer {
   return { reads, functions, sessions, inMemory };
 }
 
-/** Errors: throws an `AdapterFailure` if the declarations contradict each other. */
+/**
+ * Completes a server's answer to `hello` with the fields that a library's adapter declares itself.
+ * Errors: throws an `AdapterFailure` if the declarations contradict each other.
+ */
 export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnswer {
   const { reads, functions, inMemory = false, rpcs = {} } = server;
   const hasRpcs = Object.keys(rpcs).length > 0;
@@ -33,7 +36,7 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
   const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
   if (reads === 'quorum' || reads === 'lease') can.push('reads');
   if (!inMemory) can.push('write-errors');
-  // A server has its own timeouts, so other options on one node would only make its clock drift.
+  // A server's timeouts are built in, so giving one node different options would only make its clock drift.
   const excludes = new Set(hello.model?.excludes).add('mixed-options');
   if (inMemory) excludes.add('crashes');
   return {

@@ -1,8 +1,8 @@
-// A log together with all that its snapshot has replaced.
+// A node's full log, including the entries that its snapshot has replaced.
 //
-// A view shows only the index and the term of a snapshot, so Whitewater derives its content from the
-// entries that it covers. Each entry links to the one before, and every message carries a reference to
-// its sender's last entry. So a node can find the entries of any snapshot that it receives.
+// A view shows only the index and the term of a snapshot, so Whitewater derives the snapshot's content from
+// the entries that it covers. Each entry links to its predecessor, and every message that may hold a snapshot
+// carries a reference to the sender's last entry. So the entries of any received snapshot can be found.
 
 import { dataChecksumOf, type Entry } from '../../../core/index.ts';
 import { StateMachine } from '../../index.ts';
@@ -10,20 +10,27 @@ import type { AdapterEntry, AdapterSnapshot } from '../messages.ts';
 import { configurationFrom, entryFrom, snapshotFrom, snapshotTo } from '../translate.ts';
 import { Store } from './store.ts';
 
-/** The declarations that decide what entries mean. */
+/** The adapter's declarations that decide how log entries take effect. */
 export interface Semantics {
   readonly hasSessions: boolean;
   readonly membersCountOnAppend: boolean;
 }
 
-/** An entry without its place. `data` is a command's, and `voters` gives the result of a membership change. */
+/**
+ * A log entry without its index. A command has `data`, a membership change has `voters`, which maps the old
+ * voters to the new ones, and a no-op has neither.
+ */
 export interface Content {
   readonly term: number;
   readonly data?: string | undefined;
   readonly voters?: ((before: readonly number[]) => readonly number[]) | undefined;
 }
 
-/** An entry and all entries before it. It never changes, so nodes and messages share it. */
+/**
+ * A log as a linked list: its last entry, and a link to the log before that entry. The entries never change,
+ * so nodes and messages can share a history. `checksum` covers all entries, so comparing two checksums
+ * compares two whole logs.
+ */
 export class History {
   readonly entry: AdapterEntry;
   /** Undefined at index 0, and at the snapshot from which a node has restarted. */
@@ -33,7 +40,7 @@ export class History {
   private checksum = 0;
   voters: readonly number[];
   private votersIndex = 0;
-  /** Derived on demand. */
+  /** The cached result of `toSnapshot`. */
   private snapshot: AdapterSnapshot | undefined;
 
   private constructor(entry: AdapterEntry, voters: readonly number[], semantics: Semantics) {
@@ -65,7 +72,7 @@ export class History {
     return this.entry.term;
   }
 
-  /** This history with one more entry. Returns `known` if it is just that. */
+  /** Returns this history with one entry appended. Reuses `known` if it already is that result. */
   extended({ term, data, voters: change }: Content, known?: History): History {
     const voters = change && [...new Set(change(this.voters))].sort((a, b) => a - b);
     const text = voters?.join(' ') ?? data;
@@ -82,7 +89,7 @@ export class History {
     return next;
   }
 
-  /** The known histories that end after an index, shortest first. */
+  /** The prefixes of this history that end after `index`, shortest first: one for each known entry. */
   after(index: number): History[] {
     const all: History[] = this.index > index ? [this] : [];
     for (let one = this.previous; one !== undefined && one.index > index; one = one.previous)
@@ -90,6 +97,7 @@ export class History {
     return all.reverse();
   }
 
+  /** The prefix that ends at `index`. Undefined if that is beyond the end, or before the first known entry. */
   upTo(index: number): History | undefined {
     const first = this.after(index - 1).at(0);
     return first?.index === index ? first : undefined;
@@ -99,19 +107,20 @@ export class History {
     return this.upTo(other.index)?.checksum === other.checksum;
   }
 
-  /** The last index up to which both have the same entries. What only a snapshot covers counts as the same. */
+  /** The last index up to which two histories match. Entries before the start of either are assumed to match. */
   agreedIndex(other: History): number {
     let index = Math.min(this.index, other.index);
     let own = this.upTo(index);
     let theirs = other.upTo(index);
     while (own !== undefined && theirs !== undefined && own.checksum !== theirs.checksum) {
-      [own, theirs] = [own.previous, theirs.previous];
+      own = own.previous;
+      theirs = theirs.previous;
       index -= 1;
     }
     return index;
   }
 
-  /** The state after all of its entries. `extra` is the text of the server's `Store`. */
+  /** A snapshot of the state after all entries. Its `extra` field is the serialized key-value `Store`. */
   toSnapshot(): AdapterSnapshot {
     if (this.snapshot !== undefined) return this.snapshot;
     let base = this.previous;
@@ -137,13 +146,13 @@ export class History {
     return this.snapshot;
   }
 
-  /** Applies its last entry. */
+  /** Applies this history's last entry to a store, if that entry is a command. */
   applyTo(store: Store): void {
     const { kind, data } = this.entry;
     if (kind === undefined && data !== undefined) store.apply(data, this.semantics.hasSessions);
   }
 
-  /** Calls are compared and shown as JSON, and those with a message contain a history. */
+  /** A short form for JSON. Calls are compared and printed as JSON, and their messages can hold a history. */
   toJSON(): string {
     return `${this.index}@${this.term} ${this.checksum}`;
   }

@@ -1,4 +1,4 @@
-// The log of a view as a history, and the difference between two logs as a write.
+// Reconstructs a node's full log from a view, and expresses the difference between two logs as a write.
 
 import type { AdapterOutput } from '../messages.ts';
 import type { History } from './history.ts';
@@ -6,7 +6,7 @@ import type { View } from './views.ts';
 
 export type LogChange = NonNullable<AdapterOutput['write']>;
 
-/** In memory or on disk. `last` starts with `snapshot`, whose index is 0 if there is no snapshot. */
+/** A node's log, in memory or on disk. `snapshot` is a prefix of `last`, with index 0 if there is no snapshot. */
 export interface Log {
   readonly last: History;
   readonly snapshot: History;
@@ -14,7 +14,10 @@ export interface Log {
   readonly compacted: number;
 }
 
-/** Undefined if none of the `known` histories has the entries before the view's log. The first that has them counts. */
+/**
+ * Reconstructs a view's full log. The compacted entries come from the first of the `known` histories that fits
+ * the view's snapshot. Undefined if none fits.
+ */
 export function logOf(view: View, known: readonly History[]): Log | undefined {
   const { snapshotIndex, snapshotTerm, logStart, items } = view;
   const compacted = Math.max(0, logStart - 1);
@@ -39,12 +42,12 @@ export function entriesBetween(before: History, now: History): LogChange | undef
   return agreed < before.index ? { truncate: agreed + 1 } : undefined;
 }
 
-/** The snapshot of a log replaces all that the node had. */
+/** The write that installs a log's snapshot and later entries, replacing the node's whole log. */
 export function installationOf({ snapshot, last }: Log): LogChange {
   return { snapshot: snapshot.toSnapshot(), ...entriesBetween(snapshot, last) };
 }
 
-/** Empty if both logs are the same. */
+/** The write that turns one log into another. It has no fields if the logs are the same. */
 export function writeBetween(before: Log, now: Log): LogChange {
   const { snapshot, compacted } = now;
   const hasOtherSnapshot = snapshot.index !== before.snapshot.index && snapshot.index > 0;

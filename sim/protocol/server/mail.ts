@@ -1,4 +1,4 @@
-// The messages that one node sends and receives.
+// Translates one node's RPCs into Raft messages, and matches each response to its request.
 
 import type { AdapterMessage } from '../messages.ts';
 import type { KitOutput, ServerHello } from '../schema/server.ts';
@@ -9,13 +9,13 @@ import { describeRequest, describeResponse, type Description } from './rpcs.ts';
 
 type KitMessage = NonNullable<KitOutput['messages']>[number];
 
-/** What travels beside the kit's `body`. The server sees none of it. */
+/** Wraps a message's `body` with facts about the sender. The receiving server gets only the `body`. */
 export interface Envelope {
   readonly body: unknown;
   readonly from: number;
   readonly term: number;
   readonly history?: History | undefined;
-  /** The term in which its sender claims to lead. */
+  /** The term in which the sender claims to be leader, if it does. */
   readonly leads?: number | undefined;
   readonly request?: { readonly id: string; readonly description: Description } | undefined;
 }
@@ -24,7 +24,7 @@ export class Mail {
   private readonly id: number;
   private readonly server: ServerHello;
   private readonly memory: Memory;
-  /** The named requests that it has yet to answer, by their sender and id. */
+  /** The Raft requests that this node has not answered yet, keyed by sender and RPC id. */
   private readonly unanswered = new Map<string, Description>();
 
   constructor(id: number, server: ServerHello, memory: Memory) {
@@ -33,18 +33,21 @@ export class Mail {
     this.memory = memory;
   }
 
-  /** Returns the kit's body. */
+  /** Records what an incoming message shows about its sender, and returns the body to deliver. */
   receive({ body, from, term, history, leads, request }: Envelope): unknown {
     this.memory.heardTerm = Math.max(this.memory.heardTerm, term);
-    if (history !== undefined) this.memory.hear(history);
+    if (history !== undefined) this.memory.noteHistory(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
     const { kind, index = 0, entries = 0 } = request?.description ?? {};
     if (leads !== undefined)
-      this.memory.hearLeader(from, leads, kind === 'append-request' ? index + entries : 0);
+      this.memory.noteLeader(from, leads, kind === 'append-request' ? index + entries : 0);
     return body;
   }
 
-  /** Undefined if the adapter has not named the message. `term` is that in the node's latest view. */
+  /**
+   * The Raft fields of an outgoing message. Undefined if the adapter's `rpcs` do not name it, or if it is a
+   * response that Raft's rules cannot use. `term` is the sender's term in its latest view.
+   */
   describe({ rpc, to }: KitMessage, term: number, out: DerivedOutput): Description | undefined {
     if (rpc === undefined) return undefined;
     if (rpc.response !== true) return describeRequest(rpc, this.server);
@@ -56,15 +59,15 @@ export class Mail {
     if (response === undefined || response.term >= request.term || term < request.term)
       return response;
     // The handler filled in its reply before it adopted the request's term. The caller gets that reply
-    // unchanged, and knows from its call which term it belongs to. So the checks hold the node to that term.
+    // unchanged, and knows which request it answers. So the checks treat it as a reply in the request's term.
     notify(out, { kind: 'exempt', name: 'vote-not-asked-for/earlier-term-in-reply' });
     return { ...response, term: request.term };
   }
 
-  /** Call it once the memory has the view that came with the message. */
+  /** Wraps an outgoing message. `memory` must already be updated with the view that came with the message. */
   send({ rpc, ...message }: KitMessage, description: Description | undefined): AdapterMessage {
     const { status, log } = this.memory;
-    const isOfLeader =
+    const isLeaderRequest =
       description === undefined
         ? status?.role === 'leader' && rpc?.response !== true
         : description.kind === 'append-request' || description.kind === 'snapshot-request';
@@ -73,8 +76,8 @@ export class Mail {
       body: message.body,
       from: this.id,
       term: (description ?? status)?.term ?? 0,
-      history: isOfLeader || description === undefined ? log.last : undefined,
-      leads: isOfLeader ? (description ?? status)?.term : undefined,
+      history: isLeaderRequest || description === undefined ? log.last : undefined,
+      leads: isLeaderRequest ? (description ?? status)?.term : undefined,
       request: isNamedRequest ? { id: rpc.id, description } : undefined,
     };
     return description === undefined

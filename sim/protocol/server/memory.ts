@@ -1,4 +1,4 @@
-// A node's status, log and applied entries, from one view to the next.
+// Compares a node's successive views, and reports the changes in its status, log and applied entries.
 
 import { NOBODY } from '../../../core/index.ts';
 import type { Call, Status } from '../messages.ts';
@@ -8,28 +8,35 @@ import { addFault, type DerivedOutput, notify } from './output.ts';
 import { Store } from './store.ts';
 import { isShifted, type View } from './views.ts';
 
-/** A message may wait behind a write, so a snapshot need not come from the last one. */
+/**
+ * How many logs of peers are remembered. A node may handle a message only after a write, so an installed
+ * snapshot need not come from the latest message.
+ */
 const HEARD_MAX = 16;
 
+/**
+ * The in-memory Raft state of one node. `log` comes from the last view with a complete log, so the checks
+ * never see a half-done compaction. `store` must be the result of applying all entries up to `applied`.
+ */
 export class Memory {
   /** Undefined before the first view. */
   status: Status | undefined;
   log: Log;
   applied: number;
-  /** What the entries up to `applied` amount to. */
+  /** The expected key-value store after the entries up to `applied`. */
   store: Store;
-  /** The highest term of the messages that it has got. */
+  /** The highest term in any message that the node has received. */
   heardTerm = 0;
   private readonly id: number;
   private readonly empty: History;
   /** The view that `log` is from. */
   private view: View | undefined;
-  /** The histories of the leaders whose messages it has got, newest first. */
-  private heard: readonly History[] = [];
+  /** The logs of the peers that may have sent this node a snapshot, newest first. */
+  private peerHistories: readonly History[] = [];
   private leader = { id: NOBODY, term: 0 };
-  /** The end of the entries in the AppendEntries requests of that leader. */
+  /** The index at which the latest request from `leader` ends, or 0 if that request was no AppendEntries. */
   private offeredIndex = 0;
-  /** What the simulator has been told. It can lag behind `log`: see `reportSnapshot`. */
+  /** The snapshot and compaction indexes last reported. They can lag behind `log`: see `reportSnapshot`. */
   private reported: { snapshot: number; compacted: number };
 
   constructor({ id, members, snapshot, entries }: Call<'start'>, semantics: Semantics) {
@@ -48,53 +55,54 @@ export class Memory {
     this.reported = { snapshot: base.index, compacted };
   }
 
-  /** Where the entries of a snapshot can be found. */
+  /** The logs to search for the entries that a snapshot covers, the node's own first. */
   get histories(): readonly History[] {
-    return [this.log.last, ...this.heard, this.empty];
+    return [this.log.last, ...this.peerHistories, this.empty];
   }
 
-  /** A message of a node with this history has arrived. */
-  hear(history: History): void {
-    if (this.heard[0] === history) return;
-    const others = this.heard.filter((one) => !history.startsWith(one));
-    this.heard = [history, ...others].slice(0, HEARD_MAX);
+  /** Remembers the log of a message's sender, and forgets the logs that are prefixes of it. */
+  noteHistory(history: History): void {
+    if (this.peerHistories[0] === history) return;
+    const others = this.peerHistories.filter((one) => !history.startsWith(one));
+    this.peerHistories = [history, ...others].slice(0, HEARD_MAX);
   }
 
-  hearLeader(id: number, term: number, offeredIndex: number): void {
+  noteLeader(id: number, term: number, offeredIndex: number): void {
     if (term < this.leader.term) return;
     this.leader = { id, term };
     this.offeredIndex = offeredIndex;
   }
 
   /**
-   * Takes a view, and returns whether all of it counts. While the node `isWriting`, it may be in the middle of an update:
+   * Adds the changes in a new view to `out`. Returns false if the view or its log is ignored. A node that
+   * `isWriting` may be in the middle of an update:
    *
    * 1. The leader of term 1 gets a request of term 2, and sets its term.
-   * 2. It saves that term. Its view now shows a leader of term 2.
-   * 3. It becomes a follower.
+   * 2. The node saves that term. Its view now shows a leader of term 2.
+   * 3. The node becomes a follower.
    *
-   * The view of step 2 does not count, unless the node `isSending` Raft's messages in that state.
+   * The view of step 2 is ignored, unless the node `isSending` Raft messages in the new term.
    */
   update(view: View, isWriting: boolean, isSending: boolean, out: DerivedOutput): boolean {
     if (isWriting && !isSending && this.isEnteringTerm(view)) {
       if (view.role === 'leader') notify(out, { kind: 'exempt', name: 'two-leaders/during-write' });
       return false;
     }
-    const isWhole = this.updateLog(view, isWriting, out);
+    const isComplete = this.updateLog(view, isWriting, out);
     const { role, term, vote } = view;
     const followed = role === 'follower' && this.leader.term === term ? this.leader.id : NOBODY;
-    // A commit index says nothing without the log that it belongs to.
-    const commit = isWhole || role === 'leader' ? view.commit : (this.status?.commit ?? 0);
+    // If a non-leader's new log is ignored, so is its new commit index, which refers to that log.
+    const commit = isComplete || role === 'leader' ? view.commit : (this.status?.commit ?? 0);
     const status = { role, term, vote, leader: role === 'leader' ? this.id : followed, commit };
     if (this.status === undefined || !isSameStatus(this.status, status)) out.status = status;
     this.status = status;
-    if (isWhole) this.apply(view, out);
-    return isWhole;
+    if (isComplete) this.apply(view, out);
+    return isComplete;
   }
 
   /**
    * Reports a snapshot that the node has taken. A server can commit, apply and compact an entry in one step,
-   * but the checks must see these in turn. So a snapshot waits for the next answer unless it ends by `index`.
+   * but the checks must see these in turn. So a snapshot beyond `index` is left for a later call.
    */
   reportSnapshot(index: number, out: DerivedOutput): void {
     const { snapshot, compacted } = this.log;
@@ -107,6 +115,7 @@ export class Memory {
     this.reported = { snapshot: snapshot.index, compacted };
   }
 
+  /** Whether the node has raised its term, but seems not to have updated its role or vote yet. */
   private isEnteringTerm({ role, term, vote }: View): boolean {
     if (this.status === undefined || term <= this.status.term) return false;
     if (role === 'leader') return this.status.role === 'leader';
@@ -116,7 +125,7 @@ export class Memory {
     return (role === 'candidate') !== (vote === this.id);
   }
 
-  /** Returns false if the view's log does not count. */
+  /** Adopts the view's log. Returns false instead during a compaction, or if its snapshot fits no known log. */
   private updateLog(view: View, isWriting: boolean, out: DerivedOutput): boolean {
     if (this.view !== undefined && hasSameLog(this.view, view)) return true;
     const before = this.log;
@@ -156,7 +165,7 @@ export class Memory {
     );
   }
 
-  /** Whether a snapshot comes from another node, and is not made of entries that this one had or has just got. */
+  /** Whether a new snapshot was installed, rather than taken from entries that the node had or just received. */
   private isInstalled({ snapshot }: Log): boolean {
     const { last, snapshot: earlier } = this.log;
     if (snapshot.index === 0 || snapshot.index === earlier.index) return false;

@@ -1,4 +1,4 @@
-// The answers that Whitewater derives from views. They are those of the protocol, and a little more.
+// The output that is derived from a server's reports: a library's output, plus notices and answers to clients.
 
 import type { Notice, ServerAnswer, ViewFault } from '../../index.ts';
 import type { AdapterOutput } from '../messages.ts';

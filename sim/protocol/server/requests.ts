@@ -1,4 +1,4 @@
-// The calls of clients and operators as calls of the adapter's functions, and the server's answers to them.
+// Translates client and operator requests into calls of the adapter's functions, and their answers back.
 
 import { harmless } from '../../index.ts';
 import type { Call } from '../messages.ts';
@@ -18,7 +18,7 @@ export interface OpenRequest {
   readonly commit: number;
 }
 
-/** A text says why the server is not asked. */
+/** The server operation that carries out a call, or a string with the reason to reject the call. */
 export function operationFor(call: RequestCall, memory: Memory): Operation | string {
   switch (call.call) {
     case 'propose':
@@ -41,6 +41,7 @@ export function operationFor(call: RequestCall, memory: Memory): Operation | str
   }
 }
 
+/** Adds the server's answer to a read or a proposal to `out`. Answers to other requests are ignored. */
 export function addAnswer(
   { call, operation, commit: earlierCommit }: OpenRequest,
   answer: KitAnswer,

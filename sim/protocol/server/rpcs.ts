@@ -1,4 +1,4 @@
-// The RPCs that an adapter has named, as Raft's messages.
+// Reads Raft's message fields from a server's RPCs, using the names that the adapter declares in `rpcs`.
 
 import { harmless } from '../../index.ts';
 import { type AdapterFailure, adapterFault } from '../connection.ts';
@@ -9,17 +9,20 @@ import { shiftOf } from './views.ts';
 export type Description = Omit<AdapterMessage, 'to' | 'body'>;
 type RpcKind = keyof NonNullable<ServerHello['rpcs']>;
 
-/** `preVote` comes before `vote`, because its name may end with that of `vote`. */
+/** The order in which RPC names are matched, by suffix. `preVote` precedes `vote`, as "PreVote" ends in "Vote". */
 const KINDS: readonly RpcKind[] = ['append', 'preVote', 'vote', 'snapshot', 'timeoutNow'];
 
-/** Undefined if the adapter has not named the RPC. Errors: throws an `AdapterFailure` if a field is missing. */
+/**
+ * The Raft fields of a request, or undefined if the adapter's `rpcs` do not name it.
+ * Errors: throws an `AdapterFailure` if a field is missing or has the wrong type.
+ */
 export function describeRequest(rpc: KitRpc, server: ServerHello): Description | undefined {
   const fields = fieldsOf(rpc, server);
   if (fields === undefined) return undefined;
   const term = fields.number('term');
   const index = (name: string): number => fields.number(name) + shiftOf(server);
-  // Before the first entry, servers write 0 or -1 for the index and for the term. No entry has
-  // such a term, so a candidate can describe its empty log by index 0 even if its indexes begin there.
+  // For the position before the first entry, servers send 0 or -1 as index and term. No entry has such a term,
+  // so lastLogIndex 0 with that term means an empty log, even if the server counts entries from 0.
   const position = (prefix: string) => {
     const at = index(`${prefix}Index`);
     const logTerm = fields.number(`${prefix}Term`);
@@ -46,7 +49,7 @@ export function describeRequest(rpc: KitRpc, server: ServerHello): Description |
   }
 }
 
-/** As `describeRequest`. A response whose term is optional and missing has the term of its node, `ownTerm`. */
+/** Like `describeRequest`, for a response. An omitted optional term defaults to the sender's, `ownTerm`. */
 export function describeResponse(
   rpc: KitRpc,
   request: Description,
@@ -82,10 +85,13 @@ export function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | unde
   return undefined;
 }
 
-/** A name in `rpcs`: `args.logLength-1?` is a nested field, less 1, which may be missing. */
+/**
+ * The syntax of a field name in `rpcs`. `args.logLength-1?` has a path, an offset to add, and `?` for
+ * optional.
+ */
 const NAME = /^(.*?)([+-]\d+)?(\?)?$/;
 
-/** The content of a request or response, by the paper's names. */
+/** Reads the fields of an RPC's JSON by their names in the Raft paper. */
 export class Fields {
   readonly kind: RpcKind;
   private readonly rpc: KitRpc;
@@ -120,7 +126,7 @@ export class Fields {
     throw this.fault(field, `has neither true nor false in \`${this.nameOf(field)}\``);
   }
 
-  /** Some servers send one entry instead of a list. */
+  /** The length of a list field. A single object counts as 1, because some servers send one entry at a time. */
   count(field: string): number {
     const value = this.required(field).value ?? [];
     if (typeof value === 'object') return Array.isArray(value) ? value.length : 1;
@@ -151,7 +157,7 @@ export class Fields {
   }
 }
 
-/** `prev_log_index` and `PrevLogIndex` are both `prevLogIndex`. */
+/** Looks up a property, ignoring case, `_` and `-`: `prevLogIndex` also finds `prev_log_index`. */
 function memberOf(owner: unknown, name: string): unknown {
   if (typeof owner !== 'object' || owner === null) return undefined;
   if (Object.hasOwn(owner, name)) return Reflect.get(owner, name);

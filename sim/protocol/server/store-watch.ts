@@ -10,11 +10,11 @@ import type { View } from './views.ts';
 export class StoreWatch {
   private readonly memory: Memory;
   private readonly electionTicks: number;
-  /** A store on disk can be this far ahead after a restart. */
+  /** The log's last index at the node's start. A durable store may already reflect the entries up to here. */
   private readonly lastIndexAtStart: number;
   /** The last view that had a correct store. */
-  private correct: View | undefined;
-  private wrong:
+  private lastCorrectView: View | undefined;
+  private mismatch:
     { readonly key: string; readonly value: string; readonly since: number } | undefined;
   private hasFailed = false;
 
@@ -24,24 +24,28 @@ export class StoreWatch {
     this.lastIndexAtStart = memory.log.last.index;
   }
 
-  /** Another thread may apply entries a little later than the view says, so a wrong value must last. */
+  /**
+   * Reports a violation if a key keeps the same wrong value for some time. A brief mismatch is legal, because
+   * another thread may apply entries a little later than the view says.
+   */
   check(view: View, tick: number, out: DerivedOutput): void {
     const { store } = view;
-    if (store === undefined || view === this.correct || this.hasFailed) return;
+    if (store === undefined || view === this.lastCorrectView || this.hasFailed) return;
     const valueOf = (key: string): string => (Object.hasOwn(store, key) ? store[key] : '');
     const found = [...this.memory.store.values].find(
       ([key, allowed]) => !allowed.includes(valueOf(key)) && !this.isAhead(view, key, valueOf(key)),
     );
     if (found === undefined) {
-      [this.correct, this.wrong] = [view, undefined];
+      this.lastCorrectView = view;
+      this.mismatch = undefined;
       return;
     }
     const [key, [expected]] = found;
     const value = valueOf(key);
-    if (this.wrong?.key !== key || this.wrong.value !== value)
-      this.wrong = { key, value, since: tick };
-    const patience = this.electionTicks * (view.applied === undefined ? 2 : 0.25);
-    if (tick - this.wrong.since < patience) return;
+    if (this.mismatch?.key !== key || this.mismatch.value !== value)
+      this.mismatch = { key, value, since: tick };
+    const graceTicks = this.electionTicks * (view.applied === undefined ? 2 : 0.25);
+    if (tick - this.mismatch.since < graceTicks) return;
     this.hasFailed = true;
     const shown = (stored: string): string =>
       harmless(scenarioValue(key, stored), 100) || 'missing';
@@ -59,7 +63,7 @@ export class StoreWatch {
     });
   }
 
-  /** Whether an entry after the applied index explains a value. */
+  /** Whether the store is merely ahead: a committed or recovered entry after the applied index writes `value`. */
   private isAhead({ commit }: View, key: string, value: string): boolean {
     const { log, applied } = this.memory;
     const later = new Store();

@@ -4,12 +4,12 @@
 import { operationOf } from './values.ts';
 
 export class Store {
-  /** By key: the values that it may have. The empty text stands for a missing key. */
+  /** The legal values of each key. The empty string means that the key is absent. */
   readonly values: Map<string, readonly string[]>;
-  /** By client: its highest sequence number. Empty without sessions. */
+  /** Each client's highest applied sequence number. Empty if the server has no sessions. */
   private readonly sequences: Map<number, number>;
 
-  /** `text` is from `toText`. */
+  /** Restores a store that `toText` has serialized. Default: an empty store. */
   constructor(text = '[[],[]]') {
     const [values, sequences] = JSON.parse(text) as [[string, string[]][], [number, number][]];
     this.values = new Map(values);
@@ -17,9 +17,12 @@ export class Store {
   }
 
   /**
-   * Sessions leave the effect of two kinds of entries open. A delete may be a repeat, which its entry does
-   * not show. And a put that comes after a later request of its client is dropped by a server that keeps the
-   * highest sequence number, but may be applied by one that keeps each.
+   * Applies a command. With client sessions, two kinds of commands may or may not take effect, so both the old
+   * and the new value become legal:
+   *
+   * - A delete may be a duplicate, because its entry does not identify its request.
+   * - A put may follow a later request of its client. A server that remembers only the highest sequence number
+   * drops that put, but a server that remembers every number may apply it.
    */
   apply(data: string, hasSessions: boolean): void {
     const operation = operationOf(data);

@@ -1,9 +1,9 @@
-// Whitewater's commands as the keys and values of a server, and back.
+// Translates Whitewater's commands into the keys and values of a server, and back.
 //
-// A value names its own key and request, so any log entry or answer shows which write it is, however the
-// server encodes commands. `client 3 writes x = foo`, as that client's request 17, stores `_foo_x_c3r17_`
-// under `x`. Other characters than letters and digits are escaped, because servers put values into
-// URLs, and split commands at spaces, colons and commas.
+// A value names its own key and request, so any log entry or answer identifies its write, however the server
+// encodes commands. `client 3 writes x = foo`, as that client's request 17, stores `_foo_x_c3r17_` under `x`.
+// All characters but letters and digits are escaped, because servers put values into URLs, and split commands
+// at spaces, colons and commas.
 
 import { NO_REQUEST } from '../../../core/index.ts';
 import { decodeCommand, encodeCommand, isReadCommand, readCommand } from '../../index.ts';
@@ -11,8 +11,8 @@ import type { Operation } from '../schema/server.ts';
 import { commandData, readRequest } from '../translate.ts';
 
 /**
- * A command without a key, as in `client foo`, gets this one with a number. No escaped key begins like that.
- * With only one key, each command would overwrite the evidence that the one before was lost.
+ * The key prefix for commands without a key, such as `client foo`. No escaped key has this prefix. A number
+ * follows it: with a single key, each command would overwrite the evidence that the previous one was lost.
  */
 export const PLAIN_KEY = 'no-key';
 const PLAIN_KEYS = 16;
@@ -21,7 +21,7 @@ const VALUE = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(-?\d+)r(\d+)_/;
 
 export type ClientOperation = Extract<Operation, { op: 'put' | 'get' | 'delete' }>;
 
-/** `data` is that of the call `propose`, or of an entry. */
+/** Translates the `data` of a proposal or a log entry into a put, a get or a delete. */
 export function operationOf(data: string): ClientOperation {
   const { client, sequence } = readRequest(data);
   const text = data.slice(data.indexOf(' ') + 1);
@@ -37,7 +37,7 @@ export function operationOf(data: string): ClientOperation {
   return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
 }
 
-/** The `data` of the put whose value is somewhere in a text. */
+/** Finds an encoded value anywhere in `text`, and returns the entry `data` of the put that wrote it. */
 export function putIn(text: string): string | undefined {
   const found = VALUE.exec(text);
   if (found === null) return undefined;
@@ -48,15 +48,15 @@ export function putIn(text: string): string | undefined {
   return commandData({ client: Number(client), sequence: Number(sequence) }, command);
 }
 
-/** The `data` of a delete. It has no value, so its entry does not show its request. */
+/** The entry `data` for deleting a key. It has no request id, because only values carry one. */
 export function deleteOf(key: string): string {
   const command = encodeCommand({ kind: 'delete', key: unescaped(key) });
   return commandData(NO_REQUEST, command);
 }
 
 /**
- * What a server has under a key, as the scenario names it. Anything but a value that was put there
- * is described, so that it equals no value of the scenario.
+ * Decodes a stored value into the value that the scenario wrote. A malformed value, or one of another key,
+ * gets a remark in parentheses, so that it equals no value of the scenario.
  */
 export function scenarioValue(key: string, stored: string): string {
   if (stored === '') return '';

@@ -1,4 +1,4 @@
-// The views of one node in Whitewater's terms: indexes count from 1, and nodes from 0.
+// Normalizes the views that a server's adapter reports, so that log indexes count from 1 and node ids from 0.
 
 import { NOBODY } from '../../../core/index.ts';
 import { harmless } from '../../index.ts';
@@ -8,36 +8,40 @@ import type { KitItem, KitView, ServerHello } from '../schema/server.ts';
 import type { Content } from './history.ts';
 import { deleteOf, putIn } from './values.ts';
 
+/** A node's Raft state at one moment. It may be inconsistent, if the server was in the middle of an update. */
 export interface View {
   readonly role: Status['role'];
   readonly term: number;
   readonly vote: number;
   readonly commit: number;
   readonly applied: number | undefined;
-  /** 0 without a snapshot. */
+  /** The last index that the snapshot covers, or 0 without a snapshot. */
   readonly snapshotIndex: number;
   readonly snapshotTerm: number | undefined;
   /** The index of `items[0]`, which may be a sentinel, or an entry that the snapshot covers. */
   readonly logStart: number;
-  /** The same array as in the previous view if nothing in it has changed. */
+  /** The log entries. An unchanged log keeps the array of the previous view, so `===` detects that. */
   readonly items: readonly Content[];
   readonly store: Readonly<Record<string, string>> | undefined;
 }
 
-/** What servers write for "no vote", unless it is an id. */
+/** Values of votedFor that mean "no vote", unless a node has that value as its id. */
 const NO_VOTE = new Set(['', '-1', '0', 'none', 'null', 'nil']);
 
-/** What to add to an index of the server. */
+/** The offset that turns a server's log index into one that counts from 1. */
 export function shiftOf({ firstIndex = 1 }: ServerHello): number {
   return 1 - firstIndex;
 }
 
-/** Errors: throws an `AdapterFailure` that says what to write if a role or an id is unknown. */
+/**
+ * Normalizes a reported view, whose log continues the first `kept` entries of the `previous` view.
+ * Errors: throws an `AdapterFailure` if a role or a node id is unknown.
+ */
 export function readView(given: KitView, previous: View | undefined, server: ServerHello): View {
   const shift = shiftOf(server);
   const shifted = (index: number): number => Math.max(0, index + shift);
   const { term, vote, applied, snapshotTerm, kept, log } = given;
-  // No entry has term 0, so such a snapshot is an initial value, whatever its index.
+  // No entry has term 0, so index 0 with that term means "no snapshot", even if entries count from 0.
   const isInitial = snapshotTerm !== undefined && snapshotTerm <= 0 && given.snapshotIndex === 0;
   const snapshotIndex = isInitial ? 0 : shifted(given.snapshotIndex ?? -1);
   const earlier = previous?.items ?? [];
@@ -62,8 +66,8 @@ export function readView(given: KitView, previous: View | undefined, server: Ser
 }
 
 /**
- * A compaction takes two steps: the server cuts its list, and moves the index at which the list begins.
- * This says whether only the index has moved, so that the same entries appear at later indexes.
+ * Whether the same entries now appear at other indexes. A compaction has two steps: the server shortens its
+ * array of entries, and moves the array's start index. This detects that only the index has moved.
  */
 export function isShifted(before: View, now: View): boolean {
   if (now.logStart === before.logStart || now.items.length < before.items.length) return false;
