@@ -5,8 +5,8 @@ import type { Statement } from './ast.ts';
 import type { OperandChecker } from './operand-checker.ts';
 
 /**
- * Validates a statement, including the nested statement in `when …: crash 0`. The caller must visit the
- * bodies of blocks. `after` is the kind of the enclosing statement, if there is one.
+ * Validates a statement, including the nested statement in `when …: crash 0`. The caller must visit the bodies
+ * of blocks. `after` is the kind of the statement before the colon, if there is one.
  */
 export function checkStatement(
   { action, span }: Statement,

@@ -35,7 +35,7 @@ export type Family = (typeof FAMILIES)[number];
 /** Where a statement stands in the source. */
 export interface Position {
   readonly span: Span;
-  /** The kind of the enclosing statement, such as `when` in `when …: crash 0`. Null if there is none. */
+  /** The kind of the statement before the colon, such as `when` in `when …: crash 0`. Otherwise null. */
   readonly after: string | null;
 }
 

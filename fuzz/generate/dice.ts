@@ -78,10 +78,13 @@ export class Dice {
   }
 }
 
-/** An exponential distribution: -ln(u) for evenly spaced u, in sixteenths of the mean. */
+/**
+ * A roughly exponential distribution, in sixteenths. Its mean is 11.6 rather than 16, and must stay so,
+ * because the runs of released editions depend on these values.
+ */
 const EXPONENTIAL_SIXTEENTHS = [1, 2, 3, 3, 4, 5, 6, 7, 9, 10, 12, 14, 17, 21, 27, 44];
 
-/** Ticks until the next event, when events are `mean` ticks apart on average: at least 1. */
-export function gapAround(dice: Dice, mean: number): number {
-  return Math.max(1, Math.round((mean * dice.pick(EXPONENTIAL_SIXTEENTHS)) / 16));
+/** Draws the ticks until the next event: at least 1, and about 0.72 times `scale` on average. */
+export function gapAround(dice: Dice, scale: number): number {
+  return Math.max(1, Math.round((scale * dice.pick(EXPONENTIAL_SIXTEENTHS)) / 16));
 }

@@ -19,7 +19,7 @@ export type Pace = 'steady' | 'stepwise';
 /** The settings of one random run. Names that end in `Percent` say how often something is done. */
 export interface Profile {
   readonly pace: Pace;
-  /** At a steady pace: mean ticks between two faults. */
+  /** At a steady pace: the scale of the ticks between two faults. Their mean is about 0.72 times this. */
   readonly gap: number;
   /** At a steady pace: the length of a period without faults, in ticks. One follows every `quietEvery` ticks. */
   readonly quiet: number;

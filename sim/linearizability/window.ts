@@ -34,7 +34,10 @@ export interface ViolationWindow {
    * could have been written at any time.
    */
   readonly free: readonly HistoryValue[];
-  /** All other operations on the key that could have written the value that the culprit found. */
+  /**
+   * All other operations on the key that could have written the value that the culprit found. Empty if the
+   * counterexample has a `rule`.
+   */
   readonly sources: readonly HistoryOperation[];
   /** False if the steps ran out before the search had tried to remove every operation. */
   readonly minimal: boolean;

@@ -64,7 +64,7 @@ export class Deadline {
   private lacking = Infinity;
   /** The end of the longest log at the first deadline. Cleared at the second deadline. */
   private firstEnd: number | undefined;
-  /** The last tick in which the members had a replication backlog. `committedIndex` is from that tick. */
+  /** The tick of the last periodic check that found a replication backlog, and the committed index then. */
   private backlogAt = 0;
   private committedIndex = 0;
   /**
