@@ -15,8 +15,9 @@ export function tolerates(world: World, violation: Violation): boolean {
 
 function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boolean {
   if (raft.about.waivers?.some((one) => one.rule === rule && one.timeouts === undefined) === true)
-    checks.rules.noteWaiver(rule, 'by-adapter');
-  else if (setup.waive?.includes(rule) === true) checks.rules.noteWaiver(rule, 'by-user');
+    checks.rules.noteExemptionOrWaiver(rule, 'by-adapter');
+  else if (setup.waive?.includes(rule) === true)
+    checks.rules.noteExemptionOrWaiver(rule, 'by-user');
   else return false;
   return true;
 }
@@ -81,8 +82,8 @@ export function takeTolerated(world: World, copy: World): void {
 
 export function takeWaivers(world: World, copy: World): void {
   for (const name of copy.checks.rules.waived) {
-    const [rule, waiver] = name.split('/');
-    world.checks.rules.noteWaiver(rule, waiver);
+    const [rule, reason] = name.split('/');
+    world.checks.rules.noteExemptionOrWaiver(rule, reason);
   }
 }
 

@@ -43,13 +43,16 @@ export class Editor {
    * without `crash 0`, is deleted too. Returns null if the test still does not pass, or if the line that
    * failed originally would have to go.
    */
-  *proven(removal: Cure): Work<ProvenCure | null> {
+  *confirm(removal: Cure): Work<ProvenCure | null> {
     const { without } = removal;
-    const { goal } = this.trials;
-    const dependent = [...removal.casualties];
+    const { failedStatement } = this.trials;
+    const dependent = [...removal.dependents];
     while (dependent.length <= DEPENDENT_MAX) {
       const removed = [...without, ...dependent];
-      if (goal !== undefined && removed.some((each) => isStatement(each) && isAt(each, goal)))
+      if (
+        failedStatement !== undefined &&
+        removed.some((each) => isStatement(each) && isAt(each, failedStatement))
+      )
         break;
       const edited = this.without(removed);
       let obstacle = edited !== undefined && 'statements' in edited ? undefined : edited;

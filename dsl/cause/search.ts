@@ -113,8 +113,8 @@ class Search {
     this.editor = new Editor(test, options, this.trials, new Budget(BUDGET_TICKS, budget.work));
     this.recorded = original.recording.statements;
     const lines = new Set([test.clusterSpan.line, ...this.recorded.map(({ span }) => span.line)]);
-    const { suspects, goal } = this.trials;
-    this.reached = suspects.filter((each) => each !== goal && lines.has(each.line));
+    const { suspects, failedStatement } = this.trials;
+    this.reached = suspects.filter((each) => each !== failedStatement && lines.has(each.line));
   }
 
   *findings(): Work<Findings> {
@@ -122,11 +122,11 @@ class Search {
     const random = this.reached.filter(
       ({ part }) => 'action' in part && part.action.kind === 'runRandom',
     );
-    const withoutRandom = random.length === 0 ? null : yield* this.trials.cure(random);
+    const withoutRandom = random.length === 0 ? null : yield* this.trials.tryWithout(random);
     // First remove all faults: if the budget allows only one rerun, this one tells the most. The result is
     // cached.
     const faults = this.withRoles('fault');
-    if (withoutRandom === null && faults.length > 0) yield* this.trials.cure(faults);
+    if (withoutRandom === null && faults.length > 0) yield* this.trials.tryWithout(faults);
     const later = yield* this.tryMoreTime();
     const removals = yield* this.confirmed(
       withoutRandom === null ? yield* this.removals() : [withoutRandom],
@@ -207,7 +207,7 @@ class Search {
     if (singles.length > 0) return singles;
     for (const [at, one] of candidates.entries()) {
       for (const other of candidates.slice(at + 1)) {
-        const removal = yield* this.trials.cure([one, other]);
+        const removal = yield* this.trials.tryWithout([one, other]);
         if (removal !== null) return [removal];
         if (!this.budget.isSpent) continue;
         this.untried.push('without each pair of lines');
@@ -221,7 +221,7 @@ class Search {
   private *singles(suspects: readonly Suspect[]): Work<readonly Cure[]> {
     const removals: Cure[] = [];
     for (const [at, suspect] of suspects.entries()) {
-      const removal = yield* this.trials.cure([suspect]);
+      const removal = yield* this.trials.tryWithout([suspect]);
       if (removal !== null) removals.push(removal);
       else if (this.budget.isSpent) {
         const left = suspects.length - at - 1;
@@ -237,12 +237,12 @@ class Search {
   /** Minimizes `all` to a subset whose removal still prevents the failure. Null if removing all does not help. */
   private *minimalRemoval(all: readonly Suspect[]): Work<Cure | null> {
     const { trials } = this;
-    if (all.length === 0 || (yield* trials.cure(all)) === null) return null;
+    if (all.length === 0 || (yield* trials.tryWithout(all)) === null) return null;
     const suffices = function* (part: readonly Suspect[]): Work<boolean> {
-      return (yield* trials.cure(part)) !== null;
+      return (yield* trials.tryWithout(part)) !== null;
     };
     const fewest = yield* reduced(all, suffices, this.budget);
-    return yield* trials.cure(fewest);
+    return yield* trials.tryWithout(fewest);
   }
 
   /** Minimizes the statements that `run random` generated to those that the failure needs, and prints them. */
@@ -263,9 +263,9 @@ class Search {
 
   /** If the failed check or wait passes with more time, returns the extra ticks and the line to write instead. */
   private *tryMoreTime(): Work<Cause['later']> {
-    const { goal } = this.trials;
+    const { failedStatement } = this.trials;
     const last = this.recorded.at(-1);
-    if (last === undefined || last.span.line !== goal?.line) return null;
+    if (last === undefined || last.span.line !== failedStatement?.line) return null;
     const { action, span } = last;
     if (action.kind !== 'check' && action.kind !== 'eventually' && action.kind !== 'tickUntil')
       return null;
@@ -284,7 +284,7 @@ class Search {
     // The length of the whole run is a safe bound for a wait that may need more than the default.
     const within = waited.ticks > 1_000 && action.kind !== 'check' ? ` within ${waited.ticks}` : '';
     const line = `${wait}${within}`;
-    return (yield* this.editor.passesAs(goal, line)) ? { ticks, line } : null;
+    return (yield* this.editor.passesAs(failedStatement, line)) ? { ticks, line } : null;
   }
 
   /** The other seeds with which the test passes. */
@@ -305,7 +305,7 @@ class Search {
   private *confirmed(removals: readonly Cure[]): Work<readonly ProvenCure[]> {
     const confirmed: ProvenCure[] = [];
     for (const removal of removals) {
-      const each = yield* this.editor.proven(removal);
+      const each = yield* this.editor.confirm(removal);
       if (each !== null) confirmed.push(each);
     }
     return confirmed;
@@ -360,7 +360,7 @@ function bestOf(all: readonly ProvenCure[], { property }: Failure): readonly Pro
   // A line that only prepares another one is not the cause.
   const prepares = (removal: Cure, other: Cure): boolean =>
     rankOf(other) <= rankOf(removal) &&
-    other.without.every((line) => removal.casualties.includes(line));
+    other.without.every((line) => removal.dependents.includes(line));
   const removals = all.filter((removal) => !all.some((other) => prepares(removal, other)));
   const [first = all[0]] = removals;
   if (first === undefined) return [];

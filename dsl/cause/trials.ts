@@ -63,14 +63,14 @@ export class Budget {
 export interface Cure {
   readonly without: readonly Suspect[];
   /** Lines that the removal makes fail, such as a wait for the removed fault's effect. They are skipped too. */
-  readonly casualties: readonly Suspect[];
+  readonly dependents: readonly Suspect[];
 }
 
 /** Runs one failed test without some of its lines. */
 export class Trials {
   readonly suspects: readonly Suspect[];
   /** The statement that failed; undefined for a violation. */
-  readonly goal: Suspect | undefined;
+  readonly failedStatement: Suspect | undefined;
   readonly budget: Budget;
   private readonly test: TestCase;
   private readonly options: RunOptions;
@@ -83,7 +83,7 @@ export class Trials {
     this.failure = failure;
     this.budget = budget;
     this.suspects = suspectsOf(test);
-    this.goal = failure.property === undefined ? this.statementOf(failure) : undefined;
+    this.failedStatement = failure.property === undefined ? this.statementOf(failure) : undefined;
   }
 
   /** The result without some lines; null if the remaining options contradict each other, or the budget ends. */
@@ -108,7 +108,7 @@ export class Trials {
    * Tests whether skipping these suspects prevents the failure. Null if not, or if the budget runs out.
    * Cached.
    */
-  *cure(without: readonly Suspect[]): Work<Cure | null> {
+  *tryWithout(without: readonly Suspect[]): Work<Cure | null> {
     const key = without.map((suspect) => this.suspects.indexOf(suspect)).join();
     if (!this.cache.has(key)) this.cache.set(key, yield* this.attempt(without));
     return this.cache.get(key) ?? null;
@@ -118,9 +118,10 @@ export class Trials {
     const dependents: Suspect[] = [];
     while (dependents.length <= CASUALTIES_MAX + without.length) {
       const result = yield* this.run([...without, ...this.withChecks(dependents)]);
-      if (result?.verdict === 'passed') return { without, casualties: dependents };
+      if (result?.verdict === 'passed') return { without, dependents };
       const failed = result?.verdict === 'failed' ? this.statementOf(result.failure) : undefined;
-      if (failed === undefined || failed === this.goal || dependents.includes(failed)) break;
+      if (failed === undefined || failed === this.failedStatement || dependents.includes(failed))
+        break;
       dependents.push(failed);
     }
     return null;
@@ -132,7 +133,9 @@ export class Trials {
    */
   private withChecks(dependents: readonly Suspect[]): readonly Suspect[] {
     if (dependents.length === 0) return [];
-    const checks = this.suspects.filter((each) => each.role === 'check' && each !== this.goal);
+    const checks = this.suspects.filter(
+      (each) => each.role === 'check' && each !== this.failedStatement,
+    );
     return [...dependents, ...checks];
   }
 

@@ -30,16 +30,16 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
     ticks,
     reason,
     reasons = [],
-    excuse,
+    excuse: exemption,
     cause,
   } = checkIsolatedQuorum(world, ids);
   takeTolerated(world, copy);
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
-  if (excuse !== undefined) world.noteGap(checkGap('recover-alone', excuse, reason));
+  if (exemption !== undefined) world.noteGap(checkGap('recover-alone', exemption, reason));
   // If the copy's final check has run, it has already counted the exemption, and turned `convergence` off.
-  if (excuse !== undefined && copy.checker.checks('convergence')) countExcuse(world, excuse);
+  if (exemption !== undefined && copy.checker.checks('convergence')) countExcuse(world, exemption);
   if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     if (!world.notes.includes(note)) world.notes.push(note);

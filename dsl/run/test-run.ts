@@ -262,7 +262,7 @@ export class TestRun {
   reopen(statement?: Statement): boolean {
     if (this.state.world.halted || this.outcome.hasBrokenDown || !this.isOpen) return false;
     this.watcher.drop(statement);
-    this.outcome.forgive();
+    this.outcome.clearFailure();
     this.waiting = null;
     this.state.frames = new FrameStack();
     return true;
@@ -270,7 +270,7 @@ export class TestRun {
 
   /** Forgets that golden lines differed, which does not end a run. */
   forgive(): void {
-    if (!this.hasEnded) this.outcome.forgive();
+    if (!this.hasEnded) this.outcome.clearFailure();
   }
 
   /** Lets an open run end after its last statement, like any other. */

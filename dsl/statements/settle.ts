@@ -24,9 +24,9 @@ export const settle = statement({
     const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? catchUpDeliveries(world) : 0);
     if (deliveries > SETTLE_MAX) end = world.trySettling(among, deliveries - SETTLE_MAX);
     if (deliveries > SETTLE_MAX && end === 'settled' && !world.halted)
-      world.checks.rules.waive('endless-exchange/catching-up');
+      world.checks.rules.exempt('endless-exchange/catching-up');
     if (end === 'polling') {
-      world.checks.rules.waive('endless-exchange/polling');
+      world.checks.rules.exempt('endless-exchange/polling');
       world.note(
         '`settle` gave up',
         `in tick ${world.now}, nodes kept polling each other, which only time can end`,

@@ -53,9 +53,9 @@ class RuleInWorld implements Check<object, string> {
     return world.halted || world.tolerated.some(({ rule }) => actFormOf.includes(rule));
   }
 
-  waive(waiver: string): void {
+  exempt(name: string): void {
     if (this.ledger.checks(this.rule.property))
-      this.ledger.rules.noteWaiver(this.rule.code, waiver);
+      this.ledger.rules.noteExemptionOrWaiver(this.rule.code, name);
   }
 }
 
@@ -104,14 +104,14 @@ class Book {
    * Records the use of an exemption, for code outside the rule's own handlers. Does nothing if the rule is
    * off.
    */
-  waive(id: ExemptionId): void {
-    const [code, waiver] = id.split('/');
-    this.named(code)?.waive(waiver);
+  exempt(id: ExemptionId): void {
+    const [code, name] = id.split('/');
+    this.named(code)?.exempt(name);
   }
 
-  noteWaiver(code: string, waiver: string): void {
-    const name = `${code}/${waiver}`;
-    if (!this.waived.includes(name)) this.waived = [...this.waived, name];
+  noteExemptionOrWaiver(code: string, name: string): void {
+    const id = `${code}/${name}`;
+    if (!this.waived.includes(id)) this.waived = [...this.waived, id];
   }
 
   /** Raises an event as a dry run: returns the first violation that a rule finds, without reporting it. */

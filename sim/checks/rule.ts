@@ -22,7 +22,7 @@ export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
  * What a rule's handlers get: the world to inspect, the rule's own state there, and two ways to give a
  * verdict.
  */
-export interface Check<State = unknown, Waiver extends string = never> {
+export interface Check<State = unknown, ExemptionName extends string = never> {
   readonly world: World;
   /** The leaders, votes and committed entries of the run so far. */
   readonly ledger: Ledger;
@@ -32,21 +32,21 @@ export interface Check<State = unknown, Waiver extends string = never> {
   /**
    * Records that an exemption applies where the rule would otherwise fail. Coverage reports count such runs.
    */
-  waive(waiver: Waiver): void;
+  exempt(name: ExemptionName): void;
 }
 
 /**
- * A rule's event handlers. A handler that calls neither `fail` nor `waive` means that the rule is met, or
+ * A rule's event handlers. A handler that calls neither `fail` nor `exempt` means that the rule is met, or
  * does not apply.
  */
-export type Handlers<State, Waiver extends string> = {
+export type Handlers<State, ExemptionName extends string> = {
   readonly [Event in keyof RuleEvents]?: (
-    check: Check<State, Waiver>,
+    check: Check<State, ExemptionName>,
     ...details: Parameters<RuleEvents[Event]>
   ) => void;
 };
 
-interface Declaration<Code extends string, State, Waiver extends string> {
+interface Declaration<Code extends string, State, ExemptionName extends string> {
   readonly property: PropertyId;
   /** The rule's id. It must never change, because lists of known bugs refer to it. */
   readonly code: Code;
@@ -76,8 +76,8 @@ interface Declaration<Code extends string, State, Waiver extends string> {
   readonly needs?: readonly Need[];
   /** What an adapter must report, or else the rule is off. Default: everything. */
   readonly reports?: readonly Report[];
-  /** The exemptions, by the name that is passed to `waive`. Each needs its two cases in `test/checks/exemptions/`. */
-  readonly exemptions?: Readonly<Record<Waiver, Exemption>>;
+  /** The exemptions, by the name that is passed to `exempt`. Each needs its two cases in `test/checks/exemptions/`. */
+  readonly exemptions?: Readonly<Record<ExemptionName, Exemption>>;
   /**
    * The optional parts of the checks that the rule belongs to, such as `final-reads`. Coverage counts runs
    * that skip them.
@@ -88,14 +88,14 @@ interface Declaration<Code extends string, State, Waiver extends string> {
    * it are shared between copies, so replace them instead of changing them.
    */
   readonly state?: () => State;
-  readonly on: Handlers<NoInfer<State>, NoInfer<Waiver>>;
+  readonly on: Handlers<NoInfer<State>, NoInfer<ExemptionName>>;
 }
 
-export interface Rule<Code extends string = string, Waiver extends string = never> extends Omit<
-  Declaration<Code, object, Waiver>,
-  'on' | 'exemptions'
-> {
-  readonly exemptions: Readonly<Record<Waiver, Exemption>>;
+export interface Rule<
+  Code extends string = string,
+  ExemptionName extends string = never,
+> extends Omit<Declaration<Code, object, ExemptionName>, 'on' | 'exemptions'> {
+  readonly exemptions: Readonly<Record<ExemptionName, Exemption>>;
   readonly on: { readonly [Event in keyof RuleEvents]?: (...details: never[]) => void };
   /**
    * The rule's position in `rules/index.ts`. It is stored because a module lists its exports by name, not in
@@ -110,9 +110,9 @@ let declared = 0;
 export function rule<
   const Code extends string,
   State extends object = object,
-  const Waiver extends string = never,
->(declaration: Declaration<Code, State, Waiver>): Rule<Code, NoInfer<Waiver>> {
-  const { exemptions = {} as Record<Waiver, Exemption> } = declaration;
+  const ExemptionName extends string = never,
+>(declaration: Declaration<Code, State, ExemptionName>): Rule<Code, NoInfer<ExemptionName>> {
+  const { exemptions = {} as Record<ExemptionName, Exemption> } = declaration;
   return { ...declaration, exemptions, place: declared++ };
 }
 

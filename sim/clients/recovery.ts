@@ -133,14 +133,14 @@ function endChecks(world: World, why: string, fencing: readonly NodeId[]): void 
     'request-applied-twice',
     'change-not-committed',
   ] as const)
-    rules.waive(`${rule}/recovery`);
+    rules.exempt(`${rule}/recovery`);
   // In an edition that fences old members only on contact, a recovery without fencing implies a split brain.
   if (
     world.edition.fencesOnContact &&
     fencing.length === 0 &&
     world.checker.checks('no-split-brain')
   ) {
-    rules.waive('two-clusters-serve/recovery');
+    rules.exempt('two-clusters-serve/recovery');
     voided.push('no-split-brain');
   }
   for (const property of voided) world.suspend(property, why, 'recovery');

@@ -80,13 +80,15 @@ export function advanceShutdown(world: World, server: Server): void {
     return crashNode(world, server, hasReturned ? SHUT_DOWN : 'its shutdown hangs');
   }
   if (!hasReturned && ownTicks - freeSince > usual)
-    world.checks.rules.waive('shutdown-hangs/by-adapter');
+    world.checks.rules.exempt('shutdown-hangs/by-adapter');
   // Open requests cause only a warning, and a warning must not change the tick in which the node
   // stops.
   if (ticks <= INTERRUPTED * bound && free.ticks > INTERRUPTED * bound && open !== 0)
     world.checks.rules.shutdownOverdue(server, bound, open);
   if (holdUp !== undefined && open !== 0 && world.now - shutdown.since > bound)
-    world.checks.rules.waive(`${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${holdUp}`);
+    world.checks.rules.exempt(
+      `${hasReturned ? 'open-after-shutdown' : 'shutdown-hangs'}/${holdUp}`,
+    );
   if (world.now - shutdown.since <= PATIENCE * bound) return;
   const why = `its disk, state machine or clock has held it up for ${PATIENCE * bound} ticks, so its host kills it`;
   world.note(`the shutdown of ${server.name} is not checked`, why);

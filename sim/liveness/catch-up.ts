@@ -79,11 +79,11 @@ function waiveRest(world: World, owed: LogIndex, end: LogIndex): void {
   const { checks, checker, raft } = world;
   const all = Math.min(end, checks.commands?.all.length ?? checker.committedIndex);
   if (membersOf(world).some((one) => !has(one, all)))
-    checks.rules.waive('idle-member-behind/no-entry-in-term');
+    checks.rules.exempt('idle-member-behind/no-entry-in-term');
   const skips = ({ id, lastApplied }: NodeView): boolean =>
     lastApplied < owed && !isHeldUp(world, world.node(id), ['write']);
   if (raft.library !== undefined && membersOf(world).some(skips))
-    checks.rules.waive('idle-member-behind/only-commands');
+    checks.rules.exempt('idle-member-behind/only-commands');
 }
 
 function lagOf(world: World, end: LogIndex, isRetimed: boolean): Lag | undefined {
@@ -96,7 +96,7 @@ function lagOf(world: World, end: LogIndex, isRetimed: boolean): Lag | undefined
     return undefined;
   }
   if (!isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp)) {
-    world.checks.rules.waive('idle-member-behind/unknown-leader');
+    world.checks.rules.exempt('idle-member-behind/unknown-leader');
     return { behind: [], owed, gap: checkGap('catch-up', 'unknown-leader') };
   }
   const exemption = unrecoverable(world);

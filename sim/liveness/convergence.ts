@@ -132,10 +132,10 @@ export class Convergence {
       state === 'read-only' && (core?.commitIndex ?? 0) < recovery.write.index;
     if (recovery.servers.some(isBehind)) {
       world.noteGap(checkGap('read-only-peers', 'no-source'));
-      world.checks.rules.waive('peer-behind/no-source');
+      world.checks.rules.exempt('peer-behind/no-source');
     }
     if (recovery.obeysAsCandidate && recovery.hasEqualLogs() && !recovery.hasEqualLogs(false))
-      world.checks.rules.waive('member-behind/obeys-as-candidate');
+      world.checks.rules.exempt('member-behind/obeys-as-candidate');
     if (world.generation > 0) probeOldClusters(world, usualTicks(world, world.nodes));
     this.state = world.halted ? 'stalled' : 'converged';
   }
@@ -335,7 +335,7 @@ export class Convergence {
     const why = whyStalled(this.world);
     const faster = fasterRival(this.world, this.recovery.deadline.traffic);
     if (faster !== undefined) return [...why, fasterRivalText(faster)];
-    if (this.recovery.idle?.isCuredByWrite === true) {
+    if (this.recovery.idle?.recoversWithWrite === true) {
       const { raft, nodes } = this.world;
       // Only the log shows whether a leader has appended a no-op.
       const isAssumed =

@@ -35,7 +35,7 @@ export function exemptionFor(
  */
 export function countExcuse(world: World, code: Excuse['code'], rule = 'no-write'): void {
   const id = exemptionFor(world, code, rule);
-  if (id !== undefined) world.checks.rules.waive(id);
+  if (id !== undefined) world.checks.rules.exempt(id);
 }
 
 function declared(rule: string, code: Excuse['code']): ExemptionId | undefined {

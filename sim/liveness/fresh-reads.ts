@@ -52,7 +52,7 @@ export function missingReads(
   if (!hasChanged) return missing;
   if (again !== undefined) return again;
   world.noteGap(checkGap('final-reads', 'leader-changed'));
-  if (missing !== undefined) world.checks.rules.waive(`${ruleOf(missing)}/leader-changed`);
+  if (missing !== undefined) world.checks.rules.exempt(`${ruleOf(missing)}/leader-changed`);
   return undefined;
 }
 

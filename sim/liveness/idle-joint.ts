@@ -31,7 +31,7 @@ export function* leavingJoint(world: World, deadline: Deadline) {
   const ticks = world.now - Math.max(deadline.startedAt, leader.roleSince);
   const left = Math.max(0, LED_TIMEOUTS * leader.core.options.electionTimeoutTicksMax - ticks);
   if (left === 0 || keepsOwing(world, leader.core, left)) return { leader, ticks: ticks + left };
-  world.checks.rules.waive('idle-joint/new-leader');
+  world.checks.rules.exempt('idle-joint/new-leader');
   return undefined;
 }
 

@@ -80,8 +80,8 @@ function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult
   const end = { world: copy, ticks: copy.now - startedAt, reason: '', why: [] };
   if (copy.halted) return { ...end, state: 'violated' };
   if (state === 'converged') return { ...end, state: 'recovered' };
-  const { reason, code: excuse } = convergence;
-  if (excuse !== undefined) return { ...end, state, reason, excuse };
+  const { reason, code } = convergence;
+  if (code !== undefined) return { ...end, state, reason, excuse: code };
   const cause = convergence.cause();
   return {
     ...end,

@@ -76,7 +76,7 @@ function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
   const withWrite = behind.length > 0 ? tryWrite(world) : undefined;
   // If a write would not end the stall either, the check goes on, and reports the worse failure.
   if (withWrite === undefined || withWrite === 'stalled') recovery.deadline = new Deadline(world);
-  else recovery.idle = { behind, owed, isCuredByWrite: withWrite === 'converged' };
+  else recovery.idle = { behind, owed, recoversWithWrite: withWrite === 'converged' };
   if (world.halted || recovery.idle !== undefined) yield 'stalled';
 }
 
@@ -101,7 +101,7 @@ function* leaveJoint(recovery: Recovery, tryWrite: TryWrite): Ticks {
   yield* elect(recovery);
   const leader = world.currentLeader()?.core;
   if (leader === undefined || !world.checks.reportsLog) return;
-  if (awaitsWrite(leader)) world.checks.rules.waive('idle-joint/no-entry-in-term');
+  if (awaitsWrite(leader)) world.checks.rules.exempt('idle-joint/no-entry-in-term');
   if (!owesEnd(leader) || !world.checker.checks('convergence')) return;
   const idle = world.edition.failsOnIdleJoint ? world : world.copy();
   const deadline = new Deadline(idle);

@@ -30,7 +30,7 @@ export class Recovery {
   /** The deadline of the present phase. */
   deadline: Deadline;
   /** Set if the catch-up has failed: the members that have not applied the log up to `owed`. */
-  idle: { behind: readonly NodeId[]; owed: number; isCuredByWrite: boolean } | undefined;
+  idle: { behind: readonly NodeId[]; owed: number; recoversWithWrite: boolean } | undefined;
   /** The read that was not served at the last attempt. */
   unread: MissingRead | undefined;
   /**

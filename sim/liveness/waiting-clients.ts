@@ -75,18 +75,22 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
     idleTicks = isLivelock ? fruitless * round : idleTicks + round;
     if (idleTicks <= usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy))) continue;
     // The exemptions for the final check's own write also apply to the clients' requests.
-    const excuse = unrecoverable(copy) ?? slowDiskExcuse(copy, servesAll);
-    const exemption = excuse && exemptionFor(copy, excuse.code, 'no-write');
-    if (excuse === undefined || exemption === undefined) {
+    const exemption = unrecoverable(copy) ?? slowDiskExcuse(copy, servesAll);
+    const exemptionId = exemption && exemptionFor(copy, exemption.code, 'no-write');
+    if (exemption === undefined || exemptionId === undefined) {
       // No message has caused the violation.
       world.cause = -1;
       return world.checks.rules.leftWaiting(waiting, copy.now - world.now, idleTicks, isLivelock);
     }
-    world.noteGap(checkGap('waiting-clients', excuse.code, excuse.detail));
-    world.checks.rules.waive(exemption);
-    if (excuse.code === 'slow-disk')
-      world.checks.rules.stalledByDelays('clients still wait', copy.now - world.now, excuse.detail);
-    const retimed = isRetimed ? undefined : retimedCopy(copy, excuse);
+    world.noteGap(checkGap('waiting-clients', exemption.code, exemption.detail));
+    world.checks.rules.exempt(exemptionId);
+    if (exemption.code === 'slow-disk')
+      world.checks.rules.stalledByDelays(
+        'clients still wait',
+        copy.now - world.now,
+        exemption.detail,
+      );
+    const retimed = isRetimed ? undefined : retimedCopy(copy, exemption);
     if (retimed !== undefined) serve(world, retimed, true);
     return;
   }
@@ -100,7 +104,7 @@ function servesAll(copy: World): boolean {
 
 function omit(world: World, reason: 'still-busy' | 'long-command'): void {
   world.noteGap(checkGap('waiting-clients', reason));
-  world.checks.rules.waive(`clients-wait/${reason}`);
+  world.checks.rules.exempt(`clients-wait/${reason}`);
 }
 
 function waitingIn(world: World): readonly Client[] {

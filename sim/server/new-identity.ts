@@ -77,7 +77,7 @@ export function endAtFormerLeader(
 ): void {
   const real = checker.configurationAt(configurationIndex)?.configuration;
   if (real === undefined || !haveSameMembers(real, configuration)) return;
-  checker.rules.waive('leader-lacks-entry/former-sole-voter');
+  checker.rules.exempt('leader-lacks-entry/former-sole-voter');
   const what =
     'leads by an old configuration in which its id was the sole voter; add it under a new id';
   throw new CannotContinue({

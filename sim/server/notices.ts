@@ -52,7 +52,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
       case 'older-snapshot':
         // No restart will load this older snapshot, so this is the only chance to check it.
         world.checks.snapshotStored(server, core, notice.snapshot);
-        world.checks.rules.waive('crash/older-snapshot');
+        world.checks.rules.exempt('crash/older-snapshot');
         break;
       case 'commit-fell':
         world.checks.rules.commitIndexChanged(
@@ -62,10 +62,10 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         );
         break;
       case 'commit-beyond-log':
-        world.checks.rules.waive('other-entry-committed/beyond-log');
+        world.checks.rules.exempt('other-entry-committed/beyond-log');
         break;
       case 'commit-fell-outside-log':
-        world.checks.rules.waive('commit-falls/outside-log');
+        world.checks.rules.exempt('commit-falls/outside-log');
         break;
       case 'former-leader':
         endAtFormerLeader(world, core);
@@ -106,7 +106,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         world.noteGap(NO_STORE);
         break;
       case 'exempt':
-        world.checks.rules.waive(notice.name);
+        world.checks.rules.exempt(notice.name);
         break;
       case 'stopped':
         return stop(world, server, notice);
@@ -121,7 +121,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
 function stop(world: World, server: Server, stopped: Stopped): void {
   const { why } = stopped;
   const exemption = whyMayStop(world, server, stopped);
-  if (exemption !== undefined) world.checks.rules.waive(`crash/${exemption}`);
+  if (exemption !== undefined) world.checks.rules.exempt(`crash/${exemption}`);
   if (exemption === 'storage-error') {
     server.disk.errors = afterGivingUp(server.disk.errors);
     crashNode(world, server, `it gives up after an error of its storage: ${why}`);

@@ -411,7 +411,7 @@ export class Outcome {
   }
 
   /** Forgets the failure, so that the test can continue. */
-  forgive(): void {
+  clearFailure(): void {
     this.failure = null;
     this.verdict = 'passed';
     this.hasEnded = false;

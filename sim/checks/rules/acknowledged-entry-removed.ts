@@ -34,7 +34,7 @@ export const acknowledgedEntryRemoved = rule({
       };
       const code = 'acknowledged-entry-removed';
       if (!deferForNewerLeader(check, { id, term, code, breach })) return check.fail(id, breach);
-      if (writtenTerm(check, server) > term) return check.waive('during-write');
+      if (writtenTerm(check, server) > term) return check.exempt('during-write');
       // The node may already follow the newer leader and store its term next, so the evidence is weaker.
       check.fail(id, { ...breach, evidence: 'convention' });
     },

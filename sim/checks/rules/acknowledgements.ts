@@ -34,7 +34,7 @@ export const entriesNotDurable = rule({
       const isOther =
         stored !== undefined && stored !== (termOf(check, server, response) ?? stored);
       if (!isOther && index <= disk.lastIndex) return;
-      if (index <= (disk.snapshot?.index ?? 0)) return check.waive('under-snapshot');
+      if (index <= (disk.snapshot?.index ?? 0)) return check.exempt('under-snapshot');
       const expected = `less than ${index}, where its disk has an entry of term ${stored ?? 0}`;
       reportNotDurable(check, server, index, expected);
     },
@@ -65,9 +65,9 @@ export const acknowledgesOtherEntries = rule({
       if (server.chain[index] === leader.chain[index] || !isToLeader(leader, response)) return;
       const { core } = server;
       if (index >= leader.chain.length && core?.log.termAt(index) === term)
-        return check.waive('unreported-entries');
+        return check.exempt('unreported-entries');
       if (isLate(server, term) && hadEntries(check.ledger, server, leader, response))
-        return check.waive('replaced-since');
+        return check.exempt('replaced-since');
       check.fail(server.id, {
         details: check.ledger.causes.ofSender(leader, index),
         about: { nodes: [leader.id], index },
@@ -100,8 +100,9 @@ function checkBeyondDisk(
   const { term, matchIndex: index } = response;
   let { left } = check.ledger.durable[id];
   while (left !== undefined && left.term > term) left = left.before;
-  if (left?.term === term && index <= left.lastIndex) return check.waive('replaced-since');
-  if (wereNeverWritten(check.ledger, server, response)) return check.waive('replaced-before-write');
+  if (left?.term === term && index <= left.lastIndex) return check.exempt('replaced-since');
+  if (wereNeverWritten(check.ledger, server, response))
+    return check.exempt('replaced-before-write');
   reportNotDurable(check, server, index, `at most ${disk.coveredIndex}`);
 }
 

@@ -40,9 +40,9 @@ export const answersBelowVote = rule({
             ? check.ledger.committed.at(index)?.term
             : core.log.termAt(index)) ?? Infinity;
         if (!isNewer(index, entryTerm, vote.lastIndex, vote.lastTerm)) return;
-        if (entryTerm > term) return check.waive('replaced-since');
+        if (entryTerm > term) return check.exempt('replaced-since');
         does = `acknowledges entry ${positionName(index, entryTerm)} to ${endpointName(to)}`;
-      } else if (!vote.hasRestarted) return check.waive('late-vote');
+      } else if (!vote.hasRestarted) return check.exempt('late-vote');
       check.fail(id, {
         facts: [kind, ...(vote.hasRestarted ? ['after-restart'] : [])],
         about: { nodes: [to], term },

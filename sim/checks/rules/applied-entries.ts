@@ -30,7 +30,7 @@ export const uncommittedEntryApplied = rule({
   on: {
     applyInDoubt(check, server, node, entry) {
       if (isCommitted(check.ledger, node, entry.index)) return;
-      if (isCommittedBeyondLog(check, node, entry)) return check.waive('beyond-log');
+      if (isCommittedBeyondLog(check, node, entry)) return check.exempt('beyond-log');
       const { index, term } = entry;
       check.fail(server.id, {
         facts: [node.role.kind === 'leader' ? 'by-leader' : 'by-follower'],
@@ -68,7 +68,7 @@ export const otherEntryApplied = rule({
       const known = check.ledger.configurations.find((one) => one.index === index)?.configuration;
       if (known !== undefined && haveSameMembers(known, configuration)) return;
       if (known === undefined && mayBeAppliedUnseen(check, server, write.members))
-        return check.waive('unseen-commit');
+        return check.exempt('unseen-commit');
       check.fail(id, {
         about: { index },
         message: `${name} uses the stored configuration ${configurationText(configuration)} of entry ${index}, which no node has applied there`,

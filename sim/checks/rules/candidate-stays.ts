@@ -20,9 +20,9 @@ export const candidateStays = rule({
   on: {
     candidateAccepted(check, server, { currentTerm: term }) {
       const { id, name } = server;
-      if (isHeldUp(check.world, server, ['blocking-write'])) return check.waive('during-write');
-      if (check.ledger.orders.openTo(id).length > 0) return check.waive('hurried');
-      if (wasHeldUp(server, ['pause'])) return check.waive('paused-goroutine');
+      if (isHeldUp(check.world, server, ['blocking-write'])) return check.exempt('during-write');
+      if (check.ledger.orders.openTo(id).length > 0) return check.exempt('hurried');
+      if (wasHeldUp(server, ['pause'])) return check.exempt('paused-goroutine');
       check.fail(id, {
         about: { term },
         message: `${name} accepts a request of the leader of term ${term}, but stays a candidate`,

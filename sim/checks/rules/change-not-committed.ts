@@ -43,7 +43,7 @@ export const changeNotCommitted = rule({
         known = ledger.configurationAt(known.index - 1);
       if (known !== undefined && known.index >= (state.since.get(keyOf(request)) ?? 0)) return;
       if (known !== undefined && world.edition.confirmsNoChange !== true)
-        return check.waive('deposed-leader');
+        return check.exempt('deposed-leader');
       const { voters, learners } = ledger.committedConfiguration.configuration;
       const others = learners.length === 0 ? '' : `; learners: ${endpointNames(learners)}`;
       check.fail(answeredBy, {

@@ -30,7 +30,7 @@ export const claimsBetterLog = rule({
       const hasLost = [...check.ledger.leaders].some(
         ([led, leader]) => led >= term && leader !== id,
       );
-      if (hasEnded && hasLost) return check.waive('log-replaced');
+      if (hasEnded && hasLost) return check.exempt('log-replaced');
       check.fail(id, {
         about: { term, index: lastIndex },
         message: `${name} asks for votes in term ${term} with a log that it does not have`,

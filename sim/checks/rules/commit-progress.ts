@@ -35,7 +35,7 @@ export const quorumIsReady = rule({
   },
   on: {
     commitStalls(check, server, _node, stall) {
-      if (isHeldUp(check.world, server, ['shutdown'])) return check.waive('shutdown');
+      if (isHeldUp(check.world, server, ['shutdown'])) return check.exempt('shutdown');
       // A library with `rpcTimeout` ignores late responses, so a response that has arrived may not count.
       const countsAll = rpcTicksOf(check.world, server.options) === 0;
       const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');
@@ -72,11 +72,11 @@ export const fullDisk = rule({
       if (stall.blockedSince === null || ownTicks - stall.blockedSince <= bound) return;
       const canWrite = writersBeside(world, server);
       if (!hasMajority(stall.configuration, canWrite)) return;
-      if (stall.isPaused) return check.waive('paused-goroutine');
+      if (stall.isPaused) return check.exempt('paused-goroutine');
       const quorum = { bound, counts: canWrite, does: 'is running and can write' };
       if (world.raft.about.can.has('stalled-disks'))
         return reportStall(check, server, stall, quorum);
-      check.waive('not-promised');
+      check.exempt('not-promised');
       // A leader that is blocked in a write still reports that it leads after another node has replaced it.
       if (world.leader() !== server) return world.noteGap(checkGap('full-disk', 'not-promised'));
       if (world.warnings.some(({ rule }) => rule === 'full-disk')) return;
@@ -152,7 +152,7 @@ function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probe
   }
   let holdUp = blocksOnWrites(world) ? holdUpOf(world, server, WAITING) : undefined;
   if (stall.isPaused || !hasMajority(stall.configuration, isReady)) holdUp = 'paused-goroutine';
-  if (holdUp !== undefined && world.now - stall.since > bound) check.waive(holdUp);
+  if (holdUp !== undefined && world.now - stall.since > bound) check.exempt(holdUp);
   stall.readySince = holdUp === undefined ? (stall.readySince ?? ownTicks) : null;
   if (stall.readySince !== null && ownTicks - stall.readySince > bound)
     reportStall(check, server, stall, {
@@ -182,9 +182,9 @@ function checkClearPeers(check: StallCheck, server: Server, stall: CommitStall):
     if (now - stall.since <= bound || !hasMajority(stall.configuration, isIdle)) return;
     const runs = (id: NodeId): boolean => isIdle(id) && !isPaused(world, id);
     if (stall.isPaused || !hasMajority(stall.configuration, runs))
-      return check.waive('paused-goroutine');
+      return check.exempt('paused-goroutine');
     world.noteGap(checkGap('slow-commits', 'unseen-wait'));
-    check.waive('unseen-wait');
+    check.exempt('unseen-wait');
   } else if (now - stall.clearSince > bound)
     reportStall(check, server, stall, {
       bound,

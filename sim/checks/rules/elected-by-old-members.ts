@@ -28,7 +28,7 @@ export const electedByOldMembers = rule({
       const isAbsent = (voter: NodeId): boolean =>
         voter !== id && !(isKnown ? campaign.everGranted[voter] : voted(voter));
       if (newer === undefined || !hasMajority(newer.configuration, isAbsent)) return;
-      if (node.currentTerm !== term) return check.waive('late-leader');
+      if (node.currentTerm !== term) return check.exempt('late-leader');
       check.fail(id, {
         facts: newer.index > node.commitIndex ? ['commit-unknown'] : [],
         about: { term, index: newer.index },

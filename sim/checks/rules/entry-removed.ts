@@ -61,7 +61,7 @@ function checkRemoval(
   server: Server,
   { index, entry, how, isCommitted, isCommittedLater }: Removal,
 ): void {
-  if (isCommittedLater) return check.waive('committed-later');
+  if (isCommittedLater) return check.exempt('committed-later');
   if (!isCommitted) return;
   const { id, name } = server;
   const removed = check.ledger.committedText(index);

@@ -27,7 +27,7 @@ export const voteForShorterLog = rule({
     granted(check, server, grant) {
       const breach = grant.isPre ? undefined : outdatedLog(server, grant);
       if (breach === undefined) return;
-      if (check.ledger.wasElected(grant.candidate, grant.term)) return check.waive('winner');
+      if (check.ledger.wasElected(grant.candidate, grant.term)) return check.exempt('winner');
       check.fail(server.id, breach);
     },
   },
@@ -51,7 +51,7 @@ export const preVoteForShorterLog = rule({
       const breach = grant.isPre ? outdatedLog(server, grant) : undefined;
       if (breach === undefined) return;
       if (grant.requests.some(({ wasBehindDisk }) => !wasBehindDisk))
-        return check.waive('during-write');
+        return check.exempt('during-write');
       check.fail(server.id, breach);
     },
   },
@@ -75,7 +75,7 @@ export const voteNotAskedFor = rule({
   on: {
     granted(check, server, grant) {
       if (grant.isPre || grant.requests.length > 0) return;
-      if (check.ledger.wasElected(grant.candidate, grant.term)) return check.waive('winner');
+      if (check.ledger.wasElected(grant.candidate, grant.term)) return check.exempt('winner');
       check.fail(server.id, wrongTerm(server, grant, 'no request of that term has reached it'));
     },
   },

@@ -29,7 +29,7 @@ export const leaderHeedsCandidate = rule({
       const { id, name } = server;
       const { leader, term } = contacts;
       if (id !== leader) return;
-      if (reliesOnPreVote(node, currentTerm)) return check.waive('during-write');
+      if (reliesOnPreVote(node, currentTerm)) return check.exempt('during-write');
       check.fail(id, {
         about: { nodes: [candidate, leader], term: currentTerm },
         message: `${name} adopts term ${currentTerm} from the candidate ${endpointName(candidate)}, although it leads term ${term}`,
@@ -72,9 +72,9 @@ export const followerHeedsCandidate = rule({
       const { id, name, ownTicks } = server;
       const { leader } = contacts;
       if (id === leader) return;
-      if (candidate === leader) return check.waive('own-leader');
-      if (hearing !== 'heard') return check.waive(hearing);
-      if (reliesOnPreVote(node, currentTerm)) return check.waive('during-write');
+      if (candidate === leader) return check.exempt('own-leader');
+      if (hearing !== 'heard') return check.exempt(hearing);
+      if (reliesOnPreVote(node, currentTerm)) return check.exempt('during-write');
       const { heardAt = 0, rejectedAt = 0 } = contacts.of(id) ?? {};
       const ago = ownTicks - Math.max(heardAt, rejectedAt);
       check.fail(id, {

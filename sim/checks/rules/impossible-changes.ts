@@ -65,7 +65,7 @@ export const jointLeftUnasked = rule({
       const leads = server.state === 'leader';
       if (leads) check.state.isOpen = false;
       if (step.oldIndex <= check.state.askedUpTo || leavesNoVoter(server, step)) return;
-      if (check.world.generation > 0 && !leads) return check.waive('recovery');
+      if (check.world.generation > 0 && !leads) return check.exempt('recovery');
       check.fail(server.id, wrongStep(step, 'the configuration stays joint until `leave joint`'));
     },
   },
@@ -93,7 +93,7 @@ export const nothingToLeave = rule({
       );
       if (last !== undefined) {
         const members = writtenMembersOf(last);
-        if (members === undefined || isJoint(members)) return check.waive('not-applied');
+        if (members === undefined || isJoint(members)) return check.exempt('not-applied');
       }
       const message = `${name} appends entry ${index} to leave a joint configuration, but its configuration is ${configurationText(before.configuration)}`;
       const expected = '`leave joint` is rejected unless the configuration is joint';

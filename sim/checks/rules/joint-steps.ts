@@ -28,7 +28,7 @@ export const jointStepMissing = rule({
       const { configuration } = next;
       const report = (expected: string, weaker?: Pick<Breach, 'evidence'>): void =>
         isBootstrap(check.ledger, node, next)
-          ? check.waive('bootstrap')
+          ? check.exempt('bootstrap')
           : check.fail(server.id, { ...wrongStep(check, node, old, next), expected, ...weaker });
       if (isJoint(configuration)) {
         if (countChanged(old.voters, configuration.outgoing) > 0)
@@ -93,7 +93,7 @@ export const jointLeftWrongly = rule({
           ...check.state.removed,
         ]),
       ];
-      if (unasked.every((id) => old.outgoing.includes(id))) check.waive('late-learners');
+      if (unasked.every((id) => old.outgoing.includes(id))) check.exempt('late-learners');
       else report({ evidence: 'convention' });
     },
   },

@@ -30,8 +30,8 @@ export const leaderNeverElected = rule({
     followerChanged(check, server, node) {
       const { ledger } = check;
       if (!namesOther(ledger, node) || ledger.hasLed(node.leaderId, -1, node.currentTerm)) return;
-      if (mayHaveWonUnseen(ledger, node)) return check.waive('during-write');
-      if (namesCandidate(ledger, node)) return check.waive('leader-hint');
+      if (mayHaveWonUnseen(ledger, node)) return check.exempt('during-write');
+      if (namesCandidate(ledger, node)) return check.exempt('leader-hint');
       check.fail(server.id, wrongLeader(ledger, server, node));
     },
   },
@@ -60,8 +60,8 @@ export const leaderOfEarlierTerm = rule({
       if (!namesOther(ledger, node) || !ledger.hasLed(leaderId, -1, term)) return;
       const isKept = leaderId === before.leaderId || term !== before.term;
       const isHint = isKept && node.log.termAt(node.commitIndex) !== term;
-      if (isHint && !world.raft.about.can.has('exact-leader')) return check.waive('leader-hint');
-      if (mayHaveWonUnseen(ledger, node, term)) return check.waive('during-write');
+      if (isHint && !world.raft.about.can.has('exact-leader')) return check.exempt('leader-hint');
+      if (mayHaveWonUnseen(ledger, node, term)) return check.exempt('during-write');
       check.fail(server.id, wrongLeader(ledger, server, node));
     },
   },

@@ -67,7 +67,7 @@ function judge(
   if (isWriting) state.updates.set(id, { ...update, activeAt: ownTicks });
   const mayWaitUnseen =
     server.choices?.interleavesIo === true && ownTicks - update.activeAt < UNSEEN_IO_TICKS;
-  if (isWriting || mayWaitUnseen) return check.waive('during-write');
+  if (isWriting || mayWaitUnseen) return check.exempt('during-write');
   state.updates.delete(id);
   const { currentTerm: term } = core;
   const rival = ledger.leaders.get(term) ?? id;

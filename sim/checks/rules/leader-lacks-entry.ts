@@ -50,7 +50,7 @@ function checkHolds(
 ): void {
   const { ledger } = check;
   if (server.chain[upTo] === ledger.committed.chain[upTo]) return;
-  if (ledger.claim.putOff()) return check.waive('during-write');
+  if (ledger.claim.putOff()) return check.exempt('during-write');
   const index = firstDifference(ledger, server, upTo);
   const { by, inTerm, term: ofEntry } = ledger.committed.get(index);
   const missing = ledger.committedText(index);

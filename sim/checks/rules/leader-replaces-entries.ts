@@ -30,7 +30,7 @@ export const leaderReplacesEntries = rule({
       const breach = replacement(server, node, before, from);
       const deferred = { id, term, code: 'leader-replaces-entries', breach };
       if (writtenTerm(check, server) > term && deferForNewerLeader(check, deferred))
-        return check.waive('during-write');
+        return check.exempt('during-write');
       check.fail(id, breach);
     },
     // A node that has just won may have lost the entries before its victory. So this check runs after

@@ -59,13 +59,13 @@ export const leadsWithoutQuorum = rule({
         Math.max(configuredAt, transferAt) > after || hadQuorum(after);
       const usual = ownTicks - 2 * timeout;
       if (hadQuorum(usual)) return;
-      if (configuredAt > usual) return check.waive('new-configuration');
-      if (transferAt > usual) return check.waive('not-promised');
+      if (configuredAt > usual) return check.exempt('new-configuration');
+      if (transferAt > usual) return check.exempt('not-promised');
       const bound = world.raft.about.waivers?.find((one) => one.rule === CODE)?.timeouts;
       const span = (bound ?? 2) * timeout;
-      if (hasTime(ownTicks - span)) return check.waive('by-adapter');
+      if (hasTime(ownTicks - span)) return check.exempt('by-adapter');
       if (blocksOnWrites(world) && hasTime(freeTicksAgo(server, READS_NO_ANSWERS, span)))
-        return check.waive('during-write');
+        return check.exempt('during-write');
       const isRecent = leaderships.heardBy(id, ownTicks - span);
       leaderships.restart(id);
       const others = [...world.nodes.keys()].filter((other) => other !== id && isRecent(other));

@@ -49,7 +49,7 @@ export const conflictKeptAfterSnapshot = rule({
         if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKept(check, kept);
         else {
           ledger.keptEntries = ledger.keptEntries.filter((one) => one !== kept);
-          check.waive('dropped-next');
+          check.exempt('dropped-next');
         }
       }
     },

@@ -51,10 +51,10 @@ export const termWithoutCampaign = rule({
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
       if (by !== 'no-campaign' || !disrupts(check, node, since, contacts)) return;
-      if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
-      if (orderOf(check, node, contacts) !== undefined) return check.waive('hurried');
-      if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
-      if (node.currentTerm === contacts.unfinishedTerm) return check.waive('unfinished-campaign');
+      if (isFormerLeader(check, node, contacts)) return check.exempt('former-leader');
+      if (orderOf(check, node, contacts) !== undefined) return check.exempt('hurried');
+      if (!hasKeptQuorum(node, since, contacts)) return check.exempt('lapsed-contact');
+      if (node.currentTerm === contacts.unfinishedTerm) return check.exempt('unfinished-campaign');
       check.fail(server.id, {
         facts: contacts.factsOf(server),
         about: { nodes: [contacts.leader], term: contacts.term },
@@ -94,7 +94,7 @@ export const preVotesAgainstLeader = rule({
   on: {
     termRaised(check, _server, node, { by, since }, contacts) {
       if (by !== 'pre-votes' || !disrupts(check, node, since, contacts)) return;
-      if (isFormerLeader(check, node, contacts)) return check.waive('former-leader');
+      if (isFormerLeader(check, node, contacts)) return check.exempt('former-leader');
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
       checkCampaign(check, node, since, observed);
     },
@@ -150,8 +150,8 @@ function checkCampaign(check: CampaignCheck, node: NodeView, since: number, obse
   const { contacts } = check.world.checks;
   const server = check.world.node(node.id);
   const order = orderOf(check, node, contacts);
-  if (order !== undefined) return check.waive(order);
-  if (!hasKeptQuorum(node, since, contacts)) return check.waive('lapsed-contact');
+  if (order !== undefined) return check.exempt(order);
+  if (!hasKeptQuorum(node, since, contacts)) return check.exempt('lapsed-contact');
   check.fail(server.id, {
     facts: contacts.factsOf(server),
     about: { nodes: [contacts.leader], term: contacts.term },

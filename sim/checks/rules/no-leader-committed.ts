@@ -26,7 +26,7 @@ export const noLeaderCommitted = rule({
   on: {
     committing(check, server, { role, commitIndex }, { index }, asLeader) {
       const leads = role.kind === 'leader' || check.world.before.role === 'leader';
-      if (asLeader) return leads ? undefined : check.waive('former-leader');
+      if (asLeader) return leads ? undefined : check.exempt('former-leader');
       check.fail(server.id, {
         about: { index },
         message: `${server.name}, a ${role.kind}, commits entries up to ${commitIndex}, which no leader has committed`,

@@ -58,7 +58,7 @@ export const noPromotion = rule({
       if (!canChange || !isInContact(world, world.nodes[core.id], world.nodes[learner])) {
         state.heldTicks = role.matchIndex[learner] === log.lastIndex ? state.heldTicks + 1 : 0;
         if (state.heldTicks > 2 * timeout)
-          check.waive(canChange ? 'unsteady-contact' : 'cannot-change');
+          check.exempt(canChange ? 'unsteady-contact' : 'cannot-change');
         return;
       }
       state.heldTicks = 0;

@@ -38,7 +38,7 @@ export const noQuorum = rule({
         waiveOtherQuorum(check, server, commit, isStored);
         const isKept = (id: NodeId): boolean => isStored(id) && !nodes[id].disk.wiped;
         if (!configurations.some((one) => quorumOf(raft.about)(one, isKept)))
-          check.waive('wiped-disk');
+          check.exempt('wiped-disk');
       } else if (!lacksOnlyOwn(check, server, commit)) reportCommit(check, server, node, commit);
     },
   },
@@ -59,7 +59,7 @@ export const ownWriteCountedEarly = rule({
   on: {
     commitInDoubt(check, server, node, commit) {
       if (commit.isDurable || !lacksOnlyOwn(check, server, commit)) return;
-      if (check.ledger.claim.putOff()) return check.waive('during-write');
+      if (check.ledger.claim.putOff()) return check.exempt('during-write');
       reportCommit(check, server, node, commit);
     },
   },

@@ -41,7 +41,7 @@ export const notAcknowledged = rule({
       const { currentTerm: term } = node;
       const counted = tally.terms.find((each) => tally.isCounted(each, index));
       if (counted !== undefined) {
-        if (counted !== term) check.waive('earlier-term');
+        if (counted !== term) check.exempt('earlier-term');
         return waiveOtherQuorum(check, server, commit, (peer) => tally.has(peer, counted, index));
       }
       const arrived = [...check.world.nodes.keys()].filter(
@@ -91,7 +91,7 @@ export const earlierTermCounted = rule({
       const has = (peer: NodeId): boolean =>
         isStored(peer) && (term === undefined || tally.has(peer, term, index));
       if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(has)))
-        return term === undefined ? undefined : check.waive('on-all-voters');
+        return term === undefined ? undefined : check.exempt('on-all-voters');
       const position = positionName(index, entry.term);
       const rival = rivalsWithout(check.world.nodes, isStored, true).find(
         ({ server }) => server.disk.readableTerm > entry.term,

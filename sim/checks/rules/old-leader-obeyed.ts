@@ -31,8 +31,8 @@ export const oldLeaderObeyed = rule({
       const { before } = check.world;
       const leads = node.role.kind === 'leader' && before.role === 'leader';
       for (const { fact, words, isOwn, follows } of effectsOf(check.world, node)) {
-        if (leads && isOwn) check.waive('own-work');
-        else if (holdUp && check.ledger.backlog.hasRequest(id, follows)) check.waive(holdUp);
+        if (leads && isOwn) check.exempt('own-work');
+        else if (holdUp && check.ledger.backlog.hasRequest(id, follows)) check.exempt(holdUp);
         else
           return check.fail(id, {
             facts: [fact],

@@ -39,8 +39,8 @@ export const earlierChangeOpen = rule({
     changeAppended(check, server, node, change) {
       const { entry, before, earlierIndex, commitIndex, hiddenCommit, isRepeat } = change;
       if (earlierIndex <= commitIndex) return;
-      if (earlierIndex <= hiddenCommit) return check.waive('hidden-commit');
-      if (isRepeat && isFirstOfTerm(node, entry)) return check.waive('repeated-configuration');
+      if (earlierIndex <= hiddenCommit) return check.exempt('hidden-commit');
+      if (isRepeat && isFirstOfTerm(node, entry)) return check.exempt('repeated-configuration');
       const { index, configuration } = entry;
       const earlier = configuration === null ? 'another' : configurationText(before.configuration);
       check.fail(server.id, {
@@ -82,7 +82,7 @@ export const noCommitInTerm = rule({
       // The danger is that an earlier leader's uncommitted change of another voter still wins an election.
       // That cannot happen after a commit in this term, or without the vote of a sole voter.
       if (!isSingle || isOwn(commitIndex) || isSoleVoter(old, server.id)) return;
-      if (isOwn(hiddenCommit)) return check.waive('hidden-commit');
+      if (isOwn(hiddenCommit)) return check.exempt('hidden-commit');
       check.fail(server.id, {
         ...evidenceOf(check, node, before, entry),
         about: { index, term },

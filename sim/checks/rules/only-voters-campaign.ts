@@ -92,7 +92,7 @@ function checkVoter(
   const isOpen = newest.index > node.commitIndex;
   if (isOpen && previous !== undefined && mayVote(previous.configuration, id)) return;
   if (check.state.endedAt[id] === check.world.now && mayVote(before.configuration, id))
-    return check.waive('during-write');
+    return check.exempt('during-write');
   const { kind } = node.role;
   const isOrdered =
     check.ledger.orders.of(id).orderedInTerm === node.currentTerm - (kind === 'candidate' ? 1 : 0);

@@ -69,7 +69,7 @@ export const ordersNonVoter = rule({
       // The sender may have stepped down in the same call, so its term is checked, and not its
       // role.
       if (core?.currentTerm !== term || canBeElected(server, core, to)) return;
-      if (check.state.asked[to]?.term === term) return check.waive('former-voter');
+      if (check.state.asked[to]?.term === term) return check.exempt('former-voter');
       check.fail(from, {
         about: { nodes: [to], term },
         message: `${name} sends TimeoutNow to ${endpointName(to)}, which is not a voter of ${configurationText(core.configuration)}`,

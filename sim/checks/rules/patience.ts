@@ -39,9 +39,9 @@ export const voteRestartsNoTimer = rule({
     followerTimedOut(check, server, node, timer) {
       const { votedAt } = timer;
       if (!isEarly(server, votedAt)) return;
-      if (isSoleVoter(node.configuration, server.id)) return check.waive('sole-voter');
+      if (isSoleVoter(node.configuration, server.id)) return check.exempt('sole-voter');
       const exemption = hurryOf(check, server, timer, votedAt);
-      if (exemption !== undefined) return check.waive(exemption);
+      if (exemption !== undefined) return check.exempt(exemption);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         about: { term: check.world.before.term },
@@ -87,9 +87,9 @@ export const timesOutEarly = rule({
       const leader = hasDropped ? (check.ledger.leaders.get(term) ?? NOBODY) : before.leaderId;
       if (!mayVote(node.configuration, leader)) return;
       if (!isEarly(server, heardAt))
-        return check.waive(isEarly(server, rejectedAt) ? 'rejected-request' : 'unread-request');
+        return check.exempt(isEarly(server, rejectedAt) ? 'rejected-request' : 'unread-request');
       const exemption = hurryOf(check, server, timer, heardAt);
-      if (exemption !== undefined) return check.waive(exemption);
+      if (exemption !== undefined) return check.exempt(exemption);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
         facts: node.configurationIndex > node.commitIndex ? ['change-is-open'] : [],

@@ -80,7 +80,7 @@ function checkLearner(
   const has = check.world.evidence.acknowledged(leader, learner);
   if (has >= needed) return;
   if (has >= since && server.ownTicks <= (check.state.timeouts[server.id]?.mixedUntil ?? -1))
-    return check.waive('changed-timeout');
+    return check.exempt('changed-timeout');
   const name = endpointName(learner);
   check.fail(server.id, {
     about: { nodes: [learner], index },

@@ -40,8 +40,8 @@ export const readBeforeCommitInTerm = rule({
       if (term === undefined || term >= currentTerm) return;
       const isAlone = isSoleVoter(configuration, id);
       if (index > start.committedIndex) {
-        if (start.tick <= roleSince) return check.waive('earlier-read');
-        if (isAlone) return check.waive('sole-voter');
+        if (start.tick <= roleSince) return check.exempt('earlier-read');
+        if (isAlone) return check.exempt('sole-voter');
       }
       const isByLease = read.manner === 'lease' && options.leaseReads;
       check.fail(id, {

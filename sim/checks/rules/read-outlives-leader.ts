@@ -39,7 +39,7 @@ export const readOutlivesLeader = rule({
       const read = check.state.dropped.find((each) => each.name === name);
       if (read === undefined || index >= read.answeredIndex) return;
       if (server.options.leaseReads && check.world.checks.leases.doubtUntil >= read.tick)
-        return check.waive('broken-lease');
+        return check.exempt('broken-lease');
       check.fail(server.id, {
         details: server.options.leaseReads ? ['with-leases'] : [],
         about: { requests: [read.request], index: read.answeredIndex },

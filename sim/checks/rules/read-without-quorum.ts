@@ -38,7 +38,7 @@ export const readWithoutQuorum = rule({
         world.checks.reads.isConfirmed(node, start)
       )
         return;
-      if (world.checks.reads.wasConfirmed(node, start)) return check.waive('former-configuration');
+      if (world.checks.reads.wasConfirmed(node, start)) return check.exempt('former-configuration');
       const { request } = read.packet;
       const answered = [...world.nodes.keys()].filter(
         (peer) => peer !== id && world.evidence.confirmed(id, peer) > start.messageId,

@@ -94,7 +94,7 @@ function judge(check: WriteCheck, request: RequestId, write: Write): void {
   if (entries.length <= sources.length) return;
   const { raft, network } = check.world;
   const mayRepeat = isReported(raft.about, 'status') || network.hasDuplicated;
-  if (mayRepeat && sources.some(({ isAtLeader }) => !isAtLeader)) return check.waive('forwarded');
+  if (mayRepeat && sources.some(({ isAtLeader }) => !isAtLeader)) return check.exempt('forwarded');
   const { node, tick, why, isLate } = rejections.findLast((one) => one.isLate) ?? rejections[0];
   const places = entries.map(({ index }) => `at index ${index}`).join(' and ');
   const others = rejections.length > 1 ? `, one of ${rejections.length} rejections` : '';

@@ -98,11 +98,11 @@ function checkRemoved(
   const { world, state } = check;
   const { id, name, ownTicks } = server;
   const { removedLeader, rpcTimeout } = designOf(world.raft.about);
-  if (removedLeader === 'keeps-leading') return check.waive('left-to-host');
+  if (removedLeader === 'keeps-leading') return check.exempt('left-to-host');
   const isLater = removedLeader === 'steps-down-later';
   if (isLater && isMember(configuration, id)) {
     state.lingering.delete(id);
-    return check.waive('leads-as-learner');
+    return check.exempt('leads-as-learner');
   }
   const known = state.lingering.get(id) ?? {
     since: ownTicks,
@@ -114,16 +114,16 @@ function checkRemoved(
   const isUnapplied = node.lastApplied < index && blocksOnWrites(world);
   if (isUnapplied && isHeldUp(world, server, ['slow-applier'])) {
     state.lingering.delete(id);
-    return check.waive('not-applied');
+    return check.exempt('not-applied');
   }
   const freeTicks = known.freeTicks + (isWriting ? 0 : ownTicks - known.seenAt);
   state.lingering.set(id, { ...known, seenAt: ownTicks, freeTicks });
   const timeout = node.options.electionTimeoutTicksMax;
   const most = (LINGERING_TIMEOUTS + rpcTimeout) * timeout;
-  if (isLater && ownTicks - known.since <= most) return check.waive('steps-down-later');
+  if (isLater && ownTicks - known.since <= most) return check.exempt('steps-down-later');
   if (isLater ? freeTicks <= most : isWriting && blocksOnWrites(world))
-    return check.waive('during-write');
-  if (isUnapplied && freeTicks <= timeout) return check.waive('not-applied');
+    return check.exempt('during-write');
+  if (isUnapplied && freeTicks <= timeout) return check.exempt('not-applied');
   const when = isLater ? `within ${most} ticks after` : 'when';
   check.fail(id, {
     about: { index, term: node.currentTerm },

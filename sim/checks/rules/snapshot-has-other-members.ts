@@ -33,7 +33,7 @@ export const snapshotHasOtherMembers = rule({
       if (isEmpty && known.index === 0) {
         const { state } = check;
         if (initialConfiguration.voters.length === 0) state.ofJoiners = [...state.ofJoiners, index];
-        if (state.ofJoiners.includes(index)) return check.waive('unknown-configuration');
+        if (state.ofJoiners.includes(index)) return check.exempt('unknown-configuration');
       }
       const expected = `the configuration ${configurationText(known.configuration)} of entry ${known.index}`;
       const observed = isEmpty

@@ -99,24 +99,24 @@ export const stepsDownEarly = rule({
       if (quorum === 'lost') return;
       const isWriting = world.out.write.needed || isHeldUp(world, server, ['write']);
       const blocked = isWriting ? blockedCommit(world, node, newest, node.log.lastIndex) : 0;
-      if (blocked > 0 && isRemovedAt(blocked)) return check.waive('hidden-commit');
-      if (isHeldUp(world, server, ['shutdown'])) return check.waive('shutdown');
+      if (blocked > 0 && isRemovedAt(blocked)) return check.exempt('hidden-commit');
+      if (isHeldUp(world, server, ['shutdown'])) return check.exempt('shutdown');
       const watchesDisk = node.options.checkQuorum && world.raft.about.can.has('stalled-disks');
       const mayBeDisk = reason === 'stalled-disk' || (reason === 'unknown' && watchesDisk);
       if (mayBeDisk && isHeldUp(world, server, ['stalled-disk']))
-        return check.waive('stalled-disk');
-      if (quorum !== undefined) return check.waive(quorum);
+        return check.exempt('stalled-disk');
+      if (quorum !== undefined) return check.exempt(quorum);
       const isOutdated = check.ledger.causes.ofLeader(id, term).length > 0;
-      if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
+      if (isOutdated && leaderships.isOutdated(server)) return check.exempt('later-term');
       const breach = {
         message: `${name} steps down in term ${term} before its removal is committed`,
         expected: 'it leads until it has committed a configuration in which it has no vote',
         observed: `entry ${newest.index} has the configuration ${configurationText(newest.configuration)}, and its commitIndex is ${node.commitIndex}`,
       };
       const deferred = { id, term, code: 'steps-down-early', breach };
-      if (isWriting && writtenTerm(check, server) > term) return check.waive('hidden-term');
-      if (useError(state.errors, server)) return check.waive('storage-error');
-      if (isWriting && deferForNewerLeader(check, deferred)) return check.waive('hidden-term');
+      if (isWriting && writtenTerm(check, server) > term) return check.exempt('hidden-term');
+      if (useError(state.errors, server)) return check.exempt('storage-error');
+      if (isWriting && deferForNewerLeader(check, deferred)) return check.exempt('hidden-term');
       check.fail(id, breach);
     },
   },

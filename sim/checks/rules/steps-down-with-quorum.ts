@@ -65,19 +65,19 @@ export const stepsDownWithQuorum = rule({
       const isNew = ownTicks - configuredAt < span;
       // `steps-down-early` judges a leader that has just begun its removal.
       if (isNew && !node.configuration.voters.includes(id)) return;
-      if (contacts.hasHandedOver) return check.waive('earlier-transfer');
+      if (contacts.hasHandedOver) return check.exempt('earlier-transfer');
       if (!hasMajority(node.configuration, hasAnswered))
-        return check.waive(voidedBy.includes('new-options') ? 'new-options' : 'ordered-campaign');
+        return check.exempt(voidedBy.includes('new-options') ? 'new-options' : 'ordered-campaign');
       const { leaderships } = world.checks;
-      if (isOutdated && leaderships.isOutdated(server)) return check.waive('later-term');
+      if (isOutdated && leaderships.isOutdated(server)) return check.exempt('later-term');
       if (isNew && !hasLastingQuorum(world, node, hasAnswered))
-        return check.waive('new-configuration');
+        return check.exempt('new-configuration');
       if (reason !== undefined && isHeldUp(world, server, ['stalled-disk']))
-        return check.waive('stalled-disk');
+        return check.exempt('stalled-disk');
       const hasConfirmed = leaderships.confirmedBy(id, ownTicks - span);
       if (!hasMajority(node.configuration, (voter) => hasAnswered(voter) && hasConfirmed(voter)))
-        return check.waive('earlier-request');
-      if (useError(check.state.errors, server)) return check.waive('storage-error');
+        return check.exempt('earlier-request');
+      if (useError(check.state.errors, server)) return check.exempt('storage-error');
       check.fail(id, {
         facts: contacts.factsOf(
           server,

@@ -45,12 +45,12 @@ export const termNotDurable = rule({
         'granted' in message
           ? !message.granted
           : 'matchIndex' in message && message.matchIndex === 0;
-      if (isEmpty && isWriting) return check.waive('during-write');
+      if (isEmpty && isWriting) return check.exempt('during-write');
       const isRejection = isEmpty && !(kind === 'append-response' && message.success);
       if (isRejection && core !== null) {
-        if (term > core.currentTerm) return check.waive('repeated-term');
-        if (core.role.kind === 'candidate') return check.waive('candidate-rejects');
-        if (check.world.raft.about.server !== undefined) return check.waive('server-rejects');
+        if (term > core.currentTerm) return check.exempt('repeated-term');
+        if (core.role.kind === 'candidate') return check.exempt('candidate-rejects');
+        if (check.world.raft.about.server !== undefined) return check.exempt('server-rejects');
       }
       const isAlone = core !== null && isSoleVoter(core.configuration, id);
       check.fail(id, {

@@ -33,10 +33,10 @@ export const tooFewPreVotes = rule({
       const hasGranted = (voter: NodeId): boolean => voter === id || voters.includes(voter);
       if ([configuration, before.configuration].some((one) => hasMajority(one, hasGranted))) return;
       if (check.ledger.orders.openTo(id).some(({ skipsPreVote }) => skipsPreVote))
-        return check.waive('hurried');
+        return check.exempt('hurried');
       const early = evidence.earlyPreVotersOf(id, term);
       if (hasMajority(configuration, (voter) => hasGranted(voter) || early.includes(voter)))
-        return check.waive('during-write');
+        return check.exempt('during-write');
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasGranted(peer));
       check.fail(id, {
         about: { term },

@@ -29,11 +29,11 @@ export const tooFewVotes = rule({
     votesCounted(check, server, _node, { term, configuration, voted, hasQuorum }) {
       const { id, name } = server;
       if (hasMajority(configuration, (voter) => voter === id || voted(voter))) return;
-      if (hasQuorum) return check.waive('late-leader');
+      if (hasQuorum) return check.exempt('late-leader');
       const { about } = check.world.raft;
       if (term === 1 && isFounder(about, id, server.initialConfiguration))
-        return check.waive('founder');
-      if (check.ledger.claim.putOff()) return check.waive('during-write');
+        return check.exempt('founder');
+      if (check.ledger.claim.putOff()) return check.exempt('during-write');
       const pretence = pretenceOf(check.world, server, term, 'no quorum has voted for it');
       if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });
       const voters = new Set([...configuration.voters, ...configuration.outgoing]);

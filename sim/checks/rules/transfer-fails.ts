@@ -190,10 +190,10 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
     core?.currentTerm === term &&
     isFaultless(world, world.node(target), since);
   if (isInTime || !isUndisturbedSince(world, isIgnored ? startedAt - 1 : since)) return;
-  if (hasLed) return check.waive(obstacles.isSlow ? 'slow-messages' : 'backlog');
+  if (hasLed) return check.exempt(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
   const exemption = waiverOf(check, server, transfer);
-  if (exemption !== undefined) return check.waive(exemption);
+  if (exemption !== undefined) return check.exempt(exemption);
   check.fail(target, {
     facts: [state.order?.term === term ? 'target-was-ordered' : 'no-order'],
     message: `${server.name}, leader of term ${term}, transfers leadership to ${name} in tick ${startedAt}, nothing fails, but ${name} is not elected within ${span} ticks`,

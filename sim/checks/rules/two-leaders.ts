@@ -20,7 +20,7 @@ export const twoLeaders = rule({
     elected(check, server, term, first) {
       const { id, name, core } = server;
       if (first === id) return;
-      if (check.ledger.claim.putOff()) return check.waive('during-write');
+      if (check.ledger.claim.putOff()) return check.exempt('during-write');
       const about = { nodes: [first], term };
       const pretence = pretenceOf(
         check.world,

@@ -102,13 +102,13 @@ function owed(kind: Ask['kind']): Handlers<object, keyof typeof DELAYS> {
       const { world } = check;
       const { since, held } = wait;
       if (kindOf(open.packet) !== kind || !isLate(check, server, since)) return;
-      if (held !== undefined && !isLate(check, server, held.until)) return check.waive(held.by);
-      if (isHeldUp(world, server, ['shutdown'])) return check.waive('shutdown');
+      if (held !== undefined && !isLate(check, server, held.until)) return check.exempt(held.by);
+      if (isHeldUp(world, server, ['shutdown'])) return check.exempt('shutdown');
       const { configuration } = world.checker.committedConfiguration;
       if (world.raft.about.can.has('prompt-answers') || !hasLeft(world, configuration, server.id))
         return reportSilence(check, server, open, wait);
       open.wait = UNKNOWN;
-      check.waive('removed');
+      check.exempt('removed');
     },
   };
 }
@@ -116,7 +116,7 @@ function owed(kind: Ask['kind']): Handlers<object, keyof typeof DELAYS> {
 function unseen(kind: Ask['kind']): Handlers<object, 'unseen-wait'> {
   return {
     requestUnseen(check, server, open) {
-      if (notesGap(check, kind, server, open)) check.waive('unseen-wait');
+      if (notesGap(check, kind, server, open)) check.exempt('unseen-wait');
     },
   };
 }

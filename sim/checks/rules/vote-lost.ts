@@ -43,9 +43,9 @@ export const voteCleared = rule({
       // A candidate's own vote may not be in the ledger yet, but no legal design clears it from memory.
       const dropsOwn = now !== disk && before.votedFor === id;
       const given = ledger.votes[id].get(now.term) ?? (dropsOwn ? id : undefined);
-      if (given === undefined) return check.waive('unsent-vote');
+      if (given === undefined) return check.exempt('unsent-vote');
       if (!standsFor(ledger, given, before)) return;
-      if (isRemoved(ledger, server)) return check.waive('removed');
+      if (isRemoved(ledger, server)) return check.exempt('removed');
       check.fail(id, loss(server, given, now));
     },
   },
@@ -65,7 +65,7 @@ export const voteChanged = rule({
       const sent = ledger.votes[server.id].get(now.term);
       const given = sent ?? before.votedFor;
       if (given === NOBODY || standsFor(ledger, given, now)) return;
-      if (sent === undefined) return check.waive('unsent-vote');
+      if (sent === undefined) return check.exempt('unsent-vote');
       // Report only the first loss of the vote. If it was already gone before this change, that was reported
       // then.
       const wasKept =
@@ -92,7 +92,7 @@ export const sentVoteErased = rule({
       const { term, votedFor } = before;
       const isSent = votedFor !== id && check.ledger.votes[id].get(term) === votedFor;
       if (!isSent) return;
-      if (isRemoved(check.ledger, server)) return check.waive('removed');
+      if (isRemoved(check.ledger, server)) return check.exempt('removed');
       check.fail(id, {
         about: { nodes: [votedFor], term },
         message: `${name} has sent ${endpointName(votedFor)} its vote of term ${term}, and now erases it from its disk`,

@@ -36,9 +36,9 @@ export const voteNotDurable = rule({
     reliesOnVote(check, server, term, candidate) {
       const { id, disk } = server;
       if (candidate === id || !lacksVote(server, term, candidate)) return;
-      if (disk.term > term) return check.waive('later-term');
-      if (check.ledger.wasElected(candidate, term)) return check.waive('for-winner');
-      if (standsFor(check.ledger, candidate, disk)) return check.waive('winner-stored');
+      if (disk.term > term) return check.exempt('later-term');
+      if (check.ledger.wasElected(candidate, term)) return check.exempt('for-winner');
+      if (standsFor(check.ledger, candidate, disk)) return check.exempt('winner-stored');
       reportVote(check, server, term, candidate);
     },
   },
@@ -58,7 +58,7 @@ export const ownVoteNotDurable = rule({
       if (candidate !== id || !lacksVote(server, term, id)) return;
       // The node's own vote was durable earlier in this term. `vote-cleared` checks its later loss.
       if (check.ledger.durable[id].ownVoteTerm === term) return;
-      if (disk.term > term) return check.waive('later-term');
+      if (disk.term > term) return check.exempt('later-term');
       // If its disk names another winner, `two-leaders` reports that.
       if (!standsFor(check.ledger, id, disk)) reportVote(check, server, term, id);
     },

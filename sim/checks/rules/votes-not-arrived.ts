@@ -25,7 +25,7 @@ export const votesNotArrived = rule({
         voter === id || evidence.hasVoteArrived(id, term, voter);
       if (hasMajority(configuration, hasArrived)) return;
       if (configurations.some((one) => hasMajority(one, hasArrived)))
-        return check.waive('late-leader');
+        return check.exempt('late-leader');
       const peers = [...nodes.keys()].filter((peer) => peer !== id && hasArrived(peer));
       check.fail(id, {
         facts: mayVote(configuration, id) ? [] : ['non-voter-leads'],

@@ -102,7 +102,7 @@ export class ClientHistory implements Listener {
       checks.leases.doubtUntil >= sending.tick &&
       (ask.manner === 'lease' ||
         nodes.some(({ options }) => leasesAllReads(raft.about, options))) &&
-      checks.staleReads.waivesLeaseRead(request);
+      checks.staleReads.exemptsLeaseRead(request);
     this.records.push({ ended, sending, endedOrder: this.count, isDoubtful });
   }
 

@@ -87,7 +87,7 @@ export class Requests extends Keeper {
   confirming({ id, currentTerm: term, configuration }: NodeView, packet: Request): void {
     const open = this.readsOf(id, packet.request).at(-1);
     if (open === undefined) return;
-    this.rules.waive('unanswered-change/confirms-no-change');
+    this.rules.exempt('unanswered-change/confirms-no-change');
     open.wait = { for: 'quorum', term, configuration, after: this.world.lastMessageId };
   }
 
@@ -164,7 +164,7 @@ export class Requests extends Keeper {
    */
   closeOverdue(): void {
     for (const { server, core, open, ended, dropped } of this.overdue()) {
-      if (dropped !== undefined) this.rules.waive(dropped);
+      if (dropped !== undefined) this.rules.exempt(dropped);
       else this.rules.requestOwed(server, core, open, { ...ended, isFinal: true });
     }
   }
@@ -228,7 +228,7 @@ export class Requests extends Keeper {
     ) {
       const { confirmedAt = wait.since } = wait;
       if (ownTicks - confirmedAt > server.options.electionTimeoutTicksMin)
-        this.rules.waive('unanswered-read/in-the-log');
+        this.rules.exempt('unanswered-read/in-the-log');
       open.wait = { ...wait, since: ownTicks, confirmedAt };
       return;
     }

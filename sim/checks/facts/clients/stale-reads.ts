@@ -69,12 +69,12 @@ export class StaleReads {
    * Whether a lease read may be stale because the test broke the lease. Records the exemption if the read may
    * need it.
    */
-  waivesLeaseRead(request: RequestId): boolean {
+  exemptsLeaseRead(request: RequestId): boolean {
     const { raft, checks } = this.world;
     const judged = this.facts.get(requestName(request));
     const isSeen = isReported(raft.about, 'writes');
     if (isSeen && judged?.fitsBrokenLease === false) return false;
-    if (!isSeen || judged !== undefined) checks.rules.waive('stale-read/broken-lease');
+    if (!isSeen || judged !== undefined) checks.rules.exempt('stale-read/broken-lease');
     return true;
   }
 

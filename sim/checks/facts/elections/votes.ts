@@ -55,7 +55,7 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
   // After a storage error, the candidate may have no vote of its own, whatever its disk says: that may be a
   // failed write, or half of this vote's write.
   if (stands && isHeldUp(checker.world, sender, ['error-in-term'])) {
-    if (!checker.wasElected(to, term)) checker.rules.waive('two-votes/own-vote-not-stored');
+    if (!checker.wasElected(to, term)) checker.rules.exempt('two-votes/own-vote-not-stored');
     noteVote(checker, from, term, to);
   } else if (stands) {
     checker.rules.votedAsCandidate(from, term, to);

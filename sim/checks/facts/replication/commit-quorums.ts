@@ -50,11 +50,11 @@ export function waiveOtherQuorum(
   const [own] = configurations;
   const used = configurations.find((one) => quorumOf(check.world.raft.about)(one, counts));
   if (used === undefined) return;
-  if (!hasMajority(used, counts)) check.waive('half-quorum');
+  if (!hasMajority(used, counts)) check.exempt('half-quorum');
   if (used === own) return;
   const known = server.configurations.map(({ configuration }) => configuration);
   const isPrevious = known.includes(used) && known.lastIndexOf(used) < known.lastIndexOf(own);
-  check.waive(isPrevious ? 'previous-configuration' : 'next-configuration');
+  check.exempt(isPrevious ? 'previous-configuration' : 'next-configuration');
 }
 
 /**

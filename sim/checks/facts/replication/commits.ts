@@ -38,7 +38,7 @@ export function noteCommit(
   const entry = log.entryAt(to);
   if (entry === undefined) return record(checker, server, node, to);
   if (isGiven(checker, node, entry)) {
-    rules.waive('no-leader-committed/first-entries');
+    rules.exempt('no-leader-committed/first-entries');
     return record(checker, server, node, to);
   }
   // A leader may have stepped down in the same call, or before its write let the commit show.

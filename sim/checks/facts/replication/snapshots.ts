@@ -87,7 +87,7 @@ export class Snapshots extends Keeper {
     else if (lastApplied - excess.from < snapshotEvery) return;
     else if (knowsMembers(server, excess.from)) this.rules.logStaysLong(server, node, limit);
     else {
-      this.rules.waive('log-grows/unknown-configuration');
+      this.rules.exempt('log-grows/unknown-configuration');
       this.excess[id] = { from: lastApplied, limit };
     }
   }
