@@ -31,7 +31,8 @@ test('the failure of `add` for a wiped node explains why a `remove` was sent fir
 
 test('a failure after `wait for a new leader` suggests working lines if the leader had changed before', () => {
   const above = 'cluster of 3; elect 0; elect 1; tick 5';
-  const [fault, check] = ['transfer leadership to 2', 'check 2.state is leader'];
+  const fault = 'transfer leadership to 2';
+  const check = 'check 2.state is leader';
   const { tests } = parse(lines(`${above}; ${fault}; wait for a new leader; ${check}`));
   const { verdict, notes } = runTest(tests[0]);
   const [, before, wait] = /write `(.*?)` .* `(.*?)`/.exec(notes.join()) ?? [];

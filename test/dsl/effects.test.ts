@@ -132,7 +132,8 @@ slow.test('`keep … clients busy` gets a note if it overwrites a key that the t
 describe('a storage error injected into a node’s startup', () => {
   const FAULT = 'disk 1 fails next snapshot load';
   const STARTS = 'restart 1; check 1.state is down; tick 1; check 1.state is follower';
-  const [BEFORE, STOPPED] = [`compact 1; ${FAULT}; crash 1`, `compact 1; crash 1; ${FAULT}`];
+  const BEFORE = `compact 1; ${FAULT}; crash 1`;
+  const STOPPED = `compact 1; crash 1; ${FAULT}`;
 
   /** It answers a start that has an error with `failed`. */
   function behind(more: readonly string[], failed: object = {}, protocol = 5): ScenarioOptions {

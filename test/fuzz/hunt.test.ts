@@ -114,7 +114,9 @@ describe('the search for a planted bug', () => {
     const hunt = hunted(new Hunt(engineOf(breaksAt(2)), { seed: '1', clean: holds }));
     expect(hunt.find).toEqual({
       spec: { seed: '1.2', profile: 'everything', overrides: {} },
-      ...{ property: 'log-matching', message: 'log matching breaks', plan: 'plan of 1.2' },
+      property: 'log-matching',
+      message: 'log matching breaks',
+      plan: 'plan of 1.2',
     });
     expect(hunt.falseAlarms).toEqual([]);
   });

@@ -63,7 +63,8 @@ test('filtering invalid requests leaves a random run unchanged up to the first s
   const whole = { ...TUNINGS['0.8'] };
   onTestFinished(() => void Object.assign(TUNINGS['0.8'], whole));
   const firstDifferences = Array.from({ length: 30 }, (_, seed) => {
-    const [before, now] = [linesOf(100, `${seed}`), linesOf(10, `${seed}`)];
+    const before = linesOf(100, `${seed}`);
+    const now = linesOf(10, `${seed}`);
     return before.find((line, at) => line !== now[at])?.split(' ', 1)[0];
   });
   expect(firstDifferences).toContain(undefined);

@@ -17,7 +17,8 @@ function adapterWith(operations: readonly object[]) {
   const create = () => {
     const answer = answerer();
     const open = new Map<number, { request: string }[]>();
-    const [writing, stopping] = [new Set<number>(), new Set<number>()];
+    const writing = new Set<number>();
+    const stopping = new Set<number>();
     return (call: Call): unknown => {
       if (call.call === 'operate') {
         const earlier = open.get(call.node) ?? [];

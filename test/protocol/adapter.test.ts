@@ -72,7 +72,8 @@ function installing(change: (data: string) => string, ...indexes: readonly numbe
   const status = { role: 'follower', term: 1, vote: -1, leader: -1, commit: 2 };
   const members = { voters: [0], learners: [1] };
   const leads = { ...status, role: 'leader', vote: 0, leader: 0 };
-  let [data, campaigns] = ['', 0];
+  let data = '';
+  let campaigns = 0;
   const adapter = adapterOf((call) => {
     if (call.call === 'start') campaigns = 0;
     if (call.call === 'snapshot') ({ data } = call.snapshot);

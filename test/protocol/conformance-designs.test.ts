@@ -149,7 +149,8 @@ test.each([
     const roles = new Map<number, Status>();
     const owed = new Map<number, Status>();
     const storesTermFirst = forEachNode((output, node, { call }) => {
-      const [before, status] = [roles.get(node), output.status];
+      const before = roles.get(node);
+      const status = output.status;
       if (call === 'written' && owed.has(node)) output.status ??= owed.get(node)!;
       if (call === 'written') owed.delete(node);
       if (status === undefined) return;

@@ -31,7 +31,8 @@ slow.test(
     });
     const run = (mode: string) =>
       whitewater(folder, ['run', '--adapter', `"${process.execPath}" "${folder}/a.mjs" ${mode}`]);
-    const [plain, odd] = [await run('plain'), await run('odd')];
+    const plain = await run('plain');
+    const odd = await run('odd');
     const hashIn = (out: string) => /\b[0-9a-f]{8,}\b/.exec(out)![0];
     expect([odd.status, hashIn(odd.out)], odd.out).toEqual([0, hashIn(plain.out)]);
   },

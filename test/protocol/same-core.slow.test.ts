@@ -29,7 +29,8 @@ function machine() {
     fails: false,
   };
   const used = Object.fromEntries(['own', 'a', 'b'].map((id) => [id, { id, ms: 0, turns: 0 }]));
-  let [at, idle] = [0, 0];
+  let at = 0;
+  let idle = 0;
   const sameCore = new SameCore({
     observe: () =>
       structuredClone({ at, idle, core: '3', simulator: used.own, adapter: [used.a, used.b] }),

@@ -26,24 +26,56 @@ const ALL: DiagramWindow = { from: 0, to: Infinity };
 
 let count = 0;
 const event = (over: Partial<TraceEvent>): TraceEvent => ({
-  ...{ i: count++, tick: 1, node: 0, kind: 'note', cause: -1, line: 0, request: null },
-  ...{ message: null, text: 'says something' },
+  i: count++,
+  tick: 1,
+  node: 0,
+  kind: 'note',
+  cause: -1,
+  line: 0,
+  request: null,
+  message: null,
+  text: 'says something',
   ...over,
 });
 
 const vote = (id: number, from = 0, to = 1): TraceEvent['message'] => ({
-  ...{ kind: 'vote-request', from, to, id, term: 1 },
-  ...{ lastLogIndex: 0, lastLogTerm: 0, force: false },
+  kind: 'vote-request',
+  from,
+  to,
+  id,
+  term: 1,
+  lastLogIndex: 0,
+  lastLogTerm: 0,
+  force: false,
 });
 
 const heartbeat = (id: number): TraceEvent['message'] => ({
-  ...{ kind: 'append-request', from: 0, to: 1, id, term: 1, prevLogIndex: 0, prevLogTerm: 0 },
-  ...{ prevLogChecksum: 0, entries: [], leaderCommit: 0, round: 1 },
+  kind: 'append-request',
+  from: 0,
+  to: 1,
+  id,
+  term: 1,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  prevLogChecksum: 0,
+  entries: [],
+  leaderCommit: 0,
+  round: 1,
 });
 
 const answer = (id: number): TraceEvent['message'] => ({
-  ...{ kind: 'append-response', from: 1, to: 0, id, term: 1, success: true, matchIndex: 0 },
-  ...{ refusal: 'none', rejectedIndex: 0, hintIndex: 0, hintTerm: 0, round: 1 },
+  kind: 'append-response',
+  from: 1,
+  to: 0,
+  id,
+  term: 1,
+  success: true,
+  matchIndex: 0,
+  refusal: 'none',
+  rejectedIndex: 0,
+  hintIndex: 0,
+  hintTerm: 0,
+  round: 1,
 });
 
 function itemsOf(events: readonly TraceEvent[], window = ALL, heartbeats = false): DiagramItem[] {
@@ -213,7 +245,9 @@ describe('what a diagram shows', () => {
   test('repeated losses are drawn once, and again if the message or the reason changes', () => {
     const lost = (id: number, fate: 'down' | 'cut', term = 1): TraceEvent[] =>
       sent({ ...vote(id), term } as TraceEvent['message'], id, {
-        ...{ kind: 'lose', tick: id, fate },
+        kind: 'lose',
+        tick: id,
+        fate,
       });
     const events = [
       ...[...lost(1, 'down'), ...lost(2, 'down')],

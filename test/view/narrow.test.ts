@@ -14,13 +14,20 @@ const widest = (lines: readonly string[]): number => Math.max(...lines.map(cells
 
 describe('the source excerpt of a diagnostic', () => {
   const spanAt = (line: number, column: number, end: number): Span => ({
-    ...{ line, column, endLine: line, endColumn: end },
+    line,
+    column,
+    endLine: line,
+    endColumn: end,
   });
   const drawn = (source: string, span: Span): string =>
     renderDiagnostic(
       {
-        ...{ code: 'x', severity: 'error', file: 'some/folder/a.raft', span },
-        ...{ message: 'this is a mistake', hint: 'write `tick` instead of it' },
+        code: 'x',
+        severity: 'error',
+        file: 'some/folder/a.raft',
+        span,
+        message: 'this is a mistake',
+        hint: 'write `tick` instead of it',
       },
       source,
     );
@@ -77,8 +84,16 @@ describe('the source excerpt of a diagnostic', () => {
 
 describe('the state of a cluster', () => {
   const rows: readonly StateRow[] = ['n0', 'n1'].map((node) => ({
-    ...{ node, state: 'pre-candidate', term: '11', vote: 'n1', leader: '-', log: '310@11' },
-    ...{ commit: '309', applied: '308', timer: '13/14', disk: '307@11' },
+    node,
+    state: 'pre-candidate',
+    term: '11',
+    vote: 'n1',
+    leader: '-',
+    log: '310@11',
+    commit: '309',
+    applied: '308',
+    timer: '13/14',
+    disk: '307@11',
     remark: node === 'n1' ? 'its disk is full since tick 7' : '',
   }));
 

@@ -91,7 +91,12 @@ export class TracedCluster {
     this.founding = { index: 0, term: 0, members };
     this.steps = options.map(() => []);
     this.nodes = options.map((options, id) => ({
-      ...{ id, options, isPaused: false, generation: 0, writes: 0, firstMembers: members },
+      id,
+      options,
+      isPaused: false,
+      generation: 0,
+      writes: 0,
+      firstMembers: members,
       ...STARTED,
       ...(id >= members.voters.length + members.learners.length && {
         state: 'absent',

@@ -78,7 +78,8 @@ export class User {
     const own = await resultsOf([...claims.map((c) => c.scenario), ...textsOf(false)], options);
     const builtIn = await resultsOf(textsOf(true), []);
     for (const { kind, sentence, scenario, text = '', onBuiltIn, holds } of claims) {
-      const [now, before] = [(onBuiltIn === true ? builtIn : own).get(text), own.get(scenario)];
+      const now = (onBuiltIn === true ? builtIn : own).get(text);
+      const before = own.get(scenario);
       const isTrue = now !== undefined && before !== undefined && holds(now, before);
       this.tried.push({ kind, sentence, scenario, isTrue });
     }
