@@ -174,7 +174,9 @@ describe('the simulated host’s unrequested help for a node', () => {
       const helped = runWith(`${lines}\ncheck ${effect}`);
       expect(outcomeOf(helped)).toBe('passed');
       expect(helped.notes.join()).toMatchSnapshot();
-      expect(helped.trace?.some(({ text }) => text.includes(`the host of n0 ${help}`))).toBe(true);
+      expect(helped.trace?.map(({ text }) => text)).toContainEqual(
+        expect.stringContaining(`the host of n0 ${help}`),
+      );
       const alone = runWith(`no host help\n${lines}\ncheck not ${effect}`);
       expect([outcomeOf(alone), alone.notes.join()]).toEqual([
         'passed',

@@ -44,7 +44,7 @@ slow.describe.each(readdirSync(CAUSES))('%s', (file) => {
         expect(new Set(cause.lines.map(({ line }) => line))).toEqual(new Set(marked));
       }
       for (const { line, text } of cause.lines)
-        expect(cause.sentence.includes(text) || cause.sentence.includes(` ${line}`)).toBe(true);
+        if (!cause.sentence.includes(text)) expect(cause.sentence).toContain(` ${line}`);
 
       // Editing the text as the report says must make the test pass.
       const gone = [

@@ -46,10 +46,10 @@ test.each([
   ['expect violation of elec', 'election-safety'],
 ])('completion offers the expected words after `%s`', (line, ...expected) => {
   const { candidates, word } = complete(line, around);
-  expect(line.endsWith(word)).toBe(true);
+  expect(line.slice(line.length - word.length)).toBe(word);
   for (const each of expected) expect(candidates).toContain(each);
   for (const each of candidates)
-    expect(each.toLowerCase().startsWith(word.toLowerCase())).toBe(true);
+    expect(each.slice(0, word.length).toLowerCase()).toBe(word.toLowerCase());
 });
 
 test.each([

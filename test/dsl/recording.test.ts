@@ -102,7 +102,8 @@ describe.each(['0.6.0', '0.7.0'])(
       const folder = folderWith({ 'a.raft': saved.replaceAll('\n', ending) });
       for (const command of ['check', 'run']) {
         const { status, out, err } = await whitewater(folder, [command, 'a.raft']);
-        expect([status, /warning|error:/.test(out + err)]).toEqual([0, false]);
+        expect(out + err).not.toMatch(/warning|error:/);
+        expect(status).toBe(0);
       }
     });
 

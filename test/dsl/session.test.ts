@@ -294,7 +294,7 @@ describe('a file opened in the REPL', () => {
     const session = new Session({ name: 'my.raft', isInteractive: true });
     session.open(file, 1);
     expect(finished(session)).toMatchObject([{ kind: 'test', test: { name: 'b' } }]);
-    expect(session.text.endsWith('check one leader')).toBe(true);
+    expect(session.text).toMatch(/check one leader$/);
     expectSaved(session);
     feed(session, 'tick 3');
     expectSaved(session);

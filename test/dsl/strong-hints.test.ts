@@ -93,7 +93,7 @@ describe('the report of a missing event', () => {
     (lines, cameEarly) => {
       const why = run(textOf(`${lines}; eventually event elected within 50`)).failure!.why.join();
       expect(why).not.toContain('`check');
-      expect(why.includes('before this wait')).toBe(cameEarly);
+      expect(why.includes('before this wait'), why).toBe(cameEarly);
     },
   );
 

@@ -37,13 +37,15 @@ describe('in a suite test, a setup line that cannot be carried out', () => {
     );
     expect(result).toMatchObject({ verdict: 'skipped', unreached: { line: 6 } });
     expect(result.warnings).toBeUndefined();
-    expect([isInconclusive(result), isOnlyOfSuite(result)]).toEqual([true, true]);
+    expect(isInconclusive(result)).toBe(true);
+    expect(isOnlyOfSuite(result)).toBe(true);
   });
 
   test('still lets the final check report a stalled cluster', () => {
     const result = run('cluster of 3\ntick until one leader within 5', { prepare: breakTimers });
     expect(result).toMatchObject({ verdict: 'stalled', failure: { evidence: 'outcome' } });
-    expect([isInconclusive(result), isOnlyOfSuite(result)]).toEqual([false, true]);
+    expect(isInconclusive(result)).toBe(false);
+    expect(isOnlyOfSuite(result)).toBe(true);
   });
 
   test('fails the test under `--fail-on convention`, as it does outside the suite', () => {

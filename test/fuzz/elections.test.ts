@@ -38,7 +38,7 @@ function finished(steps: Steps<boolean>): boolean {
 describe('the shrinker’s pass that makes elections explicit', () => {
   it('replaces a wait in which an election timer expired with `campaign`', () => {
     const lines = withExplicitElections('cluster of 3\ntick 60\n');
-    expect(lines?.some((line) => /^campaign \d/.test(line))).toBe(true);
+    expect(lines).toContainEqual(expect.stringMatching(/^campaign \d/));
     expect(lines).not.toContain('tick 60');
   });
 
@@ -49,6 +49,6 @@ describe('the shrinker’s pass that makes elections explicit', () => {
 
   it('also inserts `campaign` after a `tick until` of unknown length', () => {
     const lines = withExplicitElections('cluster of 3\ntick until 0.state is follower\ntick 60\n');
-    expect(lines?.some((line) => /^campaign \d/.test(line))).toBe(true);
+    expect(lines).toContainEqual(expect.stringMatching(/^campaign \d/));
   });
 });

@@ -16,7 +16,8 @@ describe('the shrinking budget of a fuzz session', () => {
     const budgets = allotWork(search, Array<typeof bug>(1_000).fill(bug));
     expect(sum(budgets)).toBeLessThanOrEqual(allotWork(search, [bug])[0]);
     expect(budgets).toEqual(budgets.toSorted((a, b) => b - a));
-    expect([budgets[0] > 0, budgets[999]]).toEqual([true, 0]);
+    expect(budgets[0]).toBeGreaterThan(0);
+    expect(budgets[999]).toBe(0);
   });
 
   it('grows with the number of runs, above a minimum', () => {
@@ -38,7 +39,8 @@ describe('the shrinking budget of a fuzz session', () => {
   it('favours long runs and stalls', () => {
     const stall = { ...bug, finding: { property: 'convergence' } };
     const [tiny, usual, costly] = allotWork(search, [{ ticks: 0, statements: 3 }, bug, stall]);
-    expect([tiny < usual, usual < costly]).toEqual([true, true]);
+    expect(tiny).toBeLessThan(usual);
+    expect(usual).toBeLessThan(costly);
   });
 });
 
@@ -53,7 +55,9 @@ describe('the shrinking budget of one bug', () => {
     });
     expect(one).toEqual(other);
     const [isCut, { work }, best] = one;
-    expect([isCut, work >= 20_000, work < 30_000]).toEqual([true, true, true]);
+    expect(isCut).toBe(true);
+    expect(work).toBeGreaterThanOrEqual(20_000);
+    expect(work).toBeLessThan(30_000);
     expect(best.length).toBeLessThan(text.length);
   });
 
@@ -96,7 +100,9 @@ describe('a work budget', () => {
     const text = 'cluster of 3 with electionTimeout 5000\ncheck {0 1} recover alone\n';
     const run = new dsl.TestRun(dsl.parseFile('test.raft', text).tests[0]);
     const meter = dsl.Meter.of(run.scope.world, 1_000);
-    expect([run.advance(1), run.ticks, meter.isExhausted]).toEqual([true, 0, true]);
+    expect(run.advance(1)).toBe(true);
+    expect(run.ticks).toBe(0);
+    expect(meter.isExhausted).toBe(true);
     expect(meter.work).toBeLessThan(1_010);
   });
 

@@ -69,7 +69,7 @@ it('shrinking a stall tries candidates with a shorter deadline, and confirms the
   const shrinker = new Shrinker(engine, text, { budgetWork: 200_000 });
   while (!shrinker.advance(100)) continue;
   const { best } = shrinker;
-  expect([best.statements, best.needsSeed]).toEqual([1, false]);
+  expect(best).toMatchObject({ statements: 1, needsSeed: false });
   expect(ticksWith(best.text, true) * 2).toBeLessThan(ticksWith(best.text, false));
   const [test] = engine.parseFile('test.raft', best.text).tests;
   expect(best.failure?.message).toBe(engine.runTest(test).failure?.message);

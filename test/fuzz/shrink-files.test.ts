@@ -130,7 +130,8 @@ slow.describe('a failure that only some seeds show', () => {
     expect(failuresOf(text)).toBeLessThan(10);
     const seed = SEEDS.find((one) => dsl.runTest(testIn(text), { seed: one }).failure) ?? '';
     const small = shrunk(text, { seed });
-    expect([small.needsSeed, /^seed/m.test(small.text)]).toEqual([false, false]);
+    expect(small.text).not.toMatch(/^seed/m);
+    expect(small.needsSeed).toBe(false);
     expect(failuresOf(small.text)).toBe(20);
   });
 
@@ -147,7 +148,8 @@ slow.describe('a failure that only some seeds show', () => {
     expect(failuresOf(text, { raft })).toBeLessThan(10);
     const seed = SEEDS.find((one) => dsl.runTest(testIn(text), { raft, seed: one }).failure) ?? '';
     const small = shrunk(text, { raft, seed });
-    expect([small.needsSeed, /^repeat /m.test(small.text)]).toEqual([false, true]);
+    expect(small.text).toMatch(/^repeat /m);
+    expect(small.needsSeed).toBe(false);
     expect(failuresOf(small.text, { raft })).toBeGreaterThanOrEqual(16);
   });
 });

@@ -100,10 +100,11 @@ slow.test.each([
   for (const { text: variant, fault, origin } of variantsOf(text)) {
     const { verdict, trace = [] } = runTest(testOf(variant), { trace: true });
     const [kind, sign] = signs.find(([one]) => one.test(fault ?? '')) ?? [/$^/, /$^/];
-    expect([verdict, trace.some((event) => sign.test(event.text))], origin).toEqual([
-      'passed',
-      true,
-    ]);
+    expect(verdict, origin).toBe('passed');
+    expect(
+      trace.map((event) => event.text),
+      origin,
+    ).toContainEqual(expect.stringMatching(sign));
     met.add(kind);
   }
   expect(met.size).toBe(signs.length);

@@ -87,7 +87,8 @@ test('a leadership transfer to the leader itself is passed to the library, which
       return answer;
     },
   );
-  expect([verdict, calls.includes('transfer')]).toEqual(['passed', true]);
+  expect(verdict).toBe('passed');
+  expect(calls).toContain('transfer');
 });
 
 test('two attempts of a read that arrive in one tick are both answered', () => {

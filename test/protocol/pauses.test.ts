@@ -115,7 +115,9 @@ slow.test('random runs pause goroutines only from edition 0.8 on, and only with 
     }
     return calls.length > 0;
   };
-  expect([pauses('0.8'), pauses('0.7'), pauses('0.8', {})]).toEqual([true, false, false]);
+  expect(pauses('0.8')).toBe(true);
+  expect(pauses('0.7')).toBe(false);
+  expect(pauses('0.8', {})).toBe(false);
 });
 
 slow.test('generated pause scenarios parse, and the first four cover all 23 places', () => {

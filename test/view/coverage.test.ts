@@ -23,7 +23,7 @@ describe('the coverage report', () => {
     );
     expect(lines.filter((line) => /^elections \(2 of \d+\)$/.test(line))).toHaveLength(1);
     for (const family of FAMILIES) {
-      expect(lines.some((line) => line.startsWith(`${family} (`))).toBe(true);
+      expect(lines).toContainEqual(expect.stringMatching(`^${family} \\(`));
     }
   });
 
@@ -77,8 +77,8 @@ describe('the coverage report', () => {
   it('highlights coverage points that were never reached', () => {
     const style = { ...PLAIN, bad: (text: string) => `<${text}>` };
     const lines = renderCoverage(data, { width: 120, style });
-    expect(lines.some((line) => line.startsWith('<leader-returns '))).toBe(true);
-    expect(lines.some((line) => line.startsWith('split-vote '))).toBe(true);
+    expect(lines).toContainEqual(expect.stringMatching(/^<leader-returns /));
+    expect(lines).toContainEqual(expect.stringMatching(/^split-vote /));
   });
 
   it('can show a fuzz session without runs', () => {
