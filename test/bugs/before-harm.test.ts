@@ -1,5 +1,5 @@
-// A rule is reported at the moment when it is broken, in scenarios where no harm follows. That holds
-// for the core, and for the core behind an adapter.
+// An invariant violation is reported when it happens, even if no user-visible failure follows. That
+// holds for the built-in Raft, directly and behind an adapter.
 
 import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';

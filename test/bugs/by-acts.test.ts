@@ -6,7 +6,10 @@ import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { BUGS, bugIds, cleanTwin, runText, scenarioOf } from './planted.ts';
 
-/** Their scenarios end before a node does anything unsafe, or they only disturb or delay the cluster. */
+/**
+ * Bugs that only warn, each with its rule. Their scenarios end before anything unsafe happens, or
+ * they only disturb or delay the cluster.
+ */
 const ONLY_WARN: Record<string, string> = {
   'applied-over-stale-log': 'other-entry-committed',
   'campaign-on-live-leader': 'steps-down-with-quorum',

@@ -1,4 +1,4 @@
-// Different causes are different findings, so that a known one hides no other.
+// Different causes of one failure get different facts, so that a known bug hides no other.
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -30,7 +30,7 @@ const FINDINGS = {
   'prevote-without-log-check': 'no-leader: lacks-votes possible-winner-loses',
 };
 
-/** The rules that break before that harm. */
+/** The invariant violations that precede those user-visible failures. */
 const EARLIER: Record<string, string> = {
   'leader-local-read-no-quorum': 'read-without-quorum: too-few-answers',
   'read-quorum-off-by-one': 'read-without-quorum: too-few-answers',

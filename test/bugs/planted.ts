@@ -11,7 +11,7 @@ export const BUGS = join(import.meta.dirname, '../../fixtures/bugs');
 /** The ids of all planted bugs, in order. */
 export const bugIds: readonly string[] = readdirSync(BUGS).sort();
 
-/** A bug's hand-written scenario. */
+/** The scenario that is stored with a planted bug. */
 export function scenarioOf(id: string): string {
   return readFileSync(join(BUGS, id, 'scenario.raft'), 'utf8');
 }

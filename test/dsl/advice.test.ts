@@ -1,4 +1,4 @@
-// Lines that look right and are not get advice that fits.
+// Hints and notes for plausible lines that do not do what their author expects.
 
 import { expect, test } from 'vitest';
 import { runTest } from '../../dsl/index.ts';

@@ -1,4 +1,5 @@
-// What public bug reports say must reach the library, on the core and behind an adapter.
+// The statements needed to reproduce public bug reports, on the built-in Raft and behind an
+// adapter.
 
 import { describe, expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
@@ -145,7 +146,7 @@ describe('a library that cannot change options while it runs', () => {
 });
 
 describe('the simulated host’s unrequested help for a node', () => {
-  /** Its members count once they are applied, as far as the host knows. */
+  /** A library that declares that a configuration takes effect when it is applied. */
   function countsOnApply() {
     const answer = createDesign('paper');
     return (call: Call) => {

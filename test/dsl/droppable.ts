@@ -1,4 +1,4 @@
-// What the wordings take from a line without giving it a place in the meaning.
+// Lists the words that the parser accepts in alternative wordings, but ignores.
 
 import { leavesOfPattern, type Pattern } from '../../dsl/syntax/wordings/pattern.ts';
 import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';

@@ -135,7 +135,7 @@ describe('a storage error injected into a node’s startup', () => {
   const BEFORE = `compact 1; ${FAULT}; crash 1`;
   const STOPPED = `compact 1; crash 1; ${FAULT}`;
 
-  /** It answers a start that has an error with `failed`. */
+  /** An adapter that adds `failed` to its answer to a `start` with an injected error. */
   function behind(more: readonly string[], failed: object = {}, protocol = 5): ScenarioOptions {
     const create = () => {
       const answer = answerer();

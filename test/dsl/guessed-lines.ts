@@ -1,4 +1,4 @@
-// What becomes of a line that was written without sight of the grammar.
+// Classifies how the parser treats a line that was written without knowledge of the grammar.
 
 import { readFileSync } from 'node:fs';
 import { parseFile, runTest } from '../../dsl/index.ts';

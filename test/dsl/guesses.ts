@@ -1,4 +1,5 @@
-// What becomes of a test that was written from the README alone.
+// Classifies a scenario written from the README alone: it runs at once, after following hints, or
+// never.
 
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';

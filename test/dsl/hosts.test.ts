@@ -1,4 +1,5 @@
-// Harsh hosts: what each statement does on the core and behind an adapter, and what a library is told.
+// Apply faults, storage faults and library settings: their effects, and the calls that an adapter
+// gets.
 
 import { describe, expect, test } from 'vitest';
 import { parseFile, type TestResult } from '../../dsl/index.ts';
@@ -17,7 +18,10 @@ const outcomeOf = ({ verdict, failure, skipped }: TestResult) =>
 
 type Twist = (call: Call, answer: (call: Call) => unknown) => unknown;
 
-/** The core as an adapter, with other parts of `hello` and a twist, and the calls that it gets. */
+/**
+ * The built-in Raft as an adapter. `hello` overrides its declarations, and `twist` intercepts its
+ * other calls.
+ */
 function twisted(hello: Partial<HelloAnswer>, twist: Twist = (call, answer) => answer(call)) {
   const calls: Call[] = [];
   const create = () => {
@@ -312,7 +316,7 @@ test('a stale read after a pause is exempt if the library serves all reads by le
 
 test('a failing test notes its apply lag and durable state machines, and a passing test does not', () => {
   const { raft } = twisted({}, (call, answer) =>
-    // It forgets how far its state machine has come.
+    // The library ignores the applied index of its durable state machine.
     call.call === 'start'
       ? answer({ ...call, applied: undefined } as unknown as Call)
       : answer(call),

@@ -1,4 +1,5 @@
-// The words with which a test states its intent, on the core and on other designs.
+// Statements and conditions that do not depend on a Raft's design, such as `follow`, `mark` and
+// `aim for`.
 
 import { describe, expect, test } from 'vitest';
 import { runTest, type TestResult } from '../../dsl/index.ts';

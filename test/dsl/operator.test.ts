@@ -1,4 +1,4 @@
-// The operator of a written test keeps the order of the lines.
+// From edition 1.1 on, membership changes are carried out in the order of their lines.
 
 import { describe, expect, it } from 'vitest';
 import { recordingText, TestRun } from '../../dsl/index.ts';

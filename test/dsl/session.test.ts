@@ -367,7 +367,7 @@ slow.test('whatever is typed, fails or is undone, the saved scenario has the sam
       if (tick !== null && !hasEnded) feed(session, 'tick 5');
       if (tick !== null) expectSaved(session);
     }),
-    // Two refusals, of which the first makes the scenario a plan.
+    // The example has two rejected changes. The first makes the session save a recorded run.
     { numRuns: sweep(40, 6), seed: 1, examples: [[[13, 13, 0, 13]]] },
   );
 });

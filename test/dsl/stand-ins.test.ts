@@ -1,4 +1,6 @@
-// Each row of "Where Whitewater answers for a library" has a line that gets its note, and a near line that gets none.
+// A line gets a note if Whitewater, not the library, supplied its result. Each row of the manual's
+// table "Where Whitewater answers for a library" has such a line here, and a similar line without a
+// note.
 
 import { expect, test } from 'vitest';
 import {
@@ -40,7 +42,7 @@ const startingWithCommit = (commit: (own: number) => number): Library =>
 
 const forgetful = startingWithCommit(() => 0);
 const firstVersion = declaring(() => ({ protocol: 1 }));
-/** It never says no to a candidate. */
+/** A library that ignores a vote request instead of rejecting it. */
 const deaf = answering(
   'step',
   (usual) => {
@@ -72,7 +74,7 @@ const TRUNCATED =
   'isolate 0; allow error timed-out, superseded, not-leader: remove 2 through 0; tick 3; elect 1; heal; tick until all follow 1';
 const JOINT = 'reconfigure to {0 1} staying joint';
 
-/** The note is about `line`, and `near` takes its place without one. */
+/** After `before`, `line` must get the note, and the similar line `near` must get none. */
 type Case = [
   row: string,
   library: Library,

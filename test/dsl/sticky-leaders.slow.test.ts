@@ -7,7 +7,7 @@ import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/inde
 import { edited } from '../designs/planted.ts';
 
 const TAKEOVER = 'elect 0; tick 5; crash 2; elect 1';
-/** It has stickiness without check-quorum, so silence does not end a leader's term. */
+/** A Raft with leader stickiness but no check-quorum, so an isolated leader never steps down. */
 const create = await edited('never-check-quorum+no-timers', [
   ['election.ts', 'if (options.checkQuorum) return true;', 'if (options) return true;'],
 ]);

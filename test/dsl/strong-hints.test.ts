@@ -1,4 +1,4 @@
-// A hint keeps what its line asks for, and never calls a stuck cluster a reason to skip the test.
+// A hint never suggests a weaker check, or skipping a test whose cluster is stuck.
 
 import { describe, expect, test } from 'vitest';
 import { CORE } from '../../sim/index.ts';

@@ -1,4 +1,5 @@
-// What a failed line means in a test of the suite, and what the evidence of a claim is.
+// Whether a failed line fails, warns or skips a suite test, and the `--fail-on` level of each kind
+// of check.
 
 import { describe, expect, test } from 'vitest';
 import { isInconclusive, isOnlyOfSuite, type RunOptions, TestRun } from '../../dsl/index.ts';

@@ -47,7 +47,7 @@ it('every wording pattern of the parser has an example in fixtures/wordings/mean
   const missing = [...allPhrases()].flatMap(([name, { groups = [] }]) =>
     groups
       .flat()
-      // The others are usual forms, and questions, which never run.
+      // The other patterns are canonical syntax, or unclear wordings that never run.
       .filter(({ meaning }) => typeof meaning === 'string' || typeof meaning === 'function')
       .map(({ notation = '' }) => `${name}: ${notation}`)
       .filter((pattern) => !used.has(pattern)),
@@ -77,7 +77,7 @@ function expectMeaning(family: Family, words: string, scenarios: readonly string
   }
 }
 
-/** By usual form, which most wordings of a family share. */
+/** Results cached by canonical syntax, which most wordings of a family share. */
 const results = new Map<string, TestResult>();
 
 function resultOf(scenario: string, words: string): TestResult {
@@ -90,7 +90,10 @@ function resultOf(scenario: string, words: string): TestResult {
   return result;
 }
 
-/** A refusal must have its place, and lines that can be pasted. */
+/**
+ * Whether the parser rejects the wording. If so, asserts that the error is at its line and has
+ * valid fixes.
+ */
 function isRefused(scenario: string, words: string): boolean {
   const { text, line } = filled(scenario, words);
   const { diagnostics } = parse(text);

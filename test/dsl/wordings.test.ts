@@ -1,4 +1,5 @@
-// A line with one sensible meaning runs, and is formatted as its usual form. Any other gets lines that work as its hint.
+// An unambiguous wording runs, and is formatted to canonical syntax. An unclear one is rejected
+// with valid fixes.
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

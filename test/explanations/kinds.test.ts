@@ -1,4 +1,4 @@
-// Kinds of false explanations, each with the right one.
+// Failures that are easy to explain wrongly, each with its correct explanation.
 
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

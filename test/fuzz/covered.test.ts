@@ -1,4 +1,5 @@
-// `run random until covered` ends once no new situations occur, and is recorded like any other run.
+// `run random until covered` ends once it reaches no new coverage points, and is recorded like any
+// other run.
 
 import { expect, test } from 'vitest';
 import { parseFile, recordingText, type TestCase, TestRun } from '../../dsl/index.ts';

@@ -1,4 +1,5 @@
-// The hunt: which runs it starts, and what counts as a find. The engines are fake.
+// The search for a planted bug: which runs it starts, and which failures count. The engines are
+// fake.
 
 import { describe, expect, test } from 'vitest';
 import { Hunt, isViolationOf, type RunSpec } from '../../fuzz/index.ts';

@@ -1,4 +1,4 @@
-// Tickets are read back as what they were made from, and a damaged one is refused.
+// A replay id decodes to the run that it was made from, and a damaged one is rejected.
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,4 +1,4 @@
-// Random runs that show a planted bug shrink to the size of its hand-written scenario.
+// Random runs that show a planted bug shrink to the size of the bug's own scenario.
 
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';

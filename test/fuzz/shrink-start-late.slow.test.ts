@@ -1,4 +1,4 @@
-// The beginning of a long run gives way to a new cluster in the same state.
+// The shrinker replaces the beginning of a long run with a new cluster in the same state.
 
 import { expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';

@@ -1,9 +1,9 @@
-// Situations that single random faults hardly ever reach, so that each has a fault sequence.
+// Coverage points that single random faults hardly ever reach, so each has its own fault sequence.
 
 import { RandomRun } from '../../fuzz/index.ts';
 import type { Capability, RaftFactory, SituationId } from '../../sim/index.ts';
 
-/** Each situation with what an implementation needs for it. */
+/** Each coverage point, with what an implementation needs to reach it. */
 const NEEDS: readonly (readonly [SituationId, ...Capability[]])[] = [
   ['zeroed-record-read'],
   ['stale-record-read'],

@@ -1,4 +1,5 @@
-// The generator parses few of its lines, but each means what the parser says.
+// The generator builds most statements without the parser. They must equal what the parser would
+// build.
 
 import { expect, it } from 'vitest';
 import { parseStatement, printStatements, TestRun } from '../../dsl/index.ts';

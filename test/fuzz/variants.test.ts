@@ -1,4 +1,4 @@
-// A test with one more fault at each of its moments.
+// Variants of a test: copies that each inject one extra fault at one step of its run.
 
 import { describe, expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, TestRun } from '../../dsl/index.ts';

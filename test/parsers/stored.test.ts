@@ -1,4 +1,4 @@
-// What Whitewater writes comes back with its meaning, and damage gets a sentence, never a crash.
+// Whitewater's stored formats round-trip, and damaged input gets an error message, never a crash.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ import { slow } from '../setup/tier.ts';
 
 const texts = fc.string({ unit: 'grapheme' });
 
-/** That reading succeeds, or throws only the error that is meant for users. */
+/** Asserts that `read` throws no error but `meant`, and that it rejects at least one input. */
 function neverCrashes(
   inputs: fc.Arbitrary<string>,
   read: (text: string) => unknown,

@@ -16,7 +16,7 @@ import { answerer } from './core-adapter.ts';
 
 const FRAMES = [{ function: 'check', file: 'src/machine.go', line: 7 }];
 
-/** n1 reports this as it campaigns. */
+/** Runs a scenario in which the adapter reports `violation` when n1 campaigns. */
 function run(violation: object = {}, options: RunOptions = {}, hello: object = {}, header = '') {
   const violations = [{ rule: 'crash', message: 'too early', frames: FRAMES, ...violation }];
   const create = () => {
@@ -102,7 +102,7 @@ test('reporting `violations` under protocol 4 is an error that names the version
   expect(run({}, {}, { protocol: 4 }).failure?.message).toContain('`violations`, which version 4');
 });
 
-/** Its operation breaks a rule for numbers from 3 on. */
+/** An adapter whose operation `keep` reports a violation for arguments of 3 or more. */
 const adapterSource = (hello: object): string => `
 import { serve } from '${pathToFileURL(resolve('adapters/javascript/kit/plain.mjs')).href}';
 import { createAdapter } from '${pathToFileURL(resolve('adapters/javascript/adapter.mjs')).href}';

@@ -1,4 +1,5 @@
-// What a run comes to when its implementation fails. The next run gets another adapter.
+// The result of a run whose adapter panics, hangs or answers wrongly, and the calls that an adapter
+// gets.
 
 import { expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts';

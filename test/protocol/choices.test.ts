@@ -1,4 +1,5 @@
-// What Whitewater decides for the kit of a whole server, and the faster network.
+// The I/O and connection behaviour that Whitewater chooses for a whole server, and networks with
+// several steps per tick.
 
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';

@@ -1,5 +1,5 @@
-// Each duty of an adapter has a conversation that notices when it is broken. The adapters here are
-// correct ones whose calls or answers are changed on the way.
+// Each conformance check catches the mistake that it is for. The faulty adapters are correct ones
+// whose calls or answers are altered.
 
 import { describe, expect, test } from 'vitest';
 import type { AdapterOutput, Call, TickAnswer } from '../../sim/protocol/index.ts';

@@ -9,7 +9,7 @@ import {
 
 export type Answer = (call: Call) => unknown;
 
-/** The names of the conversations that fail. */
+/** The names of the conformance checks that fail. */
 export function failuresOf(create: () => Answer): readonly string[] {
   const results = [...checkConformance(connectionTo(create))];
   return results.flatMap(({ outcome, name }) => (outcome === 'failed' ? [name] : []));

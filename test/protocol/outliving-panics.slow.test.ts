@@ -1,4 +1,5 @@
-// Candidates that panic share a process while a test shrinks. That must change no result, even if a panic does damage.
+// The shrinker reuses an adapter's process after a panic. That must change no result, even if the
+// panic corrupts the process.
 
 import { expect, test } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
@@ -24,7 +25,7 @@ const diesAt =
     return undefined;
   };
 
-/** Passes for a process, whose nodes panic if they campaign after seven ticks. */
+/** An adapter that poses as a child process. Its nodes panic if they campaign after seven ticks. */
 function fragile(damage?: Damage, isProne = (_seed: unknown) => true) {
   const counts = { processes: 0 };
   const open = (): Connection => {

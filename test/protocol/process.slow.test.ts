@@ -1,4 +1,5 @@
-// What an adapter's process can do wrong. Each mistake is a sentence, and nothing waits for ever.
+// An adapter process that exits, hangs or writes invalid output gets a clear error, and never
+// blocks Whitewater.
 
 import { expect, test } from 'vitest';
 import type { AdapterFailure } from '../../sim/protocol/index.ts';

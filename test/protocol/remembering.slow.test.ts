@@ -1,4 +1,4 @@
-// Shrinking and the search for a cause remember what nodes have answered. That must change no result.
+// Shrinking and cause analysis cache the adapter's answers. The cache must change no result.
 
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -14,7 +14,7 @@ import type { Answer } from './mistakes.ts';
 import { sweep } from '../setup/sweep.ts';
 import { long } from '../setup/tier.ts';
 
-/** An adapter that passes for a process, in which each answer has so many characters. */
+/** An in-process adapter that poses as a child process whose answers each have `length` characters. */
 function distant(create: () => Answer, length = 100) {
   const made: Call[] = [];
   const open = (): Connection => {
@@ -137,7 +137,7 @@ test('no intermediate result of the shrinker depends on a cached one-off panic',
   for (const text of texts) expect(run(adapter, text).failure?.message).toBe('n0 panics: no');
 });
 
-/** Its candidates have another term in each process. */
+/** A nondeterministic adapter: a candidate's term is the process id. */
 const FICKLE = `
 import { createInterface } from 'node:readline';
 const term = process.pid;

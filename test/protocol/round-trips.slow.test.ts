@@ -1,4 +1,5 @@
-// Guessing saves round trips, also if an adapter does not describe its messages, and changes no run.
+// Speculative calls save round trips to an adapter, even one that does not describe its messages,
+// and change no run.
 
 import { expect, onTestFinished, test } from 'vitest';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
@@ -24,7 +25,7 @@ function fuzz(open: () => Connection, seeds: readonly string[]) {
   return { hashes: results.map(({ hash }) => hash), perTick: counts.roundTrips / ticks };
 }
 
-/** A session begins without credit for guesses, so its first runs need more round trips. */
+/** A session's budget for speculative calls starts at zero, so its first runs need more round trips. */
 const SEEDS = Array.from({ length: 20 }, (_, at) => `1.${at + 1}`);
 
 function fuzzTemplate(steps: number) {

@@ -1,4 +1,4 @@
-// When a thread and its adapter are kept on one core.
+// When the simulator's thread and its adapter are pinned to one CPU core.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -18,7 +18,10 @@ const { SameCore, linux } = (await import(file)) as {
   SameCore: new (scheduler: object) => { look(): void; release(): void };
 };
 
-/** A machine that is made up. The two talk in so many turns between two looks, and get this share of the time. */
+/**
+ * A fake scheduler. Between two samples, the simulator and the adapter each run `turns` times, and
+ * together get `share` of the time.
+ */
 function machine() {
   const state = {
     turns: 2000,
@@ -40,7 +43,7 @@ function machine() {
     },
     free: () => state.orders.push('free'),
   });
-  /** Returns what was ordered in so many looks. */
+  /** Takes `count` samples, and returns the requests to pin and unpin that they caused. */
   const look = (count: number, change: Partial<typeof state> = {}): string[] => {
     Object.assign(state, change, { orders: [] });
     for (let done = 0; done < count; done++) {

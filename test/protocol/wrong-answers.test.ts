@@ -1,4 +1,5 @@
-// An answer that cannot be true fails the run by its field. It neither passes, nor breaks the simulator.
+// An impossible answer from an adapter fails the run with the field's name, and does not crash the
+// simulator.
 
 import { expect, test } from 'vitest';
 import { answerIn } from '../../apps/system/adapter/lines.ts';

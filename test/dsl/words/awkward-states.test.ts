@@ -1,4 +1,5 @@
-// The five rules of edition 1.1, and the notes that older editions give where they differ.
+// How edition 1.1 evaluates conditions on removed or crashed nodes, joint configurations and
+// compacted logs, and the notes that older editions give where they differ.
 
 import { describe, expect, it } from 'vitest';
 import { parse, run } from '../helpers.ts';

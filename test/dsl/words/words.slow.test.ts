@@ -80,7 +80,7 @@ crash leader
 tick 40
 `;
 
-/** For what the random runs lack. */
+/** Scenarios that reach the states and events that the random runs miss. */
 const SCENARIOS = [
   'elections/forget-leader',
   'learners/promoted-at-the-right-time',
