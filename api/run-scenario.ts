@@ -19,7 +19,7 @@ import {
 } from '../dsl/index.ts';
 import {
   type EditionName,
-  editionMeant,
+  normalizeEditionName,
   editionProblems,
   type MachineDefinition,
   type RuleWaiver,
@@ -94,7 +94,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   mustBeText(text, 'a scenario', "'cluster of 3'");
   const options = withDefaults(given, DEFAULTS, 'the options of a scenario', "{ seed: '7' }");
   const { name, files, invariants, limits } = options;
-  const edition = editionMeant(options.edition);
+  const edition = normalizeEditionName(options.edition);
   mustBeObject(limits, 'limits', '{ ticks: 1000 }');
   const problems = [
     ...limitProblems(limits),

@@ -3,7 +3,7 @@
 import type { Options } from '../core/index.ts';
 import { OPTION_NAMES, strictnessProblems } from '../dsl/index.ts';
 import {
-  editionMeant,
+  normalizeEditionName,
   type EditionName,
   type MachineDefinition,
   setupProblems,
@@ -87,7 +87,7 @@ export function clusterSetup(given: ClusterOptions) {
     nodes,
     learners,
     seed: String(seed),
-    edition: editionMeant(options.edition),
+    edition: normalizeEditionName(options.edition),
     options: raft,
     logs,
     ...(sessions === undefined ? {} : { sessionsMax: sessions }),

@@ -3,13 +3,13 @@
 // generated from `commands`.
 
 export { currentName, OLD_NAMES } from './run/random/old-names.ts';
-export { causes, departureOf } from './run/needs/departures.ts';
-export { reachable } from './syntax/each-statement.ts';
+export { causesFault, excludedFaultOf } from './run/needs/departures.ts';
+export { reachableStatements } from './syntax/each-statement.ts';
 export { explores } from './run/shows.ts';
 export {
-  gapsWithoutLacks,
-  lackForStatement,
-  lacksFor,
+  uncheckedAsUnsupported,
+  whyGeneratedUnsupported,
+  missingFeaturesFor,
   withoutLacks,
 } from './run/needs/requirements.ts';
 export type {
@@ -56,21 +56,25 @@ export {
   type RandomProfile,
   type RandomStream,
 } from './run/random/random-port.ts';
-export { asRecorded } from './run/actions/orders.ts';
+export { markedForRecording } from './run/actions/orders.ts';
 export { type Recording, recordingText, seedText } from './run/recording.ts';
 export { withValues } from './run/with-values.ts';
 export {
-  joinedStrictness,
+  mergeStrictness,
   recordedStrictness,
   stageMistake,
   strictnessLines,
   strictnessProblems,
-  usualFailOn,
+  defaultFailOn,
   waiverMistake,
 } from './run/results/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
 export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/results/result.ts';
-export { isInconclusive, unreachedText, isOnlyOfSuite } from './run/results/suite-lines.ts';
+export {
+  isInconclusive,
+  unreachedText,
+  dependsOnSuiteLeniency,
+} from './run/results/suite-lines.ts';
 export type { FilePort } from './syntax/source.ts';
 export type { TestCase } from './syntax/test-case.ts';
 export { NOWHERE, tokensIn } from './syntax/tokens.ts';

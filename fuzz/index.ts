@@ -2,7 +2,7 @@
 //
 // - `RandomRun` is one such run, and `createRandomPort` generates the statements of `run random`.
 // - `Hunt` searches for a planted bug, and `Shrinker` minimizes a failing test.
-// - `SurveyRun` finds the moments at which a fault can hit a written test, and `Variants` adds one at each.
+// - `FaultSurveyRun` finds the moments at which a fault can hit a written test, and `Variants` adds one at each.
 // - `editedScenarios` and `relatedRuns` derive similar tests from a scenario.
 
 export { type Find, Hunt, isViolationOf, type RunFailure } from './run/hunt.ts';
@@ -11,10 +11,10 @@ export { createRandomPort } from './generate/generator.ts';
 export { FAULT_KINDS, type FaultKind } from './generate/fault-kinds.ts';
 export { pauseScenario } from './generate/pause-scenarios.ts';
 export type { Pace, ProfileOverrides } from './generate/profile.ts';
-export { editedScenarios, type Neighbour, relatedRuns } from './neighbours/neighbours.ts';
+export { editedScenarios, type NeighbourScenario, relatedRuns } from './neighbours/neighbours.ts';
 export { RandomRun } from './run/random-run.ts';
-export { allotWork, CAUSE_WORK } from './shrink/budget.ts';
-export { failedOn } from './shrink/render.ts';
+export { allotShrinkBudgets, CAUSE_SEARCH_BUDGET } from './shrink/budget.ts';
+export { libraryNamedInHeader } from './shrink/render.ts';
 export { BUDGET_RUNS, type Engine as ShrinkEngine, type ShrinkOptions } from './shrink/options.ts';
 export { Shrinker, type ShrinkProgress, type Shrunk } from './shrink/shrinker.ts';
 export { isProfile, type Overrides, type RunSpec, specText } from './run/spec.ts';
@@ -28,7 +28,7 @@ export {
   variantIdOf,
   wordOf,
 } from './run/replay-id.ts';
-export { canDoFault, isDrawnIn, isInModel } from './generate/fault-kinds.ts';
+export { canDoFault, isDrawnInEdition, isInFaultModel } from './generate/fault-kinds.ts';
 export { NOT_REACHED } from './variants/assertions.ts';
-export { type Survey, SurveyRun } from './variants/survey.ts';
+export { type FaultSurvey, FaultSurveyRun } from './variants/survey.ts';
 export { type Variant, Variants } from './variants/variants.ts';

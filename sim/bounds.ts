@@ -7,30 +7,30 @@ const IN_FLIGHT_MAX = 1_000_000;
 /** The budget of events per link and tick. A busy link needs about one. */
 const EVENTS_PER_LINK = 10;
 /** The budget of events for a node that catches up, per log entry and per character of a snapshot. */
-const EVENTS_PER_PIECE = 10;
+const CATCH_UP_EVENTS_PER_ITEM = 10;
 
 /** Ticks between two checks of the logs' growth, while traffic is normal. */
-const LOG_INTERVAL = 16;
+const LOG_CHECK_INTERVAL_TICKS = 16;
 
 /**
  * Which bound was exceeded: the output of one call, the events of one tick, the traffic over many ticks, or
  * the deliveries of one `settle`.
  */
-export type Overrun =
+export type ExceededBound =
   | { readonly of: 'call' | 'tick' | 'traffic' }
   | { readonly of: 'settle'; readonly deliveries: number };
 
 /** Thrown to break out of a call or a tick that is in a livelock. guard.ts turns it into a violation. */
 export class BoundReached extends Error {
-  readonly overrun: Overrun;
+  readonly overrun: ExceededBound;
 
-  constructor(overrun: Overrun) {
+  constructor(overrun: ExceededBound) {
     super('a run has reached a bound');
     this.overrun = overrun;
   }
 }
 
-export function reportOverrun(world: World, overrun: Overrun): void {
+export function reportOverrun(world: World, overrun: ExceededBound): void {
   world.checks.rules.overran(overrun);
   world.out.clear();
 }
@@ -48,21 +48,21 @@ export function checkInFlight({ network }: World): void {
  * Called when one call of a node has produced `count` items, which is unusually many.
  * Errors: throws `BoundReached` if no correct node needs so many.
  */
-export function checkOutput(world: World, count: number): void {
+export function checkOutputLength(world: World, count: number): void {
   // A node may answer every request so far, and send each peer all that it has, piece by piece.
   if (count > world.lastMessageId + catchUpEvents(world)) throw new BoundReached({ of: 'call' });
 }
 
-/** How many events the next tick may have before `extendTick` has to raise the limit. */
+/** How many events the next tick may have before `raiseEventLimit` has to raise the limit. */
 export function eventsAllowed(world: World): number {
-  return Math.min(world.eventsPerTick, usualEvents(world) + world.edition.spareEvents);
+  return Math.min(world.eventsPerTick, eventBudgetPerTick(world) + world.edition.spareEvents);
 }
 
 /**
  * Raises the event limit of the current tick by what lagging nodes may need to catch up.
  * Errors: throws `BoundReached` if the limit cannot rise any further.
  */
-export function extendTick(world: World): void {
+export function raiseEventLimit(world: World): void {
   const most = Math.min(world.eventsPerTick, eventsAllowed(world) + catchUpEvents(world));
   if (most <= world.eventsMax) throw new BoundReached({ of: 'tick' });
   world.eventsMax = most;
@@ -75,11 +75,15 @@ export function extendTick(world: World): void {
 export function checkTraffic(world: World): void {
   const { spareEvents } = world.edition;
   const { count } = world.network.wheel;
-  world.surplusEvents = Math.max(0, world.surplusEvents + world.eventOrdinal - usualEvents(world));
+  world.surplusEvents = Math.max(
+    0,
+    world.surplusEvents + world.eventOrdinal - eventBudgetPerTick(world),
+  );
   const excess = world.surplusEvents - spareEvents;
   if (count > IN_FLIGHT_MAX || (excess > 0 && excess > catchUpEvents(world)))
     reportOverrun(world, { of: 'traffic' });
-  else if (world.surplusEvents > 0 || world.now % LOG_INTERVAL === 0) world.checks.rules.logsDue();
+  else if (world.surplusEvents > 0 || world.now % LOG_CHECK_INTERVAL_TICKS === 0)
+    world.checks.rules.logsDue();
 }
 
 /**
@@ -93,10 +97,10 @@ export function catchUpDeliveries({ nodes }: World): number {
   const batches = nodes.map(({ core, options }) =>
     Math.floor((core?.log.lastIndex ?? 0) / options.batchEntriesMax),
   );
-  return nodes.length * (4 * Math.max(...chunks) + EVENTS_PER_PIECE * Math.max(...batches));
+  return nodes.length * (4 * Math.max(...chunks) + CATCH_UP_EVENTS_PER_ITEM * Math.max(...batches));
 }
 
-function usualEvents({ nodes, clients, raft }: World): number {
+function eventBudgetPerTick({ nodes, clients, raft }: World): number {
   return (
     EVENTS_PER_LINK * nodes.length * (nodes.length + clients.size) * (raft.about.stepsPerTick ?? 1)
   );
@@ -106,5 +110,5 @@ function catchUpEvents({ nodes }: World): number {
   const pieces = nodes.map(
     ({ core }) => (core?.log.lastIndex ?? 0) + (core?.snapshot?.data.length ?? 0),
   );
-  return EVENTS_PER_PIECE * nodes.length * (1 + Math.max(...pieces));
+  return CATCH_UP_EVENTS_PER_ITEM * nodes.length * (1 + Math.max(...pieces));
 }

@@ -12,7 +12,7 @@ import { noteTruncation } from './server/node-events.ts';
 import {
   afterCall,
   applyCommitted,
-  carryOut,
+  carryOutOutput,
   firstChange,
   hashState,
   positionOf,
@@ -24,7 +24,7 @@ import { afterTimer, nextElectionTimeout } from './server/timers.ts';
 import type { World } from './world.ts';
 
 /** The events that this file raises. Any other listener to one of them turns the fast path off. */
-const EVENTS: readonly (keyof Events)[] = [
+const FAST_PATH_EVENTS: readonly (keyof Events)[] = [
   'timerDue',
   'delivered',
   'heardLeader',
@@ -39,25 +39,26 @@ const EVENTS: readonly (keyof Events)[] = [
 /** Whether the functions of this file may run in a world. */
 export function allowsFastPath({ raft, on, checks }: World): boolean {
   return (
-    raft === CORE && EVENTS.every((event) => on[event].every((listener) => listener === checks))
+    raft === CORE &&
+    FAST_PATH_EVENTS.every((event) => on[event].every((listener) => listener === checks))
   );
 }
 
 /** Gives a node one tick of its own clock. No tick is skipped, because the node's timer is under test too. */
-export function takeTick(world: World, server: Server, core: Node): void {
+export function fastTick(world: World, server: Server, core: Node): void {
   const { before, checks, out } = world;
   checks.timerDue(server);
   before.capture(core, -1);
   CORE.tick(core, nextElectionTimeout(server, core), out);
   if (!before.hasSameRole(core)) afterTimer(world, server, core);
-  else if (!out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, -1);
+  else if (!out.isEmpty || !before.hasSameLog(core)) fastAfterCall(world, server, core, -1);
 }
 
 /**
  * Steps a node with an AppendEntries request or response. Both cases share one function on purpose: V8 would
  * inline two small functions into their caller, instead of inlining the many that they call.
  */
-export function takeAppend(
+export function fastDeliverAppend(
   world: World,
   server: Server,
   core: Node,
@@ -82,7 +83,8 @@ export function takeAppend(
   if (message.kind === 'append-request') checks.heardLeader(server, core, term);
   else checks.answered(server, core, peer, term, message);
   if (!before.hasSameRole(core)) afterCall(world, server, core, peer);
-  else if (peer < 0 || !out.isEmpty || !before.hasSameLog(core)) finish(world, server, core, peer);
+  else if (peer < 0 || !out.isEmpty || !before.hasSameLog(core))
+    fastAfterCall(world, server, core, peer);
   else checks.progressed(server, core, before, peer);
 }
 
@@ -90,12 +92,12 @@ export function takeAppend(
 export function endCall(world: World, server: Server, core: Node): void {
   const isOrdinary =
     world.isFast && world.eventOrdinal <= world.eventsMax && world.before.hasSameRole(core);
-  if (isOrdinary) finish(world, server, core, -1);
+  if (isOrdinary) fastAfterCall(world, server, core, -1);
   else afterCall(world, server, core, -1);
 }
 
 /** The fast version of `afterCall`, for a call that changed at most the log and the commitIndex. */
-function finish(world: World, server: Server, core: Node, peer: NodeId): void {
+function fastAfterCall(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, checks, out } = world;
   if (out.install !== null) return afterCall(world, server, core, peer);
 
@@ -113,7 +115,8 @@ function finish(world: World, server: Server, core: Node, peer: NodeId): void {
   const writes = out.write.needed;
   if (!writes && out.messages.count === 0 && out.isEmpty) return;
   const waits = writes ? !syncsAtOnce(world, server) : server.disk.pending.length > 0;
-  if (waits || out.reads.count > 0 || out.events.count > 0) return carryOut(world, server, core);
+  if (waits || out.reads.count > 0 || out.events.count > 0)
+    return carryOutOutput(world, server, core);
   if (writes) {
     server.disk.syncNow(core, out.write);
     checks.synced(server, core);

@@ -3,11 +3,11 @@
 
 import { AssertionFailure, continueAfterFailures } from '../core/index.ts';
 import { BoundReached, reportOverrun } from './bounds.ts';
-import { CannotContinue, type Lack, lackIn } from './common/findings/gaps.ts';
+import { CannotContinue, type Lack, skipReasonOfError } from './common/findings/gaps.ts';
 import { ImplementationFailure, Unsupported } from './common/declared/implementation.ts';
 import type { World } from './world.ts';
 
-const UNREPORTED: Lack = {
+const UNFINISHED_CALL: Lack = {
   code: 'unfinished-call',
   reason: 'a call of a node did not finish; enable the property `assertion` to see why',
 };
@@ -21,7 +21,7 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
   try {
     return world.isLenient ? runLeniently(world, run) : run(world);
   } catch (error) {
-    endHalfway(world, error);
+    reportInterruption(world, error);
     return undefined;
   }
 }
@@ -30,14 +30,14 @@ export function guarded<Result>(world: World, run: (world: World) => Result): Re
  * Reports the exception that interrupted a world as a violation.
  * Errors: throws if the exception is of a kind that is no violation.
  */
-function endHalfway(world: World, error: unknown): void {
+function reportInterruption(world: World, error: unknown): void {
   if (error instanceof BoundReached) reportOverrun(world, error.overrun);
   else {
     // All nodes share one output buffer, so the next call would inherit what the interrupted call left there.
     world.out.clear();
-    if (error instanceof ImplementationFailure) noteCircumstances(world, error);
+    if (error instanceof ImplementationFailure) addFailureContext(world, error);
     if (error instanceof Unsupported)
-      breakOff(world, Object.assign(new CannotContinue(lackIn(error)), error));
+      abortRun(world, Object.assign(new CannotContinue(skipReasonOfError(error)), error));
     if (!(error instanceof AssertionFailure)) throw error;
     world.checks.rules.crashed({
       said: error.sentence,
@@ -47,33 +47,33 @@ function endHalfway(world: World, error: unknown): void {
     });
   }
   if (!world.halted && world.setup.needsWholeCalls === true)
-    breakOff(world, new CannotContinue(UNREPORTED));
+    abortRun(world, new CannotContinue(UNFINISHED_CALL));
 }
 
 /**
  * Attaches the earlier known bugs and the facts of the crash to a failure. Existing values stay: the
  * exception may come from a nested copy of the world, which has already described it.
  */
-function noteCircumstances(world: World, failure: ImplementationFailure): void {
+function addFailureContext(world: World, failure: ImplementationFailure): void {
   const crash = { said: failure.ownWords, message: failure.message, expected: '', observed: '' };
   failure.after ??= world.tolerated;
   failure.details ??= world.checks.rules.firstFailure('crashed', crash).details;
 }
 
-function breakOff(world: World, error: CannotContinue): never {
+function abortRun(world: World, error: CannotContinue): never {
   world.breakOff = error;
   throw error;
 }
 
 function runLeniently<Result>(world: World, run: (world: World) => Result): Result {
   return continueAfterFailures(
-    (sentence, observed) => passOver(world, sentence, observed),
+    (sentence, observed) => noteFailedAssertion(world, sentence, observed),
     () => run(world),
   );
 }
 
 /** Notes a failed assertion that a lenient world does not stop for. */
-export function passOver(world: World, sentence: string, observed: unknown): void {
+export function noteFailedAssertion(world: World, sentence: string, observed: unknown): void {
   const text = `${sentence} (got ${String(observed)})`;
   if (world.passedOver.length < 100) world.passedOver.push(text);
   world.remark('note', `passed over: ${text}`);

@@ -12,11 +12,11 @@ export {
   guardsSafety,
   levelOf,
   needsOf,
-  reportsOf,
+  reportsNeededBy,
   type RuleCode,
   RULES,
   waiverProblem,
-  whyOff,
+  reasonRuleIsOff,
 } from './checks/catalogue.ts';
 export {
   canReport,
@@ -24,21 +24,21 @@ export {
   EXCLUDABLE_FAULTS,
   type ExcludableFault,
   type FaultModel,
-  isOutside,
+  isOutsideFaultModel,
   isReported,
-  nextSteps,
+  addableReports,
   readsThroughLog,
-  type Report,
-  reportFor,
-  REPORTS,
-  reportsLess,
+  type AdapterReport,
+  reportRequiredFor,
+  ADAPTER_REPORTS,
+  omitsSomeReport,
   UNREPORTED_TERM,
   withReport,
 } from './common/declared/model.ts';
 export {
   EVIDENCE_KINDS,
   type EvidenceKind,
-  fails,
+  isFailingEvidence,
   type RuleWaiver,
   type RuleWarning,
   type Strictness,
@@ -59,8 +59,8 @@ export { WAIVERS } from './checks/waivers.ts';
 export { copyOfStates, isInCoreSearch, type RuleStates } from './checks/rule-book.ts';
 export { SafetyChecker } from './checks/facts/checker.ts';
 export {
-  AMBIGUOUS,
-  detailedName,
+  AMBIGUOUS_CAUSE_DETAIL,
+  findingNameWithDetails,
   type Finding,
   findingName,
   findingOf,
@@ -102,7 +102,7 @@ export {
 } from './common/text/describe-requests.ts';
 export {
   entriesText,
-  isForeign,
+  isLibraryPacket,
   isHeartbeat,
   isOpaque,
   kindText,
@@ -125,10 +125,10 @@ export {
 } from './explain/explain.ts';
 export type { Topic } from './explain/facts.ts';
 export * from './explain/index.ts';
-export { fateOf, FATES, type MessageFate } from './trace/fates.ts';
+export { fateTextsOf, MESSAGE_FATE_TEXTS, type MessageFate } from './trace/fates.ts';
 export { faultVerb, findEvent } from './trace/find-event.ts';
-export { harmless, LINES_LEFT_OUT } from './trace/library-text.ts';
-export { sentenceOf, subjectOf } from './trace/sentence.ts';
+export { sanitizedLine, LINES_LEFT_OUT } from './trace/library-text.ts';
+export { sentenceOf, grammaticalSubjectOf } from './trace/sentence.ts';
 export { Disk, type PendingWrite } from './server/disk.ts';
 export {
   clientEndpoint,
@@ -140,7 +140,7 @@ export {
   endpointNames,
   isClient,
   isProbe,
-  LATER,
+  FUTURE_NODES,
   probeRequestOf,
   NODES_MAX,
   positionName,
@@ -158,28 +158,28 @@ export {
 } from './trace/event-line.ts';
 export { type Divergence, divergenceOf, type Ending, type Step, stepsTo } from './trace/chain.ts';
 export * as faults from './faults/index.ts';
-export { countExcuse } from './liveness/excused.ts';
+export { recordStallExemption } from './liveness/excused.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export {
   CannotContinue,
-  checkGap,
-  EXCUSES,
+  notCheckedGap,
+  EXEMPTION_REASONS,
   type Gap,
   gapsOf,
-  wordedFor,
+  withServerWording,
   type Lack,
-  lackIn,
-  lackOf,
-  modelGap,
-  OMISSIONS,
+  skipReasonOfError,
+  firstUnmetRequirement,
+  faultModelGap,
+  NOT_CHECKED_REASONS,
   type Requirement,
   requireReport,
   skipGap,
-  uncheckedOn,
+  uncheckableProperties,
 } from './common/findings/gaps.ts';
-export { allCases, casesOn } from './coverage/cases/catalogue.ts';
+export { allCases, reachableCasesOn } from './coverage/cases/catalogue.ts';
 export { matchesCase, type ProtocolCase } from './coverage/cases/table.ts';
-export { situationsOn } from './coverage/needs.ts';
+export { reachableCoveragePoints } from './coverage/needs.ts';
 export { grouped } from './common/text/grouped.ts';
 export { followsInvalidRequest } from './common/findings/invalid-requests.ts';
 export { hasMajority, isMember, mayVote } from './common/majority.ts';
@@ -189,7 +189,11 @@ export { type Events, type Listener, type WorldView } from './listener.ts';
 export { SimulatedMessageBus } from './message-bus.ts';
 export type { LatencyShape, Range } from './common/latency.ts';
 export { recover, recoverEach } from './clients/recovery.ts';
-export { CarefulOperator, type Incident, type Order } from './clients/careful-operator.ts';
+export {
+  CarefulOperator,
+  type OrderIncident,
+  type OperatorOrder,
+} from './clients/careful-operator.ts';
 export * as operators from './clients/operators.ts';
 export {
   defineStateMachine,
@@ -198,7 +202,7 @@ export {
   type OwnStateMachine,
 } from './server/custom-state-machine.ts';
 export type { Chance } from './network/chances.ts';
-export { directionsOf, heirsOf, type Link, linkKey } from './network/link.ts';
+export { directionsOf, linksInheritingFaults, type Link, linkKey } from './network/link.ts';
 export type { LossReason, Network, Rule, Sending } from './network/network.ts';
 export { filterText, matches, type PacketFilter } from './network/packet-filter.ts';
 export { LOAD_KEY } from './clients/load.ts';
@@ -227,7 +231,7 @@ export {
   CORE,
   type Raft,
   type RaftFactory,
-  type Survival,
+  type PanicSurvival,
   UNPLACED,
 } from './common/raft.ts';
 export {
@@ -235,15 +239,15 @@ export {
   type Capability,
   type Implementation,
   ImplementationFailure,
-  lacking,
+  firstMissingCapability,
   nameOf,
-  unfollowed,
+  unsupportedOptionChange,
   Unsupported,
 } from './common/declared/implementation.ts';
 export { pathColumns, type PathLine, pathLines, pathSummary } from './trace/path-lines.ts';
 export { type PathStep, RequestPath } from './trace/request-path.ts';
 export { callNode } from './call.ts';
-export { firstChange, isOfNote, positionOf } from './server/output-handler.ts';
+export { firstChange, mayAffectRules, positionOf } from './server/output-handler.ts';
 export { STOPPED_AT_REMOVAL } from './server/server-lifecycle.ts';
 export type { Condition, Server } from './server/server.ts';
 export {
@@ -258,27 +262,40 @@ export { roleText, type StateRow, stateRows } from './explain/state-rows.ts';
 export type { TraceEvent, TraceKind } from './trace/trace.ts';
 export type { LogEnd, TraceChange } from './trace/trace-change.ts';
 export { type Settings, setupProblems, type WorldSetup } from './setup.ts';
-export { functionOf, GOROUTINES, type Place } from './common/declared/places.ts';
+export {
+  functionOfPausePoint,
+  GOROUTINE_PAUSE_MODES,
+  type PausePoint,
+} from './common/declared/places.ts';
 export { IS_PLANTED } from './common/planted.ts';
-export { insideOf, type NodeView } from './common/node-view.ts';
+export { internalStateOf, type NodeView } from './common/node-view.ts';
 export type { Library, LogWrite, Notice, Stored } from './common/library.ts';
 export { STORAGE_ACCESSES, type StorageAccess } from './common/library.ts';
 export type { OtherMessage } from './common/packet.ts';
-export { byHost, namedByHost, originOfRefusal, type StandIns } from './common/stand-ins.ts';
+export {
+  markRejectedByHost,
+  markErrorInferredByHost,
+  originOfRefusal,
+  type StandIns,
+} from './common/stand-ins.ts';
 export { withWrittenMembers } from './common/written-members.ts';
-export { isInFormerName, wouldElectItself } from './server/host-duties.ts';
-export { ADAPTER_RULE, adapterRuleCode } from './checks/adapter-rules.ts';
+export { isVoteRequestOfOldIdentity, wouldElectItself } from './server/host-duties.ts';
+export { ADAPTER_RULE_PATTERN, adapterRuleCode } from './checks/adapter-rules.ts';
 export {
   NO_OPERATIONS,
   type OwnOperation,
-  ownOperation,
+  findLibraryOperation,
 } from './common/declared/own-operations.ts';
 export { openOperationNotes } from './server/own-operations.ts';
-export { ADDABLE, asOfEdition } from './common/declared/additions.ts';
-export { lackOfSetting, SETTING_MAX, valueOfSetting } from './common/declared/own-settings.ts';
-export { canLeave, partsOf, type WriteParts } from './server/partial-writes.ts';
+export { ADDABLE_CAPABILITIES, asOfEdition } from './common/declared/additions.ts';
+export {
+  whySettingUnsupported,
+  SETTING_MAX,
+  valueOfSetting,
+} from './common/declared/own-settings.ts';
+export { canCrashLeaveParts, pendingWriteParts, type WriteParts } from './server/partial-writes.ts';
 export { HELLO_DEFAULTS } from './common/declared/contract.ts';
-export { type Design, designIn, isFounder, designOf } from './common/declared/design.ts';
+export { type Design, designFromContract, isFounder, designOf } from './common/declared/design.ts';
 export { type BeforeEvent, ONLY_OURS, World } from './world.ts';
 export {
   DEFAULT_EDITION,
@@ -287,24 +304,24 @@ export {
   type Edition,
   type EditionName,
   editionOfVersion,
-  editionMeant,
+  normalizeEditionName,
   editionProblems,
   isEdition,
-  isNewer,
+  isNewerVersion,
   NEWEST_EDITION,
 } from './common/edition.ts';
 export {
   atStage,
   electionsSuggestion,
-  isBeyond,
+  isTopicBeyondStage,
   isEarlierStage,
-  isOfStub,
+  isNotImplementedMessage,
   isStage,
-  isStageLack,
-  laterStageLack,
-  leavesOut,
+  isSkippedForStage,
+  laterStageSkipReason,
+  excludesFault,
   type Stage,
-  stageLack,
+  stageSkipReason,
   STAGES,
   type StageSuggestion,
   type StageTopic,
@@ -312,16 +329,20 @@ export {
   topicOfCapability,
   withStageName,
 } from './common/declared/stage.ts';
-export { isUpToAdapter } from './common/declared/server-steps.ts';
+export { canAdapterFixSkip } from './common/declared/server-steps.ts';
 export { serverGaps } from './common/findings/server-gaps.ts';
 export { lastRefusalIn } from './server/last-refusal.ts';
-export { withDeclaration } from './common/declared/declarations.ts';
+export { withDeclarationHint } from './common/declared/declarations.ts';
 export { topicOfRule } from './checks/stages.ts';
 export { entryText } from './common/text/describe-entry.ts';
-export { rpcTicksOf } from './checks/design.ts';
+export { rpcTimeoutTicks } from './checks/design.ts';
 export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export * from './same-bug/index.ts';
-export { takeTolerated } from './tolerance.ts';
-export { type NextStep, nextStepOf, uncheckedProperties } from './checks/unreported.ts';
+export { mergeNonFatalFindings } from './tolerance.ts';
+export {
+  type SuggestedReport,
+  suggestNextReport,
+  uncheckedProperties,
+} from './checks/unreported.ts';

@@ -31,7 +31,7 @@ import type { ApplyResult } from './server/state-machine.ts';
 /** A response to AppendEntries or InstallSnapshot. */
 export type PeerResponse = Extract<Packet, { kind: 'append-response' | 'snapshot-response' }>;
 /** A client's request, or a read that another node forwards for a client. */
-export type Request = Extract<Packet, { kind: 'client-request' | 'read-request' }>;
+export type ClientOrReadRequest = Extract<Packet, { kind: 'client-request' | 'read-request' }>;
 
 /** The events of a world. */
 export interface Events {
@@ -97,7 +97,7 @@ export interface Events {
   /** A node has handled a response of the peer `by` to AppendEntries or InstallSnapshot. */
   answered(server: Server, core: Node, by: NodeId, term: Term, response: PeerResponse): void;
   /** A node is about to take a client's request, or a read that another node forwards. */
-  requested(server: Server, core: Node, request: Request): void;
+  requested(server: Server, core: Node, request: ClientOrReadRequest): void;
   /** A node is about to take the response to a read that it forwarded. */
   readReturned(server: Server, by: NodeId, request: RequestId): void;
   /** A client asks a node for a lease read. */
@@ -192,15 +192,17 @@ export interface WorldView {
  * For each event, the listeners that have a method for it. Hot paths loop over them by index, which is
  * faster.
  */
-export type Audience = { readonly [Event in keyof Events]: readonly Pick<Events, Event>[] };
+export type ListenersByEvent = { readonly [Event in keyof Events]: readonly Pick<Events, Event>[] };
 
 /** Groups listeners by the events that they handle, and keeps their order. */
-export function audienceOf(listeners: readonly (Partial<Events> | null)[]): Audience {
-  const audience = emptyAudience();
+export function groupListenersByEvent(
+  listeners: readonly (Partial<Events> | null)[],
+): ListenersByEvent {
+  const audience = emptyListenerLists();
   for (const listener of listeners) {
     if (listener !== null) for (const event of eventsOf(listener)) audience[event].push(listener);
   }
-  return audience as Audience;
+  return audience as ListenersByEvent;
 }
 
 const eventsByClass = new Map<unknown, readonly (keyof Events)[]>();
@@ -209,7 +211,7 @@ const eventsByClass = new Map<unknown, readonly (keyof Events)[]>();
 function eventsOf(listener: Partial<Events>): readonly (keyof Events)[] {
   const known = eventsByClass.get(listener.constructor);
   if (known !== undefined) return known;
-  const all = Object.keys(emptyAudience()) as (keyof Events)[];
+  const all = Object.keys(emptyListenerLists()) as (keyof Events)[];
   const events = all.filter((event) => listener[event] !== undefined);
   const areInherited =
     listener.constructor !== Object && !all.some((event) => Object.hasOwn(listener, event));
@@ -217,7 +219,7 @@ function eventsOf(listener: Partial<Events>): readonly (keyof Events)[] {
   return events;
 }
 
-function emptyAudience(): Record<keyof Events, Partial<Events>[]> {
+function emptyListenerLists(): Record<keyof Events, Partial<Events>[]> {
   // V8 reads the fields of a literal faster than those of an object that is built from a list of names.
   return {
     nodeAdded: [],

@@ -20,7 +20,7 @@ import { ticksDue } from './server/timers.ts';
 import type { World } from './world.ts';
 
 /** The upcoming events, from which the next calls are predicted. */
-interface Prospect {
+interface UpcomingEvents {
   /** Packets that are about to be delivered one after the other. */
   readonly due: readonly Packet[];
   /** Servers whose clocks tick after the packets are delivered. */
@@ -30,24 +30,27 @@ interface Prospect {
 }
 
 /** With more due packets than this, there is only one look-ahead. Repeating it would take quadratic time. */
-const PACKETS_MAX = 200;
+const REPEATED_LOOK_AHEAD_PACKETS_MAX = 200;
 /** The most entries that are searched for a membership change. */
-const ENTRIES_MAX = 16;
+const SCANNED_ENTRIES_MAX = 16;
 
 /**
  * Lets the adapter execute the deliveries that are due in `tick` ahead of time, and the clock ticks too if
  * they come next. Returns how many packets to deliver before the next look-ahead.
  */
-export function lookAtDue(world: World, tick: number, precedesClocks: boolean): number {
+export function lookAheadAtDuePackets(world: World, tick: number, precedesClocks: boolean): number {
   const { network, shuffle, nodes } = world;
   const count = network.wheel.countDue(tick);
   if (count === 0) return 0;
   // Without latency, what nodes send now still arrives in this tick.
   const isAllKnown = network.latencyMin > 0;
-  if (shuffle !== null && (!isAllKnown || count > PACKETS_MAX || network.order !== null))
+  if (
+    shuffle !== null &&
+    (!isAllKnown || count > REPEATED_LOOK_AHEAD_PACKETS_MAX || network.order !== null)
+  )
     return count;
   const listed = network.wheel.dueIn(tick);
-  const due = shuffle === null ? listed : inDrawnOrder(world, listed, shuffle.deliveries);
+  const due = shuffle === null ? listed : predictShuffledOrder(world, listed, shuffle.deliveries);
   const ticking = precedesClocks && isAllKnown && due.length === count ? nodes : [];
   return lookAhead(world, { due, ticking, writesUntil: tick });
 }
@@ -56,7 +59,7 @@ export function lookAtDue(world: World, tick: number, precedesClocks: boolean): 
  * Lets the adapter execute the predictable calls ahead of time. Returns how many packets to deliver before
  * the next look-ahead.
  */
-export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect): number {
+export function lookAhead(world: World, { due, ticking, writesUntil }: UpcomingEvents): number {
   const steps: Ahead[] = [];
   /** Nodes that may get an unpredictable call, so that none of their later calls is guessed. */
   const unpredictable: NodeId[] = [];
@@ -71,18 +74,18 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
     const { to } = packet;
     if (isClient(to) || packet.kind === 'client-response') continue;
     const server = world.nodes[to];
-    if (!isRunning(server) || !arrives(world, server, packet)) continue;
+    if (!isRunning(server) || !willReachNode(world, server, packet)) continue;
     if (unpredictable.includes(to) || unlisted.includes(to))
       untilLookAhead = Math.min(untilLookAhead, offset);
     if (unpredictable.includes(to)) continue;
     if (packet.kind === 'other') unlisted.push(to);
-    if (isCertain(world, packet)) {
+    if (isCallPredictable(world, packet)) {
       const isDurable = isDurableBy(world, server, writesUntil);
       const isLate = isDurable && writesUntil > world.now && !syncsAtOnce(world, server);
       const isInDoubt = isLate || world.network.order?.isBehind(packet) === true;
       const isLast = mayLeadToSnapshot(world, server.core, packet, steps.length);
       steps.push({ node: server.core, packet, isDurable, isInDoubt, isLast });
-      if (mayInterrupt(world, server)) unpredictable.push(to);
+      if (mayHostCallInBetween(world, server)) unpredictable.push(to);
     } else unpredictable.push(to);
   }
   const clocks: Node[] = [];
@@ -91,19 +94,19 @@ export function lookAhead(world: World, { due, ticking, writesUntil }: Prospect)
     const ticks = ticksDue(world, server);
     if (ticks === 0 || !isRunning(server) || unpredictable.includes(server.id)) continue;
     clocks.push(server.core);
-    if (ticks === 1 && endsWriteNext(world, server)) writing.push(server.core);
+    if (ticks === 1 && confirmsWriteNext(world, server)) writing.push(server.core);
   }
   if (steps.length + clocks.length > 0)
-    world.raft.workAhead?.(steps, clocks, writing, isCalm(world, due));
+    world.raft.workAhead?.(steps, clocks, writing, isSafeToPredict(world, due));
   const looksAgain =
     untilLookAhead < due.length &&
-    due.length <= PACKETS_MAX &&
+    due.length <= REPEATED_LOOK_AHEAD_PACKETS_MAX &&
     !due.slice(untilLookAhead).some(isRead);
   return looksAgain ? untilLookAhead : due.length;
 }
 
 /** Lets the adapter run up to `count` ticks of a node in one batch, unless another call may come between them. */
-export function lookAtClock(world: World, server: Server, count: number): void {
+export function lookAheadAtTicks(world: World, server: Server, count: number): void {
   const { core, disk, lostBodies } = server;
   const isUndisturbed = disk.pending.length === 0 && lostBodies.length === 0;
   if (core !== null && isUndisturbed && world.beforeEvent === null)
@@ -114,7 +117,7 @@ export function lookAtClock(world: World, server: Server, count: number): void {
  * Whether predictions are safe: no hook of a test can act between two events, and no drop or hold rule can
  * expire.
  */
-function isCalm(world: World, due: readonly Packet[]): boolean {
+function isSafeToPredict(world: World, due: readonly Packet[]): boolean {
   const { beforeEvent, afterEvent, isOnlyWatched, network } = world;
   if (beforeEvent !== null || (afterEvent !== null && !isOnlyWatched)) return false;
   return !network.rules.some(
@@ -126,7 +129,7 @@ function isCalm(world: World, due: readonly Packet[]): boolean {
  * Predicts the order in which shuffled packets will be delivered. The list ends before a read, or where a
  * completed write may count as an event and so change the later draws.
  */
-function inDrawnOrder(world: World, due: readonly Packet[], salt: Salt): readonly Packet[] {
+function predictShuffledOrder(world: World, due: readonly Packet[], salt: Salt): readonly Packet[] {
   const { now, eventOrdinal } = world;
   const order = due.slice();
   for (let offset = 0; offset < order.length; offset++) {
@@ -145,8 +148,8 @@ function inDrawnOrder(world: World, due: readonly Packet[], salt: Salt): readonl
 }
 
 /** Whether a packet will reach the Raft node, given the current faults. */
-function arrives({ network }: World, { isLive }: Server, packet: Packet): boolean {
-  if (!isLive || (network.hasObstacles && isInTheWay(network, packet))) return false;
+function willReachNode({ network }: World, { isLive }: Server, packet: Packet): boolean {
+  if (!isLive || (network.hasObstacles && isBlockedByNetwork(network, packet))) return false;
   // The host answers a stale read without calling the node.
   return !(
     packet.kind === 'client-request' &&
@@ -155,7 +158,7 @@ function arrives({ network }: World, { isLive }: Server, packet: Packet): boolea
   );
 }
 
-function isInTheWay(network: World['network'], packet: Packet): boolean {
+function isBlockedByNetwork(network: World['network'], packet: Packet): boolean {
   const { from, to } = packet;
   if (network.isCut(from, to) || network.clogs.untilOf(linkKey(from, to)) !== undefined)
     return true;
@@ -163,7 +166,7 @@ function isInTheWay(network: World['network'], packet: Packet): boolean {
 }
 
 /** Whether the call that a packet will cause can be predicted. */
-function isCertain({ nodes, generation, onArrival }: World, packet: AheadPacket): boolean {
+function isCallPredictable({ nodes, generation, onArrival }: World, packet: AheadPacket): boolean {
   if (packet.kind === 'client-request') {
     return packet.ask.kind === 'command' || isRead(packet);
   }
@@ -185,7 +188,7 @@ function isRead(packet: Packet): boolean {
  * Whether the host may call its node between two packets, to confirm a write, take a snapshot or inject an
  * error.
  */
-function mayInterrupt(world: World, server: RunningServer): boolean {
+function mayHostCallInBetween(world: World, server: RunningServer): boolean {
   const { core, disk } = server;
   if (disk.failingSince >= 0) return true;
   return hasDueWrite(world, server) || isSnapshotDue(world, core, core.log.lastIndex);
@@ -205,7 +208,7 @@ function mayLeadToSnapshot(world: World, core: Node, packet: AheadPacket, others
   if (isSnapshotDue(world, core, reach)) return true;
   if (snapshot === null || world.raft.about.membersCountOn !== 'apply') return false;
   // A host takes a snapshot when a member is added, and any entry that is not inspected here may add one.
-  if (reach > lastApplied + ENTRIES_MAX || (isAppend && reach > log.lastIndex)) return true;
+  if (reach > lastApplied + SCANNED_ENTRIES_MAX || (isAppend && reach > log.lastIndex)) return true;
   for (let index = lastApplied + 1; index <= reach; index++)
     if (log.entryAt(index)?.kind === 'configuration') return true;
   return false;
@@ -216,7 +219,7 @@ function hasDueWrite({ now }: World, { disk: { pending, fullSince } }: Server): 
 }
 
 /** Whether the first call after a node's tick will be the confirmation of a durable write. */
-function endsWriteNext(world: World, server: Server): boolean {
+function confirmsWriteNext(world: World, server: Server): boolean {
   const { crashesBeforeSync, disk } = server;
   const mayFail = crashesBeforeSync || disk.failsNextSync || disk.failingSince >= 0;
   return hasDueWrite(world, server) && !mayFail && server.lostBodies.length === 0;

@@ -14,7 +14,7 @@ import type {
 } from '../core/index.ts';
 import type { World } from './world.ts';
 
-interface Waiting {
+interface PendingBusRequest {
   readonly from: NodeId;
   readonly to: NodeId;
   /** The caller's incarnation. After a restart, the node gets no response to its earlier requests. */
@@ -35,7 +35,7 @@ interface Waiting {
 export class SimulatedMessageBus implements MessageBus {
   private readonly world: World;
   private readonly timeoutTicks: number;
-  private readonly waiting = new Map<MessageId, Waiting>();
+  private readonly waiting = new Map<MessageId, PendingBusRequest>();
 
   /** `timeoutTicks`: ticks after which an unanswered request ends as `timed-out`. */
   constructor(world: World, timeoutTicks: number) {

@@ -27,11 +27,15 @@ export function send(world: World, packet: Packet): void {
 /** Gives a packet to the network. The caller passes `from` and `to`, because reading them again is slow. */
 export function dispatch(world: World, packet: Packet, from: Endpoint, to: Endpoint): void {
   const sending = world.network.send(packet, linkKey(from, to), world.cause, world.now);
-  if (sending !== 'once') divert(world, packet, sending);
+  if (sending !== 'once') reportLossOrDuplicate(world, packet, sending);
   checkInFlight(world);
 }
 
-function divert(world: World, packet: Packet, sending: Exclude<Sending, 'once'>): void {
+function reportLossOrDuplicate(
+  world: World,
+  packet: Packet,
+  sending: Exclude<Sending, 'once'>,
+): void {
   if (sending !== 'twice' && sending !== 'replayed') reportLoss(world, packet);
   for (const listener of world.on.diverted) listener.diverted(packet, sending);
 }

@@ -16,10 +16,10 @@ import type { World } from './world.ts';
  * - `busy`: the limit on deliveries was reached while clients were still sending requests.
  * - `endless`: the limit was reached by the nodes' own traffic.
  */
-export type Settling = 'settled' | 'polling' | 'busy' | 'endless';
+export type SettleOutcome = 'settled' | 'polling' | 'busy' | 'endless';
 
 /** After this many rounds of deliveries without progress, the nodes count as polling. */
-const POLLS_MAX = 50;
+const POLLING_ROUNDS_MAX = 50;
 /**
  * The most packets in one round. Duplicated polls multiply, so each round would otherwise be longer than the
  * last.
@@ -32,12 +32,12 @@ const DELIVERIES_PER_REQUEST = 1_000;
  * Delivers packets until none is in flight, or `most` is exceeded. `only` limits the receivers. See
  * `World.settle`.
  */
-export function settle(world: World, only: readonly NodeId[] | null, most: number): Settling {
+export function settle(world: World, only: readonly NodeId[] | null, most: number): SettleOutcome {
   const accepts = only === null ? undefined : ({ to }: Packet): boolean => only.includes(to);
   const { wheel } = world.network;
   for (let id = 0; id < world.nodes.length; id++) completeWrites(world, world.nodes[id]);
   // The built-in Raft never polls.
-  const polls = world.raft.library === undefined ? null : new Polls(world);
+  const polls = world.raft.library === undefined ? null : new PollingDetector(world);
   const looksAhead = world.raft.workAhead !== null;
   let lastRequest = -DELIVERIES_PER_REQUEST;
   /** Packets to deliver before the next look-ahead. */
@@ -71,7 +71,7 @@ function completeWrites(world: World, server: Server): void {
  * Detects nodes that poll each other for ever. It counts consecutive rounds of deliveries with no vote, no
  * commit, and no Raft message from a leader.
  */
-class Polls {
+class PollingDetector {
   private readonly world: World;
   private rounds = 0;
   /** The latest rounds in a row in which no leader sent or received anything. */
@@ -96,11 +96,13 @@ class Polls {
    * it may be sending a long snapshot.
    */
   get isCertain(): boolean {
-    return this.roundsWithoutLeader >= POLLS_MAX && this.roundsWithoutPoll < POLLS_MAX;
+    return (
+      this.roundsWithoutLeader >= POLLING_ROUNDS_MAX && this.roundsWithoutPoll < POLLING_ROUNDS_MAX
+    );
   }
 
   get isLikely(): boolean {
-    return this.rounds >= POLLS_MAX && this.roundsWithoutPoll < POLLS_MAX;
+    return this.rounds >= POLLING_ROUNDS_MAX && this.roundsWithoutPoll < POLLING_ROUNDS_MAX;
   }
 
   note({ kind, from, to }: Packet): void {

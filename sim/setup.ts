@@ -121,11 +121,11 @@ export function setupProblems(setup: WorldSetup): readonly string[] {
   const strictness = [failOnProblem(setup.failOn), ...(setup.waive ?? []).map(waiverProblem)];
   problems.push(...strictness.filter((problem) => problem !== undefined));
   if (setup.stage !== undefined && !isStage(setup.stage))
-    problems.push(`stage must be one of ${STAGES.join(', ')} (got ${gotten(setup.stage)})`);
+    problems.push(`stage must be one of ${STAGES.join(', ')} (got ${quotedIfString(setup.stage)})`);
   const whole = (name: string, value: number, least: number, most: number): void => {
     if (Number.isSafeInteger(value) && value >= least && value <= most) return;
     const range = most === Infinity ? `from ${least} on` : `from ${least} to ${most}`;
-    problems.push(`${name} must be a whole number ${range} (got ${gotten(value)})`);
+    problems.push(`${name} must be a whole number ${range} (got ${quotedIfString(value)})`);
   };
   whole('nodes', nodes, 1, NODES_MAX);
   whole('learners', learners, 0, NODES_MAX - 1);
@@ -167,6 +167,6 @@ export function setupProblems(setup: WorldSetup): readonly string[] {
 }
 
 /** Formats a value for an error message. Strings are quoted, to tell '3' from 3. */
-function gotten(value: unknown): string {
+function quotedIfString(value: unknown): string {
   return typeof value === 'string' ? `'${value}'` : String(value);
 }

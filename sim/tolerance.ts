@@ -3,14 +3,18 @@
 import { evidenceOf, findRule, guardsSafety, levelOf } from './checks/catalogue.ts';
 import { findingOf } from './common/findings/finding.ts';
 import { answersTo, propertyOf } from './common/findings/properties.ts';
-import { fails, type RuleWarning } from './common/findings/strictness.ts';
+import { isFailingEvidence, type RuleWarning } from './common/findings/strictness.ts';
 import type { Violation } from './common/findings/violation.ts';
-import { acceptorsOf, matchesFinding } from './same-bug/index.ts';
+import { acceptingPatternsOf, matchesFinding } from './same-bug/index.ts';
 import type { World } from './world.ts';
 
 /** Whether a violation is waived, a known bug, or only a warning, so that the run continues. Records which. */
-export function tolerates(world: World, violation: Violation): boolean {
-  return isWaived(world, violation) || isKnown(world, violation) || warns(world, violation);
+export function continuesPast(world: World, violation: Violation): boolean {
+  return (
+    isWaived(world, violation) ||
+    acceptIfKnownBug(world, violation) ||
+    recordIfWarning(world, violation)
+  );
 }
 
 function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boolean {
@@ -22,7 +26,7 @@ function isWaived({ setup, raft, checks }: World, { rule = '' }: Violation): boo
   return true;
 }
 
-function warns(world: World, violation: Violation): boolean {
+function recordIfWarning(world: World, violation: Violation): boolean {
   const evidence = evidenceOf(violation);
   const declared = findRule(violation.rule);
   if (declared === undefined) return false;
@@ -31,10 +35,10 @@ function warns(world: World, violation: Violation): boolean {
   const { expected } = world.setup;
   const isExpected = expected !== undefined && answersTo(property, expected);
   const failOn = violation.failsOnRequest ? (world.setup.failOn ?? 'outcome') : world.failOn;
-  if (!onlyWarns && (isExpected || fails(evidence, failOn))) return false;
+  if (!onlyWarns && (isExpected || isFailingEvidence(evidence, failOn))) return false;
   // A listed user-visible failure still ends the run, as it did when it was listed. Continuing would expose
   // later failures that the list has never seen.
-  if (levelOf(property, rule) === 'harm' && isListed(world, violation)) return false;
+  if (levelOf(property, rule) === 'harm' && isListedAsKnownBug(world, violation)) return false;
   const hasLeases = world.nodes.some(({ options }) => options.leaseReads);
   const warning = {
     property,
@@ -49,22 +53,22 @@ function warns(world: World, violation: Violation): boolean {
   return true;
 }
 
-function isListed({ setup, tolerated }: World, violation: Violation): boolean {
+function isListedAsKnownBug({ setup, tolerated }: World, violation: Violation): boolean {
   if (setup.known === undefined) return false;
   const findings = [...tolerated, findingOf(violation, tolerated)];
-  return acceptorsOf(setup.known, findings)[tolerated.length].length > 0;
+  return acceptingPatternsOf(setup.known, findings)[tolerated.length].length > 0;
 }
 
 /** Keeps the first warning of each rule, or a later one with stronger evidence. Returns whether it is kept. */
 function addWarning(world: World, warning: RuleWarning): boolean {
   const earlier = world.warnings.find(({ rule }) => rule === warning.rule);
-  if (earlier !== undefined && fails(earlier.evidence, warning.evidence)) return false;
+  if (earlier !== undefined && isFailingEvidence(earlier.evidence, warning.evidence)) return false;
   world.warnings = [...world.warnings.filter((one) => one !== earlier), warning];
   return true;
 }
 
 /** Records in `world` the known bugs that were accepted in `copy`, because the run's result relies on them. */
-export function takeKnown(world: World, copy: World): void {
+export function mergeKnownBugs(world: World, copy: World): void {
   for (const one of [...copy.tolerated, ...copy.toleratedInCopies]) {
     const earlier = [...world.tolerated, ...world.toleratedInCopies];
     if (!earlier.some((old) => matchesFinding(old, one)))
@@ -73,14 +77,14 @@ export function takeKnown(world: World, copy: World): void {
 }
 
 /** Records in `world` the known bugs, warnings and waivers that came up in `copy`. */
-export function takeTolerated(world: World, copy: World): void {
-  takeKnown(world, copy);
+export function mergeNonFatalFindings(world: World, copy: World): void {
+  mergeKnownBugs(world, copy);
   for (const warning of copy.warnings)
     addWarning(world, { ...warning, message: `in a recovery check, ${warning.message}` });
-  takeWaivers(world, copy);
+  mergeExemptionsAndWaivers(world, copy);
 }
 
-export function takeWaivers(world: World, copy: World): void {
+export function mergeExemptionsAndWaivers(world: World, copy: World): void {
   for (const name of copy.checks.rules.waived) {
     const [rule, reason] = name.split('/');
     world.checks.rules.noteExemptionOrWaiver(rule, reason);
@@ -91,7 +95,7 @@ export function takeWaivers(world: World, copy: World): void {
  * Whether the list of known bugs accepts a violation. Records the first finding of each kind, and a repeated
  * finding only if another entry of the list accepts it.
  */
-function isKnown(world: World, violation: Violation): boolean {
+function acceptIfKnownBug(world: World, violation: Violation): boolean {
   const { setup, tolerated } = world;
   const { name } = propertyOf(violation.property);
   const level = levelOf(violation.property, violation.rule);
@@ -99,7 +103,7 @@ function isKnown(world: World, violation: Violation): boolean {
   // A mere warning needs no entry in the list, and must not count as a predecessor of later findings.
   if (violation.onlyWarns) return false;
   const finding = findingOf(violation, tolerated);
-  const acceptors = acceptorsOf(setup.known, [...tolerated, finding]);
+  const acceptors = acceptingPatternsOf(setup.known, [...tolerated, finding]);
   const own = acceptors[tolerated.length];
   if (own.length === 0) return false;
   const isRepeated = tolerated.some(

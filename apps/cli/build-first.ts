@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { printable, type Tested } from '../../sim/view/index.ts';
+import { printable, type TestTargetOptions } from '../../sim/view/index.ts';
 import {
   type Change,
   changesBetween,
@@ -25,14 +25,14 @@ export async function buildFirst(
   command: CommandUnknownOpts,
   host: Host,
 ): Promise<BuiltCode | undefined> {
-  const options: Tested & { readonly watch?: boolean } = command.opts();
+  const options: TestTargetOptions & { readonly watch?: boolean } = command.opts();
   // `--watch` builds before each run, and outlives a failed build.
   if (options.watch === true || (await showsTrace(command, host))) return;
   return builtCode(options, host);
 }
 
 /** Errors: a `UsageError` if the build fails. */
-export async function builtCode(tested: Tested, host: Host): Promise<BuiltCode> {
+export async function builtCode(tested: TestTargetOptions, host: Host): Promise<BuiltCode> {
   if (tested.adapter !== undefined)
     (await import('./init/check-kits.ts')).checkKits(tested.adapter, host);
   const inSources = await followSources(tested, host);
@@ -51,7 +51,7 @@ export async function builtCode(tested: Tested, host: Host): Promise<BuiltCode> 
   return { codeChanged, warnIfChanged };
 }
 
-async function followSources({ project }: Tested, host: Host): Promise<() => Change[]> {
+async function followSources({ project }: TestTargetOptions, host: Host): Promise<() => Change[]> {
   if (project === undefined) return () => [];
   const { buildProject, sourcesOf } = await import('../system/code/build.ts');
   const built = await buildProject(project, host);
@@ -59,7 +59,7 @@ async function followSources({ project }: Tested, host: Host): Promise<() => Cha
 }
 
 /** Without `sources`, only the programs that the adapter's command names are known. */
-function followPrograms({ adapter, project }: Tested, { folder }: Host): () => Change[] {
+function followPrograms({ adapter, project }: TestTargetOptions, { folder }: Host): () => Change[] {
   if (adapter === undefined || project?.sources !== undefined) return () => [];
   const programs = filesAmong(programsIn(adapter), folder);
   // Reading a program takes time, but the build of another command may write the same program again.

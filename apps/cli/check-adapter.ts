@@ -1,7 +1,7 @@
 // `whitewater check-adapter`: asks an adapter for one thing at a time, and says what it did instead.
 
 import {
-  Abilities,
+  ObservedAbilities,
   checkConformance,
   type ConformanceResult,
   type Connection,
@@ -15,15 +15,20 @@ import {
   checkAdapterLine,
   counted,
   printable,
-  quoted,
+  shellQuoted,
   type Style,
-  type Tested,
+  type TestTargetOptions,
   wrapped,
 } from '../../sim/view/index.ts';
 import { nextStep, summaryOf } from './conformance-summary.ts';
 import { paintFor } from './paint.ts';
 import { checkPlantedFault, type CheckResult, PLANTED_FAULT } from './planted-fault.ts';
-import { isBeyond, isOfStub, type Stage, withStageName } from '../../sim/index.ts';
+import {
+  isTopicBeyondStage,
+  isNotImplementedMessage,
+  type Stage,
+  withStageName,
+} from '../../sim/index.ts';
 import { renderFailure, reportLook } from './report/failure.ts';
 import { stageAdvice, stageLines } from './report/suggested-stage.ts';
 
@@ -42,7 +47,7 @@ const EXIT_HINT =
 
 /** Runs all conformance checks, and prints how each went. */
 export async function checkAdapterCommand(
-  tested: Tested & { readonly adapter: string },
+  tested: TestTargetOptions & { readonly adapter: string },
   typed: TypedCheckOptions,
   host: Host,
 ): Promise<ExitStatus> {
@@ -64,7 +69,7 @@ export async function checkAdapterCommand(
   const results: ConformanceResult[] = [];
   let firstFailure: ConformanceResult | undefined;
   let repeatedCount = 0;
-  const abilities = new Abilities();
+  const abilities = new ObservedAbilities();
   for (const result of allResults(open, grep, stage)) {
     abilities.see(result.exchanges);
     counts[result.outcome] += 1;
@@ -92,7 +97,7 @@ export async function checkAdapterCommand(
   }
   if (counts.passed + counts.failed + counts.skipped === 0) {
     throw new UsageError(
-      `no conformance check has ${quoted(grep)} in its name`,
+      `no conformance check has ${shellQuoted(grep)} in its name`,
       'leave out --grep',
     );
   }
@@ -104,7 +109,9 @@ export async function checkAdapterCommand(
   // A stage is suggested only after all checks, because only all of them together show what a Raft
   // never does.
   const { failure } = results.at(-1) ?? {};
-  const isWhole = grep === '' && (!failure || isOfStub(`${failure.message} ${failure.lastOutput}`));
+  const isWhole =
+    grep === '' &&
+    (!failure || isNotImplementedMessage(`${failure.message} ${failure.lastOutput}`));
   const suggested = isWhole
     ? firstFailure && abilities.suggestion(stage, adapter.hello)
     : undefined;
@@ -145,7 +152,8 @@ function* allResults(
   }
   connection.end();
   if (!isSound) return;
-  if (stage === undefined || !isBeyond({ stage }, 'restarts')) yield checkPlantedFault(open);
+  if (stage === undefined || !isTopicBeyondStage({ stage }, 'restarts'))
+    yield checkPlantedFault(open);
   else yield { ...PLANTED_FAULT, outcome: 'skipped', beyond: stage, exchanges: [] };
 }
 

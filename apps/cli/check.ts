@@ -4,7 +4,7 @@ import { projectEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';
 import { filesOrInput } from '../system/files/collect.ts';
 import { breathe, type Host, lineWidth, writeJson } from '../system/host.ts';
-import { counted, hanging } from '../../sim/view/index.ts';
+import { counted, wrappedWithHangingIndent } from '../../sim/view/index.ts';
 import { annotated, reporterOn } from './report/create.ts';
 import { hasErrors, loadFile } from './run/load.ts';
 
@@ -40,7 +40,7 @@ export async function checkCommand(
     if (bad === 0 && status !== EXIT.ok) throw noTests(files.map(({ shown }) => shown));
     const verdict = bad > 0 ? `errors in ${counted(bad, 'file')}` : 'no errors';
     const sentence = `${counted(files.length, 'file')}, ${counted(tests, 'test')}, ${verdict}`;
-    host.out.write(`${hanging(sentence, lineWidth(host.out)).join('\n')}\n`);
+    host.out.write(`${wrappedWithHangingIndent(sentence, lineWidth(host.out)).join('\n')}\n`);
   }
   return status;
 }

@@ -75,10 +75,10 @@ export async function runProgram(
 export async function nameAsStarted({ folder, script }: Host): Promise<string | undefined> {
   if (script === undefined) return undefined;
   const { commandIn, shellOf } = await import('../system/started.ts');
-  const { nameCommand, quoteFor } = await import('../../sim/view/index.ts');
-  quoteFor(shellOf());
+  const { setCommandName, setCommandShell } = await import('../../sim/view/index.ts');
+  setCommandShell(shellOf());
   const name = commandIn(folder, script);
-  nameCommand(name);
+  setCommandName(name);
   return name;
 }
 
@@ -149,8 +149,9 @@ export function editionOption(
 export async function checkEdition(command: CommandUnknownOpts): Promise<void> {
   const typed = command.getOptionValue('edition');
   if (typed === undefined) return;
-  const { editionMeant, editionProblems, NEWEST_EDITION } = await import('../../sim/index.ts');
-  const meant = editionMeant(typed);
+  const { normalizeEditionName, editionProblems, NEWEST_EDITION } =
+    await import('../../sim/index.ts');
+  const meant = normalizeEditionName(typed);
   if (meant !== typed) command.setOptionValueWithSource('edition', meant, 'cli');
   const problem = editionProblems(meant).at(0);
   if (problem === undefined) return;

@@ -3,9 +3,9 @@
 import {
   type Implementation,
   isServer,
-  isUpToAdapter,
-  wordedFor,
-  nextSteps,
+  canAdapterFixSkip,
+  withServerWording,
+  addableReports,
   type Stage,
   withStageName,
 } from '../../sim/index.ts';
@@ -14,10 +14,10 @@ import {
   checkAdapterLine,
   commandName,
   grouped,
-  quoted,
+  shellQuoted,
   type Style,
-  type Tested,
-  testedOptions,
+  type TestTargetOptions,
+  targetFlagsText,
 } from '../../sim/view/index.ts';
 
 /** Each reason for a skip, with the words before the names that it gives. */
@@ -83,12 +83,12 @@ function serverReasonOf(
   const need = lacks ?? unreported;
   if (need === undefined) return undefined;
   const lack = { code: `needs-${need}`, reason: 'they are only for the adapter of a library' };
-  return (isUpToAdapter(lack.code, about) ? wordedFor(about, lack) : lack).reason;
+  return (canAdapterFixSkip(lack.code, about) ? withServerWording(about, lack) : lack).reason;
 }
 
 /** The command to type next, below a sentence that says why. `isComplete`: there was no `--grep`. */
 export function nextStep(
-  tested: Tested,
+  tested: TestTargetOptions,
   about: Implementation,
   results: readonly ConformanceResult[],
   isComplete: boolean,
@@ -97,7 +97,7 @@ export function nextStep(
   const step = (why: string, command: string): string => `${why}\n  ${style.strong(command)}`;
   const check = checkAdapterLine(tested);
   const [fuzz, suite] = ['fuzz', 'suite'].map(
-    (name) => `${commandName()} ${name}${testedOptions(tested)}`,
+    (name) => `${commandName()} ${name}${targetFlagsText(tested)}`,
   );
   const failed = results.find(({ outcome }) => outcome === 'failed');
   if (failed !== undefined) {
@@ -107,7 +107,7 @@ export function nextStep(
         : 'The other checks have to wait until this works.';
     const calls = step(
       `${why} To see all its calls:`,
-      `${check} --grep ${quoted(failed.name)} --trace`,
+      `${check} --grep ${shellQuoted(failed.name)} --trace`,
     );
     if (about.server !== undefined) {
       const defect = step(
@@ -127,7 +127,7 @@ export function nextStep(
     return `${calls}\n${step(defect, fuzz)}`;
   }
   if (!isComplete) return step('To make all checks:', check);
-  const missing = nextSteps(about).at(0);
+  const missing = addableReports(about).at(0);
   // Most tests of the stage `elections` need only the report `status`.
   if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
     return step('Now the adapter can run scenarios:', suite);

@@ -2,7 +2,12 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult, TestRun } from '../../dsl/index.ts';
-import { defaultScope, type Exploration, LIMITS, type Refusal } from '../../sim/explore/index.ts';
+import {
+  defaultScope,
+  type Exploration,
+  SCOPE_LIMITS,
+  type ScopeRejection,
+} from '../../sim/explore/index.ts';
 import { engineOf, loadModules, type Modules } from '../system/engine-loader.ts';
 import { executeTest, explainTest } from '../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
@@ -16,14 +21,14 @@ import {
   commandName,
   counted,
   grouped,
-  hanging,
+  wrappedWithHangingIndent,
   printable,
-  quoted,
+  shellQuoted,
   raftName,
   replayOf,
-  type Tested,
-  testedIn,
-  testedOptions,
+  type TestTargetOptions,
+  pickTargetOptions,
+  targetFlagsText,
 } from '../../sim/view/index.ts';
 import { typedLine } from './command-line.ts';
 import { paintFor } from './paint.ts';
@@ -32,7 +37,7 @@ import { scenarioLines } from './report/shrunk.ts';
 import { chosenTests } from './run/load.ts';
 
 /** Options as they come from the command line. */
-export interface TypedExploreOptions extends Tested {
+export interface TypedExploreOptions extends TestTargetOptions {
   readonly scope?: string | undefined;
   readonly nodes?: number | undefined;
   readonly minutes?: number | undefined;
@@ -89,7 +94,7 @@ export async function exploreCommand(
   say(
     job,
     ...(tests.length > 1 ? [''] : []),
-    `${COVERAGE}: ${commandName()} fuzz${testedOptions({ ...typed, edition: undefined })}`,
+    `${COVERAGE}: ${commandName()} fuzz${targetFlagsText({ ...typed, edition: undefined })}`,
   );
   return EXIT.ok;
 }
@@ -115,7 +120,7 @@ function withScope(test: TestCase, { modules, typed }: Job): TestCase {
   if (action === undefined) {
     throw new UsageError(
       `--scope: ${diagnostics[0].message}`,
-      `the limits are: ${Object.keys(LIMITS).join(', ')}`,
+      `the limits are: ${Object.keys(SCOPE_LIMITS).join(', ')}`,
       'for example: --scope "2 terms, 1 command, 1 crash, partitions"',
     );
   }
@@ -134,7 +139,9 @@ function withScope(test: TestCase, { modules, typed }: Job): TestCase {
 
 async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
   const { modules, typed, host, progress } = job;
-  const now: { search?: Exploration; refusal?: Refusal; since: number } = { since: host.now() };
+  const now: { search?: Exploration; refusal?: ScopeRejection; since: number } = {
+    since: host.now(),
+  };
   const onStart = (search: Exploration): void => {
     if (now.search !== undefined) report(now.search, now.since, job);
     [now.search, now.since] = [search, host.now()];
@@ -144,7 +151,7 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
       `Searching ${OVER[search.over]}, with a memory limit of ${grouped(search.megabytes)} MB.`,
     );
   };
-  const onRefusal = (refusal: Refusal): void => void (now.refusal = refusal);
+  const onRefusal = (refusal: ScopeRejection): void => void (now.refusal = refusal);
   const explore = { megabytes: typed.memory, worlds: typed.worlds, onStart, onRefusal };
   const random = modules.createRandomPort();
   const run = new modules.TestRun(test, {
@@ -189,13 +196,16 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
 }
 
 /** The lines around `explore` must pass. */
-function refuseFailure({ failure, skipped, file, line, seed }: TestResult, typed: Tested): void {
+function refuseFailure(
+  { failure, skipped, file, line, seed }: TestResult,
+  typed: TestTargetOptions,
+): void {
   if (skipped !== undefined)
     throw new UsageError(`this implementation cannot be explored in this way: ${skipped.reason}`);
   if (failure === undefined) return;
-  const command = typedLine(`${commandName()} run ${quoted(`${file}:${line}`)}`, {
+  const command = typedLine(`${commandName()} run ${shellQuoted(`${file}:${line}`)}`, {
     seed,
-    ...testedIn(typed),
+    ...pickTargetOptions(typed),
   });
   throw new UsageError(
     `${failure.file}:${failure.span.line} fails without any search: ${failure.message}`,
@@ -287,5 +297,7 @@ function say({ host, typed, progress }: Job, ...sentences: readonly string[]): v
   progress.hide();
   if (typed.json === true) return;
   for (const sentence of sentences)
-    host.out.write(`${hanging(printable(sentence), sentenceWidth(host.out)).join('\n')}\n`);
+    host.out.write(
+      `${wrappedWithHangingIndent(printable(sentence), sentenceWidth(host.out)).join('\n')}\n`,
+    );
 }

@@ -1,13 +1,13 @@
 // `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
 
 import { randomUUID } from 'node:crypto';
-import { joinedStrictness, usualFailOn } from '../../dsl/index.ts';
+import { mergeStrictness, defaultFailOn } from '../../dsl/index.ts';
 import { codeOf } from '../system/code/code.ts';
 import { engineOf } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
-import { counted, grouped, printable, type Tested } from '../../sim/view/index.ts';
+import { counted, grouped, printable, type TestTargetOptions } from '../../sim/view/index.ts';
 import type { Fleet } from './fleet/attach.ts';
 import type { FuzzSession, Progress } from './fuzz/schemas.ts';
 import { FuzzSessionFolder } from './fuzz/session.ts';
@@ -75,8 +75,8 @@ async function fuzzOn(
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
   const audit = options.checkDeterminism ?? false;
   const { modules, tested } = subject;
-  const { stage, failOn = usualFailOn(modules.raft?.about, stage), waive } = options;
-  const strictness = joinedStrictness({
+  const { stage, failOn = defaultFailOn(modules.raft?.about, stage), waive } = options;
+  const strictness = mergeStrictness({
     failOn: failOn === 'convention' ? undefined : failOn,
     waive,
     stage,
@@ -164,7 +164,7 @@ async function fuzzOn(
       reporter,
       examiner,
       command,
-      commandWith: ({ waive, stage }: Tested) =>
+      commandWith: ({ waive, stage }: TestTargetOptions) =>
         commandWith({ ...usual, waive, stage, updateKnown: undefined }),
       variants,
       commandForAll:

@@ -1,15 +1,15 @@
 // Fills in the options that the project file stands for, before a command runs.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
-import { type EditionName, isNewer } from '../../sim/index.ts';
-import { quoted, type Tested } from '../../sim/view/index.ts';
+import { type EditionName, isNewerVersion } from '../../sim/index.ts';
+import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
 import { nearProject, outsideProject } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
 import { useProjectStage } from './project-stage.ts';
 
-type Typed = Tested & { readonly anyway?: boolean; readonly updateKnown?: boolean };
+type Typed = TestTargetOptions & { readonly anyway?: boolean; readonly updateKnown?: boolean };
 
 /** In a project of an older edition, the suite keeps the results that it had in that release. */
 const SUITE_OBEYS_SINCE: EditionName = '1.0';
@@ -44,7 +44,7 @@ export function useProjectFile(command: CommandUnknownOpts, folder: string): str
 function useEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
   if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
   // As if it were typed, because the printed `run` and `view` need the flag for a file of the suite.
-  else if (edition !== undefined && !isNewer(SUITE_OBEYS_SINCE, edition))
+  else if (edition !== undefined && !isNewerVersion(SUITE_OBEYS_SINCE, edition))
     command.setOptionValue('edition', edition);
 }
 
@@ -63,13 +63,13 @@ function useAdapter(command: CommandUnknownOpts, typed: Typed, folder: string): 
 }
 
 /** What `check-adapter` checks without an argument. Errors: a `UsageError`. */
-export function projectAdapter(folder: string): Tested & { readonly adapter: string } {
+export function projectAdapter(folder: string): TestTargetOptions & { readonly adapter: string } {
   const near = nearProject(folder);
   if (near?.folder !== '') {
     throw new UsageError(
       `no adapter is named, and this folder has no ${PROJECT_FILE}`,
       near &&
-        `to check the one in ${near.file}, run this in its folder (cd ${quoted(near.folder)})`,
+        `to check the one in ${near.file}, run this in its folder (cd ${shellQuoted(near.folder)})`,
       'add the command that starts the adapter, in quotes, such as "python3 adapter.py"',
     );
   }

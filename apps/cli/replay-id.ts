@@ -2,11 +2,16 @@
 
 import { basename, resolve } from 'node:path';
 import type { RunSpec } from '../../fuzz/index.ts';
-import { DEFAULT_EDITION, isNewer, nameOf } from '../../sim/index.ts';
+import { DEFAULT_EDITION, isNewerVersion, nameOf } from '../../sim/index.ts';
 import type { Modules } from '../system/engine-loader.ts';
 import { UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
-import { commandName, printable, quoted, type Tested } from '../../sim/view/index.ts';
+import {
+  commandName,
+  printable,
+  shellQuoted,
+  type TestTargetOptions,
+} from '../../sim/view/index.ts';
 import { refuseOtherVersion } from './stored-version.ts';
 
 /** Whether a text looks like a replay id, sound or damaged, and not like the name of a file. */
@@ -21,8 +26,8 @@ export function looksLikeReplayId(text: string): boolean {
  */
 export function openReplayId(
   replayId: string,
-  tested: Tested & { readonly anyway?: boolean | undefined },
-  { joinedStrictness, readTicket, raft, wordOf }: Modules,
+  tested: TestTargetOptions & { readonly anyway?: boolean | undefined },
+  { mergeStrictness, readTicket, raft, wordOf }: Modules,
   { err, folder }: Host,
 ): { readonly spec: RunSpec; readonly warnings: readonly string[] } {
   const read = readTicket(replayId);
@@ -45,7 +50,7 @@ export function openReplayId(
   }
   const used = raft === undefined ? undefined : wordOf(nameOf(raft.about));
   if (made !== undefined && used === undefined && tested.anyway !== true) {
-    const replay = `${commandName()} replay ${quoted(replayId.trim())}`;
+    const replay = `${commandName()} replay ${shellQuoted(replayId.trim())}`;
     throw new UsageError(
       `this run needs --adapter for ${made}`,
       `add --adapter and the command that starts the adapter for ${made}${tested.builtIn === true ? ', instead of --built-in' : ''}`,
@@ -60,7 +65,7 @@ export function openReplayId(
     );
   }
   const planted = tested.bug && wordOf(basename(resolve(folder, tested.bug)));
-  if (bug !== planted && isNewer(version, '0.5.0')) {
+  if (bug !== planted && isNewerVersion(version, '0.5.0')) {
     warnings.push(
       bug === undefined
         ? 'this replay id was made without a planted bug, so this is another run; leave out --bug'
@@ -68,6 +73,6 @@ export function openReplayId(
     );
   }
   for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
-  const { failOn = 'convention', waive } = joinedStrictness(tested, spec);
+  const { failOn = 'convention', waive } = mergeStrictness(tested, spec);
   return { spec: { ...spec, failOn, waive }, warnings };
 }

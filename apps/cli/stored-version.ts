@@ -1,6 +1,6 @@
 // Which versions' replay ids and fuzz sessions this version can run.
 
-import { isNewer } from '../../sim/index.ts';
+import { isNewerVersion } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { packageVersion } from '../system/version.ts';
 import { commandName } from '../../sim/view/index.ts';
@@ -11,14 +11,14 @@ const OLDEST = '0.5.0';
 /** Errors: a `UsageError` unless this version makes the same random runs as the one that made `what`. */
 export function refuseOtherVersion(what: string, version: string, ...hints: string[]): void {
   const ours = packageVersion();
-  if (isNewer(version, ours)) {
+  if (isNewerVersion(version, ours)) {
     throw new UsageError(
       `${what} needs Whitewater ${version} or newer, and this is ${ours}`,
       'upgrade Whitewater',
       ...hints,
     );
   }
-  if (!isNewer(OLDEST, version)) return;
+  if (!isNewerVersion(OLDEST, version)) return;
   throw new UsageError(
     `${what} is from version ${version}, whose random runs ${ours} cannot repeat`,
     version === '0.1.0'

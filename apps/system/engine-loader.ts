@@ -15,12 +15,12 @@ import type {
 import {
   type Implementation,
   type KnownPattern,
-  patternsIn,
+  patternsApplyingIn,
   type RaftFactory,
-  rulesAmong,
+  patternsWithRules,
   type TraceEvent,
 } from '../../sim/index.ts';
-import type { Tested } from '../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../sim/view/index.ts';
 import type { openAdapter } from './adapter/command.ts';
 import { loadPlanting } from './clone.ts';
 import { UsageError } from './exit.ts';
@@ -33,7 +33,7 @@ import type * as Language from '../../dsl/index.ts';
 import type * as Storms from '../../fuzz/index.ts';
 
 /** What is tested, and how. Plain data. */
-export interface EngineOptions extends Tested {
+export interface EngineOptions extends TestTargetOptions {
   /** False for `--no-cause`. */
   readonly cause?: boolean | undefined;
   /** Whether a debugger may hold the adapter. */
@@ -127,7 +127,7 @@ export const ADAPTERS = {
 };
 
 /** The real language, or one that tests something else. Errors: as `loadModules`. */
-export async function loadEngine(tested?: Tested, folder?: string): Promise<Engine> {
+export async function loadEngine(tested?: TestTargetOptions, folder?: string): Promise<Engine> {
   return engineOf(await loadModules(tested, folder));
 }
 
@@ -224,7 +224,7 @@ export function knownIn(
   folder: string,
   test?: TestCase,
 ): KnownPattern[] {
-  return rulesAmong(patternsIn(patterns, test && placeOfTest(test, folder)));
+  return patternsWithRules(patternsApplyingIn(patterns, test && placeOfTest(test, folder)));
 }
 
 async function modulesOf(

@@ -1,7 +1,7 @@
 // A saved failure says in a comment where it failed. That it passes on another library says nothing about the bug.
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
-import { failedOn, wordOf } from '../../fuzz/index.ts';
+import { libraryNamedInHeader, wordOf } from '../../fuzz/index.ts';
 import type { Implementation } from '../../sim/index.ts';
 import { raftName } from '../../sim/view/index.ts';
 
@@ -31,7 +31,7 @@ export function withOtherLibraryNote(
 
 function libraryIn(text: string): string | undefined {
   const replayId = REPLAY_ID.exec(text)?.[1];
-  if (replayId === undefined) return failedOn(text);
+  if (replayId === undefined) return libraryNamedInHeader(text);
   return /:on=([^:]+)/.exec(replayId)?.[1] ?? BUILT_IN;
 }
 

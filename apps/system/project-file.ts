@@ -7,7 +7,7 @@ import { nearest } from '../../dsl/index.ts';
 import {
   EDITION_NAMES,
   type EditionName,
-  editionMeant,
+  normalizeEditionName,
   editionProblems,
   editionOfVersion,
   isEdition,
@@ -164,7 +164,7 @@ function patternsOf({ key, value, line, itemLines }: Entry): Project['sources'] 
 }
 
 function editionOf(entry: Entry): Project['edition'] {
-  const meant = editionMeant(entry.value);
+  const meant = normalizeEditionName(entry.value);
   if (isEdition(meant)) return { value: meant, line: entry.line };
   // As a number, 0.10 would be 0.1.
   if (typeof entry.value === 'number') {

@@ -4,7 +4,7 @@
 import { realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import type { EditionName } from '../../sim/index.ts';
-import { printable, quoted, type Tested } from '../../sim/view/index.ts';
+import { printable, shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from './exit.ts';
 import { withSlashes } from './files/port.ts';
 import { hasProjectFile, PROJECT_FILE, readEdition } from './project-file.ts';
@@ -57,7 +57,7 @@ export function outsideProject(
 ): string | undefined {
   const project = near ?? nearProject(current, [ADAPTER_FOLDER]);
   if (project === undefined) return undefined;
-  const go = `run it in the project’s folder (cd ${quoted(project.folder)})`;
+  const go = `run it in the project’s folder (cd ${shellQuoted(project.folder)})`;
   const choose = `to test the built-in Raft, ${howToChoose}`;
   // It is an error only inside a project that has an edition. Tests in a folder next to a project
   // may have nothing to do with it.
@@ -74,7 +74,7 @@ const RECORDED = /^plan\s*$/m;
 
 /** The edition of a file's tests without an `edition` line, unless it is the default. `path` is absolute. */
 export function editionFor(
-  { edition, projectEdition }: Pick<Tested, 'edition' | 'projectEdition'>,
+  { edition, projectEdition }: Pick<TestTargetOptions, 'edition' | 'projectEdition'>,
   path: string,
   text: string,
 ): EditionName | undefined {

@@ -2,7 +2,7 @@
 
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, sep } from 'node:path';
-import { quoted, type Shell } from '../../sim/view/index.ts';
+import { shellQuoted, type Shell } from '../../sim/view/index.ts';
 
 const NAME = 'whitewater';
 
@@ -22,7 +22,9 @@ export function commandIn(folder: string, script: string, env = process.env): st
   const start = isManaged ? file : script;
   const below = relative(folder, start);
   const place = below.startsWith('..') || isAbsolute(below) ? start : below;
-  const word = quoted(place.includes(sep) && !place.startsWith('-') ? place : `.${sep}${place}`);
+  const word = shellQuoted(
+    place.includes(sep) && !place.startsWith('-') ? place : `.${sep}${place}`,
+  );
   return start.endsWith('.js') ? `node ${word}` : word;
 }
 

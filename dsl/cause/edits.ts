@@ -9,29 +9,29 @@ import { TestRun } from '../run/test-run.ts';
 import { parseFile } from '../syntax/parse-file.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { blamed, type Suspect } from './suspects.ts';
-import type { Budget, Cure, Trials, Work } from './trials.ts';
+import { toBlamedLine, type Suspect } from './suspects.ts';
+import type { RerunBudget, PreventingRemoval, RemovalTrials, ProgressTask } from './trials.ts';
 
 /** The most dependent lines that an edit may delete. With enough lines deleted, every test passes. */
-const DEPENDENT_MAX = 5;
+const DEPENDENT_LINES_MAX = 5;
 
-type Place = Pick<BlamedLine, 'file' | 'line'>;
+type FileLine = Pick<BlamedLine, 'file' | 'line'>;
 
 /** A removal that also makes the test pass when its lines are deleted from the source text. */
-export interface ProvenCure extends Cure {
+export interface ConfirmedRemoval extends PreventingRemoval {
   readonly edit: Edit;
   /** The test, parsed from the edited text. */
   readonly edited: TestCase;
 }
 
 /** Edits the text of one failed test, and runs it. */
-export class Editor {
+export class TestEditor {
   private readonly test: TestCase;
   private readonly options: RunOptions;
-  private readonly trials: Trials;
-  private readonly budget: Budget;
+  private readonly trials: RemovalTrials;
+  private readonly budget: RerunBudget;
 
-  constructor(test: TestCase, options: RunOptions, trials: Trials, budget: Budget) {
+  constructor(test: TestCase, options: RunOptions, trials: RemovalTrials, budget: RerunBudget) {
     this.test = test;
     this.options = options;
     this.trials = trials;
@@ -43,15 +43,15 @@ export class Editor {
    * without `crash 0`, is deleted too. Returns null if the test still does not pass, or if the line that
    * failed originally would have to go.
    */
-  *confirm(removal: Cure): Work<ProvenCure | null> {
+  *confirm(removal: PreventingRemoval): ProgressTask<ConfirmedRemoval | null> {
     const { without } = removal;
     const { failedStatement } = this.trials;
     const dependent = [...removal.dependents];
-    while (dependent.length <= DEPENDENT_MAX) {
+    while (dependent.length <= DEPENDENT_LINES_MAX) {
       const removed = [...without, ...dependent];
       if (
         failedStatement !== undefined &&
-        removed.some((each) => isStatement(each) && isAt(each, failedStatement))
+        removed.some((each) => isStatement(each) && isSameLine(each, failedStatement))
       )
         break;
       const edited = this.without(removed);
@@ -60,10 +60,10 @@ export class Editor {
         const result = yield* this.run(edited);
         if (result?.verdict === 'passed')
           return { ...removal, edited, edit: editOf(removal, dependent) };
-        obstacle = result?.verdict === 'failed' ? placeOf(result.failure) : undefined;
+        obstacle = result?.verdict === 'failed' ? fileLineOf(result.failure) : undefined;
       }
       const next = this.trials.suspects.find(
-        (each) => obstacle !== undefined && isStatement(each) && isAt(each, obstacle),
+        (each) => obstacle !== undefined && isStatement(each) && isSameLine(each, obstacle),
       );
       if (next === undefined || removed.includes(next)) break;
       dependent.push(next);
@@ -72,30 +72,30 @@ export class Editor {
   }
 
   /** Whether the test fails as before without some lines. */
-  *failsWithout(removed: readonly Suspect[]): Work<boolean> {
+  *failsWithout(removed: readonly Suspect[]): ProgressTask<boolean> {
     const edited = this.without(removed);
     if (edited === undefined || !('statements' in edited)) return false;
     return this.trials.failsAlike(yield* this.run(edited));
   }
 
   /** Whether the test gets past the line at `place` when that line is replaced by `text`. */
-  *passesAs(place: Place, text: string): Work<boolean> {
+  *passesAs(place: FileLine, text: string): ProgressTask<boolean> {
     const edited = this.rewritten([[place, () => text]]);
     if (edited === undefined || !('statements' in edited)) return false;
     const result = yield* this.run(edited);
-    const failed = placeOf(result?.failure);
+    const failed = fileLineOf(result?.failure);
     if (failed === undefined) return result?.verdict === 'passed';
     return result?.verdict === 'failed' && failed.file === place.file && failed.line > place.line;
   }
 
-  private *run(test: TestCase): Work<TestResult | null> {
+  private *run(test: TestCase): ProgressTask<TestResult | null> {
     return yield* this.budget.finish(new TestRun(test, this.options));
   }
 
   /** Parses the test without these lines and options. Lines are blanked, so the others keep their numbers. */
-  private without(removed: readonly Suspect[]): TestCase | Place | undefined {
+  private without(removed: readonly Suspect[]): TestCase | FileLine | undefined {
     const { file, cluster, clusterSpan: span } = this.test;
-    const changes = removed.filter(isStatement).map((each): Change => [each, () => '']);
+    const changes = removed.filter(isStatement).map((each): LineRewrite => [each, () => '']);
     const options = cluster.options.filter(
       (option) => !removed.some(({ part }) => part === option),
     );
@@ -110,7 +110,7 @@ export class Editor {
   }
 
   /** Parses the test with the changes applied. If that fails, returns the location of the first error. */
-  private rewritten(changes: readonly Change[]): TestCase | Place | undefined {
+  private rewritten(changes: readonly LineRewrite[]): TestCase | FileLine | undefined {
     const { test } = this;
     const read = (path: string): string | undefined => {
       const lines = test.sources.get(path)?.split(/\r\n|\n|\r/);
@@ -128,20 +128,20 @@ export class Editor {
     );
     const reparsed = parsed.tests.at(test.index);
     if (reparsed === undefined)
-      return placeOf(parsed.diagnostics.find(({ severity }) => severity === 'error'));
+      return fileLineOf(parsed.diagnostics.find(({ severity }) => severity === 'error'));
     // Keep the test's other fields, which the command line may have set.
     const { cluster, statements, define, sources } = reparsed;
     return { ...test, cluster, statements, define, sources };
   }
 }
 
-type Change = readonly [place: Place, change: (old: string) => string];
+type LineRewrite = readonly [place: FileLine, change: (old: string) => string];
 
-function editOf({ without }: Cure, dependent: readonly Suspect[]): Edit {
+function editOf({ without }: PreventingRemoval, dependent: readonly Suspect[]): Edit {
   return {
-    lines: without.filter(isStatement).map(blamed),
-    options: without.filter((each) => !isStatement(each)).map(blamed),
-    dependent: dependent.toSorted((one, other) => one.line - other.line).map(blamed),
+    lines: without.filter(isStatement).map(toBlamedLine),
+    options: without.filter((each) => !isStatement(each)).map(toBlamedLine),
+    dependent: dependent.toSorted((one, other) => one.line - other.line).map(toBlamedLine),
   };
 }
 
@@ -149,10 +149,10 @@ function isStatement({ part }: Suspect): boolean {
   return 'action' in part;
 }
 
-function isAt(one: Place, other: Place): boolean {
+function isSameLine(one: FileLine, other: FileLine): boolean {
   return one.file === other.file && one.line === other.line;
 }
 
-function placeOf(problem: Pick<Failure, 'file' | 'span'> | undefined): Place | undefined {
+function fileLineOf(problem: Pick<Failure, 'file' | 'span'> | undefined): FileLine | undefined {
   return problem && { file: problem.file, line: problem.span.line };
 }

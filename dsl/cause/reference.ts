@@ -2,16 +2,20 @@
 
 import { divergenceOf, findRule } from '../../sim/index.ts';
 import type { Failure, Reference, TestResult } from '../run/results/result.ts';
-import { placeOf } from './sentence.ts';
+import { lineLabel } from './sentence.ts';
 import { isSameFailure } from './trials.ts';
 
 /**
  * `result` is that of the built-in Raft. `isTwin` means that `failure` comes from a copy of it with a planted
  * bug.
  */
-export function referenceOf(failure: Failure, result: TestResult, isTwin: boolean): Reference {
+export function builtInComparisonOf(
+  failure: Failure,
+  result: TestResult,
+  isTwin: boolean,
+): Reference {
   const other = result.failure;
-  const [outcome, does] = comparison(failure, result);
+  const [outcome, does] = describeBuiltInResult(failure, result);
   return {
     passes: outcome === 'passes',
     outcome,
@@ -30,7 +34,7 @@ export function referenceOf(failure: Failure, result: TestResult, isTwin: boolea
   };
 }
 
-function comparison(
+function describeBuiltInResult(
   failure: Failure,
   { verdict, failure: other, gaps = [] }: TestResult,
 ): readonly [NonNullable<Reference['outcome']>, string] {
@@ -45,7 +49,7 @@ function comparison(
     const what = findRule(other.finding?.rule)?.code ?? other.property.name;
     return ['other', `fails in another way (${what})`];
   }
-  const line = placeOf({ file: other.file, line: other.span.line }, failure);
+  const line = lineLabel({ file: other.file, line: other.span.line }, failure);
   if (other.refusal === undefined) return ['other', `fails in another way, at ${line}`];
   const survives = failure.finding?.rule === 'crash' ? ' and does not crash' : '';
   return ['other', `rejects ${line} (${other.refusal})${survives}`];

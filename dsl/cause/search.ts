@@ -2,7 +2,7 @@
 // no other random draw, so the simulator can be asked: without which lines does the test pass?
 
 import { divergenceOf, obstacleOf, stepsTo, type TraceEvent } from '../../sim/index.ts';
-import { gapsWithoutLacks } from '../run/needs/requirements.ts';
+import { uncheckedAsUnsupported } from '../run/needs/requirements.ts';
 import type { BlamedLine, Cause, Failure, TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { explores } from '../run/shows.ts';
@@ -10,11 +10,17 @@ import { TestRun } from '../run/test-run.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { Editor, type ProvenCure } from './edits.ts';
-import { referenceOf } from './reference.ts';
-import { type Findings, wordsOf } from './sentence.ts';
-import { blamed, type Role, ROLES, type Suspect } from './suspects.ts';
-import { Budget, type Cure, reduced, Trials, type Work } from './trials.ts';
+import { TestEditor, type ConfirmedRemoval } from './edits.ts';
+import { builtInComparisonOf } from './reference.ts';
+import { type CauseData, describeCause } from './sentence.ts';
+import { toBlamedLine, type SuspectRole, BLAME_ORDER, type Suspect } from './suspects.ts';
+import {
+  RerunBudget,
+  type PreventingRemoval,
+  minimalSubset,
+  RemovalTrials,
+  type ProgressTask,
+} from './trials.ts';
 
 /** Simulated ticks that a search spends on changed tests, unless its options say otherwise. */
 const BUDGET_TICKS = 200_000;
@@ -26,7 +32,7 @@ const WORK_PER_TICK = { builtIn: 40, adapter: 3, view: 0.1 };
 /** The longest run that is repeated with a trace. A longer trace would fill the memory. */
 export const TRACED_TICKS_MAX = 50_000;
 /** Seeds that show whether a failure is a matter of chance. */
-const SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
+const ALTERNATIVE_SEEDS = ['1', '2', '3', '4', '5', '6', '7', '8', '9'];
 
 /** The options of the run that failed, and how to search. */
 export interface CauseOptions extends RunOptions {
@@ -56,7 +62,7 @@ export function* findCause(
   test: TestCase,
   result: TestResult,
   given: CauseOptions,
-): Work<TestResult> {
+): ProgressTask<TestResult> {
   const { failure: first, verdict } = result;
   const isAtExpectViolation = first?.span.line === test.expectedViolation?.span.line;
   const canHaveCause =
@@ -69,28 +75,31 @@ export function* findCause(
   const options = { ...given, seed: result.seed, trace: false };
   const trace = result.ticks <= TRACED_TICKS_MAX;
   const original = new TestRun(test, { ...options, trace, record: true });
-  const { failure, hash } = (yield* new Budget(Infinity).finish(original)) ?? {};
+  const { failure, hash } = (yield* new RerunBudget(Infinity).finish(original)) ?? {};
   if (failure === undefined || hash !== result.hash) return result;
   const obstacle = obstacleOf(original.scope.world);
   const ticks = options.budget ?? BUDGET_TICKS;
   const kind = options.raft?.about.server === undefined ? 'adapter' : 'view';
   const perTick = WORK_PER_TICK[options.raft === undefined ? 'builtIn' : kind];
-  const budget = new Budget(ticks, options.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS));
+  const budget = new RerunBudget(
+    ticks,
+    options.budgetWork ?? perTick * Math.max(ticks, BUDGET_TICKS),
+  );
   // The failure has just reproduced without a cache, so the reruns can use cached adapter responses.
   const raft = options.raft?.remembering?.() ?? options.raft;
-  const search = new Search(test, { ...options, raft }, failure, original, budget);
+  const search = new CauseSearch(test, { ...options, raft }, failure, original, budget);
   const findings = yield* search.findings();
-  const cause = { ...findings, ...wordsOf(findings, failure, obstacle) };
+  const cause = { ...findings, ...describeCause(findings, failure, obstacle) };
   return { ...result, failure: { ...failure, cause } };
 }
 
-class Search {
+class CauseSearch {
   private readonly test: TestCase;
   private readonly options: CauseOptions;
   private readonly failure: Failure;
-  private readonly trials: Trials;
-  private readonly editor: Editor;
-  private readonly budget: Budget;
+  private readonly trials: RemovalTrials;
+  private readonly editor: TestEditor;
+  private readonly budget: RerunBudget;
   /** The statements that the failed run carried out. */
   private readonly recorded: readonly Statement[];
   /** The suspects that the failed run executed, except the failing statement. */
@@ -102,22 +111,27 @@ class Search {
     options: CauseOptions,
     failure: Failure,
     original: TestRun,
-    budget: Budget,
+    budget: RerunBudget,
   ) {
     this.test = test;
     this.options = options;
     this.failure = failure;
     this.budget = budget;
-    this.trials = new Trials(test, options, failure, budget);
+    this.trials = new RemovalTrials(test, options, failure, budget);
     // The editor has its own budget, so that a search that runs out of budget can still confirm its results.
-    this.editor = new Editor(test, options, this.trials, new Budget(BUDGET_TICKS, budget.work));
+    this.editor = new TestEditor(
+      test,
+      options,
+      this.trials,
+      new RerunBudget(BUDGET_TICKS, budget.work),
+    );
     this.recorded = original.recording.statements;
     const lines = new Set([test.clusterSpan.line, ...this.recorded.map(({ span }) => span.line)]);
     const { suspects, failedStatement } = this.trials;
     this.reached = suspects.filter((each) => each !== failedStatement && lines.has(each.line));
   }
 
-  *findings(): Work<Findings> {
+  *findings(): ProgressTask<CauseData> {
     const { failure, test, budget } = this;
     const random = this.reached.filter(
       ({ part }) => 'action' in part && part.action.kind === 'runRandom',
@@ -132,15 +146,16 @@ class Search {
       withoutRandom === null ? yield* this.removals() : [withoutRandom],
     );
     const plan = withoutRandom === null || removals.length === 0 ? [] : yield* this.plan(random);
-    const hasLikelyCause = removals.some(isInterference);
+    const hasLikelyCause = removals.some(removesLikelyCause);
     const seeds =
       hasLikelyCause || failure.property !== undefined ? null : yield* this.tryOtherSeeds();
     // Ignore removals that explain nothing: the write that a premature check waits for, or the election that
     // precedes a rejected request.
     const isRoutine =
       failure.refusal !== undefined &&
-      removals.every((removal) => rankOf(removal) > ROLES.indexOf('request'));
-    const best = hasLikelyCause || (later === null && !isRoutine) ? bestOf(removals, failure) : [];
+      removals.every((removal) => blameRankOf(removal) > BLAME_ORDER.indexOf('request'));
+    const best =
+      hasLikelyCause || (later === null && !isRoutine) ? likeliestCauses(removals, failure) : [];
     const lines = best.flatMap(({ without }) => without);
     const others = removals.filter((removal) => {
       const [{ role }, ...more] = removal.without;
@@ -162,13 +177,13 @@ class Search {
     const start = failure.events.find(({ line }) => lines.some((each) => each.line === line));
     const from = Math.min(start?.i ?? Infinity, divergence?.event ?? 0);
     return {
-      lines: lines.map(blamed),
+      lines: lines.map(toBlamedLine),
       remove: best.length > 1 ? 'any' : 'all',
-      others: others.flatMap(({ without }) => without.map(blamed)),
+      others: others.flatMap(({ without }) => without.map(toBlamedLine)),
       otherEdits: others.map(({ edit }) => edit),
       edits: best.map(({ edit }) => edit),
-      broken: uniquePlaces(best.flatMap(({ edit }) => edit.dependent)),
-      needless: failsWithoutFaults ? uniquePlaces(faults.map(blamed)) : [],
+      broken: uniqueLines(best.flatMap(({ edit }) => edit.dependent)),
+      needless: failsWithoutFaults ? uniqueLines(faults.map(toBlamedLine)) : [],
       plan,
       later,
       seeds,
@@ -187,12 +202,12 @@ class Search {
     };
   }
 
-  private withRoles(...roles: readonly Role[]): readonly Suspect[] {
+  private withRoles(...roles: readonly SuspectRole[]): readonly Suspect[] {
     return roles.flatMap((role) => this.reached.filter((each) => each.role === role));
   }
 
   /** Finds removals that prevent the failure: a set of faults, single lines, or else a pair of lines. */
-  private *removals(): Work<readonly Cure[]> {
+  private *removals(): ProgressTask<readonly PreventingRemoval[]> {
     const candidates = this.withRoles('fault', 'setting', 'operation', 'request', 'routine');
     const together =
       (yield* this.minimalRemoval(this.withRoles('fault'))) ??
@@ -202,7 +217,7 @@ class Search {
     }
     const singles = yield* this.singles(candidates);
     const beatsSingleLines =
-      together !== null && !singles.some((single) => rankOf(single) <= rankOf(together));
+      together !== null && !singles.some((single) => blameRankOf(single) <= blameRankOf(together));
     if (beatsSingleLines) return [together, ...singles];
     if (singles.length > 0) return singles;
     for (const [at, one] of candidates.entries()) {
@@ -218,8 +233,8 @@ class Search {
     return this.failure.property === undefined ? yield* this.singles(this.withRoles('time')) : [];
   }
 
-  private *singles(suspects: readonly Suspect[]): Work<readonly Cure[]> {
-    const removals: Cure[] = [];
+  private *singles(suspects: readonly Suspect[]): ProgressTask<readonly PreventingRemoval[]> {
+    const removals: PreventingRemoval[] = [];
     for (const [at, suspect] of suspects.entries()) {
       const removal = yield* this.trials.tryWithout([suspect]);
       if (removal !== null) removals.push(removal);
@@ -235,34 +250,36 @@ class Search {
   }
 
   /** Minimizes `all` to a subset whose removal still prevents the failure. Null if removing all does not help. */
-  private *minimalRemoval(all: readonly Suspect[]): Work<Cure | null> {
+  private *minimalRemoval(all: readonly Suspect[]): ProgressTask<PreventingRemoval | null> {
     const { trials } = this;
     if (all.length === 0 || (yield* trials.tryWithout(all)) === null) return null;
-    const suffices = function* (part: readonly Suspect[]): Work<boolean> {
+    const suffices = function* (part: readonly Suspect[]): ProgressTask<boolean> {
       return (yield* trials.tryWithout(part)) !== null;
     };
-    const fewest = yield* reduced(all, suffices, this.budget);
+    const fewest = yield* minimalSubset(all, suffices, this.budget);
     return yield* trials.tryWithout(fewest);
   }
 
   /** Minimizes the statements that `run random` generated to those that the failure needs, and prints them. */
-  private *plan(random: readonly Suspect[]): Work<readonly string[]> {
+  private *plan(random: readonly Suspect[]): ProgressTask<readonly string[]> {
     const plan = { ...this.test, statements: this.recorded, plan: true };
-    const trials = new Trials(plan, this.options, this.failure, this.budget);
+    const trials = new RemovalTrials(plan, this.options, this.failure, this.budget);
     const generated = trials.suspects.filter(
       ({ line, role }) => role !== 'time' && random.some((each) => each.line === line),
     );
-    const suffices = function* (part: readonly Suspect[]): Work<boolean> {
+    const suffices = function* (part: readonly Suspect[]): ProgressTask<boolean> {
       const kept = new Set(part);
       return trials.failsAlike(yield* trials.run(generated.filter((each) => !kept.has(each))));
     };
-    const needed = (yield* suffices([])) ? [] : yield* reduced(generated, suffices, this.budget);
+    const needed = (yield* suffices([]))
+      ? []
+      : yield* minimalSubset(generated, suffices, this.budget);
     if (this.budget.isSpent) this.untried.push('with fewer random statements');
     return printStatements(needed.flatMap(({ part }) => ('action' in part ? part : [])));
   }
 
   /** If the failed check or wait passes with more time, returns the extra ticks and the line to write instead. */
-  private *tryMoreTime(): Work<Cause['later']> {
+  private *tryMoreTime(): ProgressTask<Cause['later']> {
     const { failedStatement } = this.trials;
     const last = this.recorded.at(-1);
     if (last === undefined || last.span.line !== failedStatement?.line) return null;
@@ -288,8 +305,8 @@ class Search {
   }
 
   /** The other seeds with which the test passes. */
-  private *tryOtherSeeds(): Work<Cause['seeds']> {
-    const tried = SEEDS.filter((seed) => seed !== this.options.seed);
+  private *tryOtherSeeds(): ProgressTask<Cause['seeds']> {
+    const tried = ALTERNATIVE_SEEDS.filter((seed) => seed !== this.options.seed);
     const passing: string[] = [];
     for (const seed of tried) {
       const result = yield* this.trials.run([], { seed });
@@ -302,8 +319,10 @@ class Search {
   }
 
   /** Keeps the removals that still work when their lines are deleted from the source text. */
-  private *confirmed(removals: readonly Cure[]): Work<readonly ProvenCure[]> {
-    const confirmed: ProvenCure[] = [];
+  private *confirmed(
+    removals: readonly PreventingRemoval[],
+  ): ProgressTask<readonly ConfirmedRemoval[]> {
+    const confirmed: ConfirmedRemoval[] = [];
     for (const removal of removals) {
       const each = yield* this.editor.confirm(removal);
       if (each !== null) confirmed.push(each);
@@ -314,52 +333,57 @@ class Search {
   /**
    * The trace of the edited, passing test. This run has its own budget, because the search may have spent all.
    */
-  private *traceAfter(removal: ProvenCure | undefined): Work<readonly TraceEvent[] | undefined> {
+  private *traceAfter(
+    removal: ConfirmedRemoval | undefined,
+  ): ProgressTask<readonly TraceEvent[] | undefined> {
     if (removal === undefined || this.failure.events.length === 0) return undefined;
     const run = new TestRun(removal.edited, { ...this.options, trace: true });
-    return (yield* new Budget(TRACED_TICKS_MAX, this.budget.work).finish(run))?.trace;
+    return (yield* new RerunBudget(TRACED_TICKS_MAX, this.budget.work).finish(run))?.trace;
   }
 
   /** Runs the test on the plain built-in Raft, with no list of known bugs, and compares the results. */
-  private *reference(): Work<Cause['reference']> {
+  private *reference(): ProgressTask<Cause['reference']> {
     const { twin, raft } = this.options;
     if (twin === undefined && raft === undefined) return null;
     const isTwin = twin !== undefined;
     const options = { ...this.options, known: undefined, raft: undefined, trace: isTwin };
     const run = twin?.(this.test, options) ?? new TestRun(this.test, options);
     const work = WORK_PER_TICK.builtIn * TRACED_TICKS_MAX;
-    const result = yield* new Budget(TRACED_TICKS_MAX, work).finish(run);
+    const result = yield* new RerunBudget(TRACED_TICKS_MAX, work).finish(run);
     if (result === null) return null;
     // A recorded run silently drops unsupported options, so list those as not checked.
     const gaps = [
       ...(result.gaps ?? []),
-      ...gapsWithoutLacks(this.test, run.scope.world.raft.about),
+      ...uncheckedAsUnsupported(this.test, run.scope.world.raft.about),
     ];
-    return referenceOf(this.failure, { ...result, gaps }, isTwin);
+    return builtInComparisonOf(this.failure, { ...result, gaps }, isTwin);
   }
 }
 
-function uniquePlaces(lines: readonly BlamedLine[]): BlamedLine[] {
+function uniqueLines(lines: readonly BlamedLine[]): BlamedLine[] {
   return [...new Map(lines.map((each) => [`${each.line} ${each.file}`, each])).values()];
 }
 
-function rankOf({ without }: Cure): number {
-  return Math.min(...without.map(({ role }) => ROLES.indexOf(role)));
+function blameRankOf({ without }: PreventingRemoval): number {
+  return Math.min(...without.map(({ role }) => BLAME_ORDER.indexOf(role)));
 }
 
 /** Whether the removal includes a fault, a setting or an operation, which are the likely causes. */
-function isInterference(removal: Cure): boolean {
-  return rankOf(removal) <= ROLES.indexOf('operation');
+function removesLikelyCause(removal: PreventingRemoval): boolean {
+  return blameRankOf(removal) <= BLAME_ORDER.indexOf('operation');
 }
 
 /**
  * Chooses what to report as the cause: one removal of several lines, or several alternatives of one line each.
  * `all` is sorted by rank, the likeliest cause first.
  */
-function bestOf(all: readonly ProvenCure[], { property }: Failure): readonly ProvenCure[] {
+function likeliestCauses(
+  all: readonly ConfirmedRemoval[],
+  { property }: Failure,
+): readonly ConfirmedRemoval[] {
   // A line that only prepares another one is not the cause.
-  const prepares = (removal: Cure, other: Cure): boolean =>
-    rankOf(other) <= rankOf(removal) &&
+  const prepares = (removal: PreventingRemoval, other: PreventingRemoval): boolean =>
+    blameRankOf(other) <= blameRankOf(removal) &&
     other.without.every((line) => removal.dependents.includes(line));
   const removals = all.filter((removal) => !all.some((other) => prepares(removal, other)));
   const [first = all[0]] = removals;
@@ -368,6 +392,7 @@ function bestOf(all: readonly ProvenCure[], { property }: Failure): readonly Pro
   // Properties must hold under every setting, so for a violation only the likeliest kind of line is blamed.
   return removals.filter(
     (removal) =>
-      rankOf(removal) === rankOf(first) || (property === undefined && isInterference(removal)),
+      blameRankOf(removal) === blameRankOf(first) ||
+      (property === undefined && removesLikelyCause(removal)),
   );
 }

@@ -1,6 +1,6 @@
 // The parts of a test that can be responsible for its failure.
 
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import type { Action, ClusterAction, Statement } from '../syntax/ast.ts';
 import { textAt } from '../syntax/diagnostics.ts';
 import { eachStatement } from '../syntax/each-statement.ts';
@@ -12,7 +12,7 @@ import type { BlamedLine } from '../run/results/result.ts';
  * What a line does, the likeliest cause first. A test may pass without a write as well as without the crash that loses
  * it, but people call the crash the cause.
  */
-export const ROLES = [
+export const BLAME_ORDER = [
   'fault',
   'setting',
   'operation',
@@ -21,11 +21,11 @@ export const ROLES = [
   'time',
   'check',
 ] as const;
-export type Role = (typeof ROLES)[number];
+export type SuspectRole = (typeof BLAME_ORDER)[number];
 
 /** A statement, or an option of `cluster of`, that the search can remove to see whether the test then passes. */
 export interface Suspect extends BlamedLine {
-  readonly role: Role;
+  readonly role: SuspectRole;
   readonly part: Statement | ClusterAction['options'][number];
 }
 
@@ -52,14 +52,14 @@ export function suspectsOf(test: TestCase): readonly Suspect[] {
       }
       if (action.kind === 'call' || action.kind === 'repeat') return;
       const text = textAt(test.sources.get(file) ?? '', part.span);
-      found.push({ file, line: part.span.line, text, role: roleOf(action), part });
+      found.push({ file, line: part.span.line, text, role: suspectRoleOf(action), part });
     });
   visit(test.statements, test.file);
   return found;
 }
 
 /** Statements that end a fault or only move the test along. */
-const ROUTINE: readonly Action['kind'][] = [
+const ROUTINE_STATEMENTS: readonly Action['kind'][] = [
   'restart',
   'resume',
   'heal',
@@ -71,12 +71,12 @@ const ROUTINE: readonly Action['kind'][] = [
   'reseed',
 ];
 
-function roleOf(action: Action): Role {
-  if ('statement' in action) return roleOf(action.statement.action);
-  if (ROUTINE.includes(action.kind)) return 'routine';
+function suspectRoleOf(action: Action): SuspectRole {
+  if ('statement' in action) return suspectRoleOf(action.statement.action);
+  if (ROUTINE_STATEMENTS.includes(action.kind)) return 'routine';
   if (action.kind === 'set') return 'setting';
   if (action.kind === 'eventually') return 'time';
-  switch (kinds.get(action.kind)?.family) {
+  switch (statementKinds.get(action.kind)?.family) {
     case 'nodes':
     case 'network':
     case 'disks and clocks':
@@ -95,6 +95,6 @@ function roleOf(action: Action): Role {
   }
 }
 
-export function blamed({ file, line, text }: Suspect): BlamedLine {
+export function toBlamedLine({ file, line, text }: Suspect): BlamedLine {
   return { file, line, text };
 }

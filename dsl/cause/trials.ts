@@ -9,18 +9,18 @@ import type { TestCase } from '../syntax/test-case.ts';
 import { type Suspect, suspectsOf } from './suspects.ts';
 
 /** A long computation that yields every few hundred ticks, with the percentage of its budget that is spent. */
-export type Work<Result> = Generator<number, Result, void>;
+export type ProgressTask<Result> = Generator<number, Result, void>;
 
 /** How many ticks a rerun advances before it yields. */
 const SLICE_TICKS = 200;
 /** Limits how many further lines are skipped because a removal makes them fail. */
-const CASUALTIES_MAX = 8;
+const SKIPPED_DEPENDENTS_MAX = 8;
 
 /**
  * Limits the cost of reruns, both in simulated ticks and in `Meter` units. Ticks alone would not do, because a
  * livelock takes none. A statement counts as a tick, and a tick counts once for every five nodes.
  */
-export class Budget {
+export class RerunBudget {
   private readonly ticks: number;
   readonly work: number;
   runs = 0;
@@ -42,7 +42,7 @@ export class Budget {
   }
 
   /** Runs to the end. Returns null if the budget ends first. */
-  *finish(run: TestRun): Work<TestResult | null> {
+  *finish(run: TestRun): ProgressTask<TestResult | null> {
     const { spent, worked } = this;
     const meter = Meter.of(run.scope.world, this.work - worked);
     this.runs += 1;
@@ -60,24 +60,24 @@ export class Budget {
 }
 
 /** Lines or options whose removal prevents the failure. */
-export interface Cure {
+export interface PreventingRemoval {
   readonly without: readonly Suspect[];
   /** Lines that the removal makes fail, such as a wait for the removed fault's effect. They are skipped too. */
   readonly dependents: readonly Suspect[];
 }
 
 /** Runs one failed test without some of its lines. */
-export class Trials {
+export class RemovalTrials {
   readonly suspects: readonly Suspect[];
   /** The statement that failed; undefined for a violation. */
   readonly failedStatement: Suspect | undefined;
-  readonly budget: Budget;
+  readonly budget: RerunBudget;
   private readonly test: TestCase;
   private readonly options: RunOptions;
   private readonly failure: Failure;
-  private readonly cache = new Map<string, Cure | null>();
+  private readonly cache = new Map<string, PreventingRemoval | null>();
 
-  constructor(test: TestCase, options: RunOptions, failure: Failure, budget: Budget) {
+  constructor(test: TestCase, options: RunOptions, failure: Failure, budget: RerunBudget) {
     this.test = test;
     this.options = options;
     this.failure = failure;
@@ -87,7 +87,7 @@ export class Trials {
   }
 
   /** The result without some lines; null if the remaining options contradict each other, or the budget ends. */
-  *run(removed: readonly Suspect[], changes: RunOptions = {}): Work<TestResult | null> {
+  *run(removed: readonly Suspect[], changes: RunOptions = {}): ProgressTask<TestResult | null> {
     if (this.budget.isSpent) return null;
     const { cluster } = this.test;
     const parts = removed.map(({ part }) => part);
@@ -108,15 +108,15 @@ export class Trials {
    * Tests whether skipping these suspects prevents the failure. Null if not, or if the budget runs out.
    * Cached.
    */
-  *tryWithout(without: readonly Suspect[]): Work<Cure | null> {
+  *tryWithout(without: readonly Suspect[]): ProgressTask<PreventingRemoval | null> {
     const key = without.map((suspect) => this.suspects.indexOf(suspect)).join();
     if (!this.cache.has(key)) this.cache.set(key, yield* this.attempt(without));
     return this.cache.get(key) ?? null;
   }
 
-  private *attempt(without: readonly Suspect[]): Work<Cure | null> {
+  private *attempt(without: readonly Suspect[]): ProgressTask<PreventingRemoval | null> {
     const dependents: Suspect[] = [];
-    while (dependents.length <= CASUALTIES_MAX + without.length) {
+    while (dependents.length <= SKIPPED_DEPENDENTS_MAX + without.length) {
       const result = yield* this.run([...without, ...this.withChecks(dependents)]);
       if (result?.verdict === 'passed') return { without, dependents };
       const failed = result?.verdict === 'failed' ? this.statementOf(result.failure) : undefined;
@@ -166,11 +166,11 @@ export function isSameFailure(one: Failure, other: Failure): boolean {
  * A part of `all` that still `suffices`, found by removing halves, then quarters, and so on down to single items.
  * Source: A. Zeller, R. Hildebrandt, Simplifying and Isolating Failure-Inducing Input, 2002.
  */
-export function* reduced<Item>(
+export function* minimalSubset<Item>(
   all: readonly Item[],
-  suffices: (part: readonly Item[]) => Work<boolean>,
-  budget: Budget,
-): Work<readonly Item[]> {
+  suffices: (part: readonly Item[]) => ProgressTask<boolean>,
+  budget: RerunBudget,
+): ProgressTask<readonly Item[]> {
   let kept = all;
   for (let size = all.length; size > 1;) {
     size = Math.ceil(size / 2);

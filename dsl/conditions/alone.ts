@@ -1,15 +1,15 @@
 // `check … recover alone`: whether some nodes can elect a leader and commit while all other nodes are frozen.
 
 import {
-  checkGap,
-  countExcuse,
+  notCheckedGap,
+  recordStallExemption,
   endpointNames,
   checkIsolatedQuorum,
-  takeTolerated,
+  mergeNonFatalFindings,
   type World,
 } from '../../sim/index.ts';
 import { verdictOf } from '../run/results/classify.ts';
-import { noMatch } from '../run/actions/each-node.ts';
+import { noMatchProblem } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodesOf } from '../run/scope.ts';
@@ -19,10 +19,10 @@ import type { Operand } from '../syntax/ast.ts';
  * Runs `check … recover alone` on a copy of the world, so the run and its hash do not change. A failure goes
  * into the run's outcome. A problem is only returned if the selector matches no node.
  */
-export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
+export function checkRecoveryAlone(nodes: Operand, run: Run): Problem | undefined {
   const { world, place, outcome } = run;
   const ids = nodesOf(nodes, run);
-  if (ids.length === 0) return noMatch(nodes, run);
+  if (ids.length === 0) return noMatchProblem(nodes, run);
   if (!world.checker.checks('convergence')) return undefined;
   const {
     state,
@@ -33,13 +33,14 @@ export function recoversAlone(nodes: Operand, run: Run): Problem | undefined {
     excuse: exemption,
     cause,
   } = checkIsolatedQuorum(world, ids);
-  takeTolerated(world, copy);
+  mergeNonFatalFindings(world, copy);
   const names = endpointNames(ids);
   const isOne = ids.length === 1;
   world.remark('note', `recovery of ${names} alone: ${state}`);
-  if (exemption !== undefined) world.noteGap(checkGap('recover-alone', exemption, reason));
+  if (exemption !== undefined) world.noteGap(notCheckedGap('recover-alone', exemption, reason));
   // If the copy's final check has run, it has already counted the exemption, and turned `convergence` off.
-  if (exemption !== undefined && copy.checker.checks('convergence')) countExcuse(world, exemption);
+  if (exemption !== undefined && copy.checker.checks('convergence'))
+    recordStallExemption(world, exemption);
   if (state === 'impossible' && !outcome.warnings.addSkipped(place, reason)) {
     const note = `cannot check whether ${names} ${isOne ? 'recovers' : 'recover'} alone: ${reason}`;
     if (!world.notes.includes(note)) world.notes.push(note);

@@ -3,15 +3,15 @@
 
 import type { Client, Ended } from '../../core/client/index.ts';
 import { NOBODY } from '../../core/index.ts';
-import { askText, clause, clientName, requestName, whyWaiting } from '../../sim/index.ts';
+import { askText, clause, clientName, requestName, whyClientsWait } from '../../sim/index.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { nearest, nearestHint } from '../syntax/diagnostics.ts';
+import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
-import { resolved, valueText } from '../syntax/operands.ts';
-import { either, flag, oneOf, optional, shared } from '../syntax/parts.ts';
-import { count, valueCalled } from '../syntax/values.ts';
-import { NOTHING, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import { withVariablesResolved, valueText } from '../syntax/operands.ts';
+import { either, flag, oneOf, optional, asSharedRule } from '../syntax/parts.ts';
+import { count, valueWithPlaceholder } from '../syntax/values.ts';
+import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const client = predicate({
@@ -19,10 +19,10 @@ export const client = predicate({
     'client',
     { number: optional(count('the number of a client', 0, CLIENTS_MAX - 1)) },
     {
-      asked: shared(
+      asked: asSharedRule(
         either({
           is: ['is', { not: flag('not') }, { state: oneOf('answered', 'waiting') }],
-          got: ['got/gets', { answer: valueCalled('ANSWER') }],
+          got: ['got/gets', { answer: valueWithPlaceholder('ANSWER') }],
         }),
       ),
     },
@@ -41,20 +41,20 @@ export const client = predicate({
       if (!/-|^(?:error|answer)/i.test(text) && nearest(text, REQUEST_ERRORS, 2) === undefined)
         continue;
       const message = `there is no error \`${text}\`; a value like this needs double quotes`;
-      by.accept('unknown-name', span, message, nearestHint(text, REQUEST_ERRORS));
+      by.accept('unknown-name', span, message, spellingHint(text, REQUEST_ERRORS));
     }
   },
   holds({ number, asked }, { scope, every }) {
     const client = scope.world.clients.get(clientNumberOf(number, scope));
     const last = client?.ended.at(-1);
-    const isWaiting = client !== undefined && waits(client);
+    const isWaiting = client !== undefined && hasPendingRequest(client);
     if (asked.kind === 'got') {
       // `got` is false while a newer request is pending, except under `never`, which must not miss any
       // response.
       return (
         last !== undefined &&
         !(isWaiting && every) &&
-        isAnswer(resolved(asked.answer, scope.variables), last)
+        matchesExpectedAnswer(withVariablesResolved(asked.answer, scope.variables), last)
       );
     }
     const isAnswered = !isWaiting && last !== undefined && last.answeredBy !== NOBODY;
@@ -65,7 +65,7 @@ export const client = predicate({
     const client = scope.world.clients.get(id);
     const last = client?.ended.at(-1);
     const next = client?.outstanding ?? client?.queue[0];
-    const ended = last === undefined ? [] : [endSentence(last)];
+    const ended = last === undefined ? [] : [requestOutcomeSentence(last)];
     if (next === undefined)
       return last === undefined ? [`${clientName(id)} has made no request`] : ended;
     return [
@@ -80,7 +80,7 @@ export const client = predicate({
     return {
       facts: [
         ...(isServed ? [[clause('forbidden-read', [forbidden.answeredBy])]] : []),
-        ...(client === undefined ? [] : whyWaiting(scope.world, [client])),
+        ...(client === undefined ? [] : whyClientsWait(scope.world, [client])),
       ],
       cause: 'replication',
     };
@@ -92,23 +92,28 @@ function clientNumberOf(number: Operand | null, scope: Scope): number {
   return number === null ? 0 : numberOf(number, scope);
 }
 
-function waits({ outstanding, queue }: Client): boolean {
+function hasPendingRequest({ outstanding, queue }: Client): boolean {
   return outstanding !== null || queue.length > 0;
 }
 
 /** Whether a finished request matches the operand of `got`: an error name, `ok`, or the value of a read. */
-function isAnswer(answer: Operand, { outcome, operation }: Ended): boolean {
+function matchesExpectedAnswer(answer: Operand, { outcome, operation }: Ended): boolean {
   const word = answer.kind === 'word' ? answer.text.toLowerCase() : '';
   if (outcome.status !== 'ok') return outcome.reason === word;
   if (word === 'ok') return true;
   return (
     operation.ask.kind === 'read' &&
-    outcome.value === (NOTHING.includes(word) ? '' : valueText(answer))
+    outcome.value === (UNSET_VALUE_WORDS.includes(word) ? '' : valueText(answer))
   );
 }
 
 /** A sentence for reports on how and when a request ended. */
-export function endSentence({ request, operation: { ask }, outcome, endedAt }: Ended): string {
+export function requestOutcomeSentence({
+  request,
+  operation: { ask },
+  outcome,
+  endedAt,
+}: Ended): string {
   const success = ask.kind === 'read' ? `returned ${outcome.value || 'nothing'}` : 'succeeded';
   const how = outcome.status === 'ok' ? success : `ended with ${outcome.reason}`;
   return `${requestName(request)} (${askText(ask)}) ${how} at tick ${endedAt}`;

@@ -2,37 +2,44 @@
 
 import type { Scope } from '../run/scope.ts';
 import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
-import { nearest, nearestHint } from '../syntax/diagnostics.ts';
+import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText } from '../syntax/operands.ts';
-import { compared, comparison, pathText, properties, selector } from '../syntax/values.ts';
+import {
+  comparisonRightSide,
+  comparison,
+  pathText,
+  properties,
+  selector,
+} from '../syntax/values.ts';
 import { NOBODY_WORDS, nodeIndex, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
-import { isOwn } from './own-values.ts';
+import { isAdapterValuePath } from './own-values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
-import type { Phrases } from '../syntax/wordings/wording.ts';
-import { NODE_PROPERTIES, type ReadKind } from './properties.ts';
-import { compareReadings, goNodeByNode } from './pairs.ts';
-import { kindOf, propertyText, readPath, type Reading, rightReadings } from './readings.ts';
-import { combined, type Quantifier, type Truth } from './truth.ts';
+import type { CapturedPhrases } from '../syntax/wordings/wording.ts';
+import { NODE_PROPERTIES, type PropertyValueKind } from './properties.ts';
+import { compareReadings, comparesEachNodeWithItself } from './pairs.ts';
+import { kindOf, propertyText, readPath, type NodeValue, readRightSide } from './readings.ts';
+import { combineTruths, type Quantifier, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
-import { cannot, unclear } from '../syntax/wordings/wording.ts';
+import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 /** Built-in names. An unknown word that is close to one of them is taken for a typo, and not for a key. */
-const OWN_WORDS = [...SELECTOR_WORDS, ...NODE_PROPERTIES.map(({ name }) => name)];
+const BUILT_IN_NAMES = [...SELECTOR_WORDS, ...NODE_PROPERTIES.map(({ name }) => name)];
 
 /**
  * Translates a wording such as `terms agree` to `all.term is all.term`. Logs are left to the `match`
  * predicate.
  */
-function alike({ SUBJECT, PROPERTY, STORED }: Phrases): string | undefined {
+function translateAllEqual({ SUBJECT, PROPERTY, STORED }: CapturedPhrases): string | undefined {
   const path = `${SUBJECT || 'all'}.${PROPERTY || `stateMachine.${STORED}`}`;
   return PROPERTY === 'log' ? undefined : `${path} is ${path}`;
 }
 
 export const compare = predicate({
-  syntax: [{ selector }, { names: properties }, { comparison }, { right: compared }],
+  syntax: [{ selector }, { names: properties }, { comparison }, { right: comparisonRightSide }],
   also: {
-    '(PROPERTY | STORED) ALIKE on/across/for SUBJECT | [SUBJECT [OF]] STORED ALIKE': alike,
+    '(PROPERTY | STORED) ALIKE on/across/for SUBJECT | [SUBJECT [OF]] STORED ALIKE':
+      translateAllEqual,
 
     'KEYPATH BE NOTHING': 'KEYPATH BE nothing',
     'KEYPATH (does not exist | is not set)': 'KEYPATH is nothing',
@@ -52,7 +59,7 @@ export const compare = predicate({
     'PATH BE (BRACES)': 'PATH BE [BRACES]',
     'PATH BE (SETTING | VALUE)': 'PATH BE SETTING VALUE',
     'PATH BE NOTHING': 'PATH BE nobody',
-    'leader BE down/dead/crashed': unclear('`leader` only names a node that is up', {
+    'leader BE down/dead/crashed': rejectWithChoices('`leader` only names a node that is up', {
       'no leader': 'if no other node may lead either',
     }),
     'SUBJECT BE [a/an | elected [as]] [new] STATE | SUBJECT BE in STATE state':
@@ -64,26 +71,29 @@ export const compare = predicate({
     'SUBJECT [has/have] vote~/voted for NODE': 'SUBJECT.votedFor is NODE',
     'SUBJECT [. log | OWN log] has/have/contain~ NUMBER [log] entry~':
       'SUBJECT.logLength is NUMBER',
-    'SUBJECT [OF] log has/contain~ BRACES': unclear('compare a log with a list of terms by `is`', {
-      'SUBJECT.log is [BRACES]': 'if these are the terms of all its entries',
-    }),
-    'SUBJECT . data contain~/has VALUE': unclear('compare a value with `is`', {
+    'SUBJECT [OF] log has/contain~ BRACES': rejectWithChoices(
+      'compare a log with a list of terms by `is`',
+      {
+        'SUBJECT.log is [BRACES]': 'if these are the terms of all its entries',
+      },
+    ),
+    'SUBJECT . data contain~/has VALUE': rejectWithChoices('compare a value with `is`', {
       'SUBJECT.data is VALUE': '',
     }),
     'SUBJECT (has/have [a] snapshot | [OF] snapshot exists)': 'SUBJECT.snapshotIndex > 0',
     '[SUBJECT] (agree~ on | has/have same) [a/one/same] leader': ({ SUBJECT }) =>
       `${SUBJECT || 'all'}.leader is leader`,
     'SUBJECT (agree~ on | has/have same | is/are in same) (PROPERTY | STORED) | [SUBJECT [OF]] (PROPERTY | STORED) ALIKE':
-      alike,
+      translateAllEqual,
     '[all] MACHINE ALIKE | SUBJECT . MACHINE ALIKE | SUBJECT (agree~ on | has/have same) MACHINE':
-      ({ SUBJECT }) => alike({ SUBJECT, PROPERTY: 'lastApplied' }),
+      ({ SUBJECT }) => translateAllEqual({ SUBJECT, PROPERTY: 'lastApplied' }),
     'WORD BE VALUE': ({ WORD, BE, VALUE }) =>
-      /^\d|^"/.test(VALUE) && nearest(WORD, OWN_WORDS) === undefined
-        ? unclear(`no client uses a key \`${WORD}\``, {
+      /^\d|^"/.test(VALUE) && nearest(WORD, BUILT_IN_NAMES) === undefined
+        ? rejectWithChoices(`no client uses a key \`${WORD}\``, {
             [`stateMachine.${WORD} ${BE} ${VALUE}`]: 'if it is one',
           })
         : undefined,
-    'PATH BE PATH2 + NUMBER': cannot(
+    'PATH BE PATH2 + NUMBER': rejectAsInexpressible(
       'conditions have no arithmetic',
       'compare each side with its exact number',
       'PATH > PATH2',
@@ -118,8 +128,13 @@ export const compare = predicate({
     by.accept('wrong-kind', left.span, message, 'use `is` or `is not`');
   },
   holds(left, question) {
-    const results = resultsOf(left, readPath(left, question.scope), question.scope, question);
-    return results.length === 0 ? question.withoutValues : combined(results, question);
+    const results = comparisonResults(
+      left,
+      readPath(left, question.scope),
+      question.scope,
+      question,
+    );
+    return results.length === 0 ? question.withoutValues : combineTruths(results, question);
   },
   observe(left, scope) {
     const { right } = left;
@@ -129,7 +144,7 @@ export const compare = predicate({
   explain(left, scope, value) {
     const { right } = left;
     const readings = readPath(left, scope);
-    const results = resultsOf(left, readings, scope, { every: true });
+    const results = comparisonResults(left, readings, scope, { every: true });
     const responsible = readings.filter((_, at) => results[at] !== !value);
     const nodes = (responsible.length > 0 ? responsible : readings).map(({ server }) => server?.id);
     const explanation = explainPath(left, nodes, scope);
@@ -140,15 +155,15 @@ export const compare = predicate({
 });
 
 /** The result of the comparison for each node on the left side. Empty if either side matches no node. */
-function resultsOf(
+function comparisonResults(
   left: Path & { readonly comparison: Comparison; readonly right: Operand | PathOperand },
-  readings: readonly Reading[],
+  readings: readonly NodeValue[],
   scope: Scope,
   quantifier: Quantifier,
 ): readonly Truth[] {
   const { comparison, right } = left;
-  const kind = kindOfBoth(left, right);
-  const others = rightReadings(right, kind, scope);
+  const kind = comparisonValueKind(left, right);
+  const others = readRightSide(right, kind, scope);
   if (others.length === 0) return [];
   // `all.commitIndex is all.lastIndex` compares each node with itself. With the same property on both sides,
   // as in `all.term is all.term`, each node is compared with all others.
@@ -156,8 +171,8 @@ function resultsOf(
     others.length > 1 &&
     (right.kind === 'path'
       ? propertyText(left) !== propertyText(right) &&
-        goNodeByNode(left.selector, right.selector, scope)
-      : goNodeByNode(left.selector, right, scope));
+        comparesEachNodeWithItself(left.selector, right.selector, scope)
+      : comparesEachNodeWithItself(left.selector, right, scope));
   return readings.map((reading) => {
     const partners = isPaired
       ? others.filter(({ server, value }) => (server?.id ?? value) === reading.server?.id)
@@ -165,11 +180,11 @@ function resultsOf(
     const results = partners.map((other) =>
       compareReadings(kind, reading, comparison, other, scope),
     );
-    return combined(results, quantifier);
+    return combineTruths(results, quantifier);
   });
 }
 
-const KIND_TEXT: Readonly<Record<ReadKind, string>> = {
+const KIND_TEXT: Readonly<Record<PropertyValueKind, string>> = {
   number: 'a number',
   role: 'a state',
   node: 'a node',
@@ -181,29 +196,34 @@ const KIND_TEXT: Readonly<Record<ReadKind, string>> = {
 };
 
 /** The types that an adapter-defined value (`0.own.NAME`) can be compared with. */
-const SIMPLE_KINDS: readonly ReadKind[] = ['number', 'node', 'role', 'text'];
+const SCALAR_KINDS: readonly PropertyValueKind[] = ['number', 'node', 'role', 'text'];
 
-function areComparable(one: ReadKind, other: ReadKind): boolean {
+function areComparable(one: PropertyValueKind, other: PropertyValueKind): boolean {
   if (one === other) return true;
   return one === 'own'
-    ? SIMPLE_KINDS.includes(other)
+    ? SCALAR_KINDS.includes(other)
     : other === 'own' && areComparable(other, one);
 }
 
-function kindOfBoth(left: Path, right: Operand | PathOperand): ReadKind {
-  return right.kind === 'path' && isOwn(right) ? 'own' : kindOf(left);
+function comparisonValueKind(left: Path, right: Operand | PathOperand): PropertyValueKind {
+  return right.kind === 'path' && isAdapterValuePath(right) ? 'own' : kindOf(left);
 }
 
 /** Checks the value on the right of a comparison. */
-function checkValue(left: Path, kind: ReadKind, right: Operand, check: OperandChecker): void {
+function checkValue(
+  left: Path,
+  kind: PropertyValueKind,
+  right: Operand,
+  check: OperandChecker,
+): void {
   if (kind === 'number') {
-    const hint = hintOfNumber(left, right);
+    const hint = expectedNumberHint(left, right);
     return check.count(right, `\`${pathText(left)}\``, 0, Number.MAX_SAFE_INTEGER, hint);
   }
   for (const value of check.valuesOf(right)) {
     const text = operandText(value).toLowerCase();
     if (kind === 'role' && (value.kind !== 'word' || !STATES.includes(text)))
-      check.wrong(right, value, 'a state such as `leader`', nearestHint(text, STATES));
+      check.wrong(right, value, 'a state such as `leader`', spellingHint(text, STATES));
     if (kind === 'node' && !NOBODY_WORDS.includes(text)) check.node(right);
     if (kind === 'terms' && value.kind !== 'list') {
       check.wrong(right, value, 'a list of terms', 'for example `[1 1 2]`');
@@ -220,7 +240,7 @@ function checkValue(left: Path, kind: ReadKind, right: Operand, check: OperandCh
 }
 
 /** The hint for a word where a number is expected. For `0.term is leader`, it suggests `leader.term`. */
-function hintOfNumber(left: Path, right: Operand): string | undefined {
+function expectedNumberHint(left: Path, right: Operand): string | undefined {
   const [property] = left.names;
   if (right.kind !== 'word' || property === undefined) return undefined;
   const isNode =
@@ -230,7 +250,11 @@ function hintOfNumber(left: Path, right: Operand): string | undefined {
   return `write a number such as \`1\`, or \`${right.text}.${property.text}\``;
 }
 
-function checkItems(kind: ReadKind, items: readonly Operand[], check: OperandChecker): void {
+function checkItems(
+  kind: PropertyValueKind,
+  items: readonly Operand[],
+  check: OperandChecker,
+): void {
   for (const item of items) {
     if (kind === 'terms') check.count(item, 'a term', 1, Number.MAX_SAFE_INTEGER);
     if (kind === 'nodes') check.node(item);

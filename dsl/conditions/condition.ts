@@ -3,15 +3,15 @@
 
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import {
-  checked,
+  withValidation,
   choice,
   either,
   list,
-  made,
-  type Part,
+  mapPart,
+  type SyntaxPart,
   phrase,
   sequence,
-  shared,
+  asSharedRule,
 } from '../syntax/parts.ts';
 import { compare } from './compare.ts';
 import { bounded, count, numbered } from './count.ts';
@@ -60,9 +60,9 @@ export const predicates = either(
   },
 );
 
-const predicate = checked<Predicate>(
-  made(
-    shared(predicates),
+const predicate = withValidation<Predicate>(
+  mapPart(
+    asSharedRule(predicates),
     (predicate, span): Predicate => ({ ...predicate, span: span() }),
     (predicate) => predicate,
   ),
@@ -70,20 +70,20 @@ const predicate = checked<Predicate>(
 );
 
 /** A forward reference to `condition`, for the recursion inside parentheses. */
-const inner: Part<Condition> = {
+const inner: SyntaxPart<Condition> = {
   form: 'CONDITION',
   compile: (by) => condition.compile(by),
   leaves: (value, found) => condition.leaves(value, found),
 };
 
-const parentheses = made(
+const parentheses = mapPart(
   sequence(['(', { inner }, ')']),
   ({ inner }) => inner,
   (inner) => ({ inner }),
 );
 
 /** An operand of `and` or `or`: a predicate or parentheses, after any number of `not`, which cancel in pairs. */
-const single: Part<Condition> = {
+const negatableCondition: SyntaxPart<Condition> = {
   form: 'CONDITION',
   compile(by) {
     const many = by.place();
@@ -112,8 +112,8 @@ const single: Part<Condition> = {
 };
 
 /** The syntax of one or more `part`s joined by `and` or `or`. A single one is returned unwrapped. */
-function joinedBy(kind: 'and' | 'or', part: Part<Condition>): Part<Condition> {
-  return made(
+function joinedBy(kind: 'and' | 'or', part: SyntaxPart<Condition>): SyntaxPart<Condition> {
+  return mapPart(
     list(part, kind),
     (predicates, span) => {
       const [only] = predicates;
@@ -125,8 +125,8 @@ function joinedBy(kind: 'and' | 'or', part: Part<Condition>): Part<Condition> {
   );
 }
 
-export const condition: Part<Condition> = {
-  ...shared(joinedBy('or', shared(joinedBy('and', shared(single))))),
+export const condition: SyntaxPart<Condition> = {
+  ...asSharedRule(joinedBy('or', asSharedRule(joinedBy('and', asSharedRule(negatableCondition))))),
   form: 'CONDITION',
 };
 

@@ -5,8 +5,8 @@ import {
   type Server,
   whereIsCommand,
   whyLeading,
-  whyMembers,
-  whyNode,
+  explainMembership,
+  explainNodeState,
 } from '../../sim/index.ts';
 import { committedMembers, nodesInRole } from '../run/roles.ts';
 import { editionOf, nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
@@ -18,36 +18,36 @@ import {
   flag,
   oneOf,
   optional,
-  type Part,
-  shared,
+  type SyntaxPart,
+  asSharedRule,
 } from '../syntax/parts.ts';
 import { count as number, name, set } from '../syntax/values.ts';
 import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../syntax/vocabulary.ts';
-import { possessed } from './has.ts';
-import { possesses } from './possession.ts';
-import { agreed, negatedIf, type Truth } from './truth.ts';
-import { namesOf, NODES_EXPLAINED } from './paths.ts';
-import { compares } from './readings.ts';
+import { syntaxAfterHas } from './has.ts';
+import { hasCommandAtStage } from './possession.ts';
+import { unanimousResult, negatedIf, type Truth } from './truth.ts';
+import { namesOf, EXPLAINED_NODES_MAX } from './paths.ts';
+import { comparisonHolds } from './readings.ts';
 import { predicate, type PredicateKind } from './predicate-kind.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 const NOUNS = [...new Set([...COUNTED_ROLES, ...COUNTED_PLURALS])];
 const STATE_WORDS = [...STATES, 'up', 'running', 'paused', 'leaders', 'followers', 'candidates'];
 
 const amount = number('the number of nodes', 0, ({ nodes }) => nodes);
-const which = shared(
+const which = asSharedRule(
   optional(
     either({
       in: ['in', { nodes: set }],
-      have: ['have/has', ...possessed],
+      have: ['have/has', ...syntaxAfterHas],
       are: ['are/is', { not: flag('not') }, { state: name('STATE', 'state', STATE_WORDS) }],
     }),
   ),
 );
-const plural = [{ role: name('ROLES', 'role', NOUNS) }, { which }] as const;
-type Counted = FieldsOf<typeof plural>;
+const countedNounSyntax = [{ role: name('ROLES', 'role', NOUNS) }, { which }] as const;
+type CountFields = FieldsOf<typeof countedNounSyntax>;
 
-const reported: Pick<PredicateKind<Counted>, 'observe' | 'explain'> = {
+const countReporting: Pick<PredicateKind<CountFields>, 'observe' | 'explain'> = {
   observe: (predicate, scope) => [countSentence(predicate, scope)],
   explain(predicate, scope) {
     const { world } = scope;
@@ -57,13 +57,15 @@ const reported: Pick<PredicateKind<Counted>, 'observe' | 'explain'> = {
         cause: 'replication',
       };
     if (predicate.which === null && ['voter', 'learner'].includes(singular(predicate.role.text)))
-      return { facts: whyMembers(world), cause: 'replication' };
+      return { facts: explainMembership(world), cause: 'replication' };
     const leader = world.leader();
     const servers =
       singular(predicate.role.text) === 'node'
         ? world.nodes.filter(({ isLive }) => !isLive)
-        : counted(predicate, scope);
-    const facts = servers.slice(0, NODES_EXPLAINED).flatMap(({ id }) => whyNode(world, id, 'role'));
+        : nodesMatchingCount(predicate, scope);
+    const facts = servers
+      .slice(0, EXPLAINED_NODES_MAX)
+      .flatMap(({ id }) => explainNodeState(world, id, 'role'));
     return {
       facts: leader === undefined ? facts : [...facts, whyLeading(world, leader)],
       cause: 'elections',
@@ -73,10 +75,10 @@ const reported: Pick<PredicateKind<Counted>, 'observe' | 'explain'> = {
 
 /** The predicates with `one` or `no`, such as `one leader`. */
 export const count = predicate({
-  ...reported,
+  ...countReporting,
   syntax: [{ count: oneOf('one', 'no') }, { role: name('ROLE', 'role', NOUNS) }, { which }],
   also: {
-    'COUNT MACHINES has/have/see~ STORED =/==/is ITEM': unclear(
+    'COUNT MACHINES has/have/see~ STORED =/==/is ITEM': rejectWithChoices(
       'nodes are counted by their commands, and not by their keys',
       { 'COUNT nodes has applied "STORED = ITEM"': 'if no later write has changed it' },
     ),
@@ -115,7 +117,7 @@ export const count = predicate({
     const wanted = predicate.count === 'no' ? 0 : 1;
     if (wanted === 0 || singular(predicate.role.text) !== 'leader')
       return countFits(predicate, scope, (nodes) => nodes === wanted);
-    const servers = counted(predicate, scope);
+    const servers = nodesMatchingCount(predicate, scope);
     // Only leaders of the highest term count: an older one has not yet noticed that it was replaced.
     const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
     return servers.filter(({ core }) => core?.currentTerm === highest).length === 1;
@@ -126,7 +128,7 @@ export const count = predicate({
  * The count in `2 followers`. The next word tells it apart from the node id in `2 has foo`. A misspelt noun
  * also matches, so that validation can suggest the right spelling.
  */
-const leading: Part<Operand> = {
+const leadingCount: SyntaxPart<Operand> = {
   ...amount,
   isMeantBy: ({ image }) =>
     image.length > 3 && !/^follows?$/i.test(image) && nearest(image, NOUNS) !== undefined,
@@ -134,20 +136,26 @@ const leading: Part<Operand> = {
 
 /** The predicate with an exact count, such as `2 followers`. */
 export const numbered = predicate({
-  ...reported,
-  syntax: [{ amount: leading }, ...plural],
+  ...countReporting,
+  syntax: [{ amount: leadingCount }, ...countedNounSyntax],
   holds: (predicate, { scope }) =>
     countFits(predicate, scope, (nodes) => nodes === numberOf(predicate.amount, scope)),
 });
 
-const SIGNS = { least: '>=', most: '<=', more: '>', fewer: '<', exactly: 'is' } as const;
+const OPERATOR_BY_BOUND = {
+  least: '>=',
+  most: '<=',
+  more: '>',
+  fewer: '<',
+  exactly: 'is',
+} as const;
 
 /** The predicate with a bound, such as `at least 3 nodes`. */
 export const bounded = predicate({
-  ...reported,
+  ...countReporting,
   syntax: [
     {
-      bound: shared(
+      bound: asSharedRule(
         either({
           at: ['at', { end: oneOf('least', 'most') }],
           more: ['more than'],
@@ -156,15 +164,15 @@ export const bounded = predicate({
         }),
       ),
     },
-    { limit: shared(either({ one: ['one'], number: [{ amount }] })) },
-    ...plural,
+    { limit: asSharedRule(either({ one: ['one'], number: [{ amount }] })) },
+    ...countedNounSyntax,
   ],
   holds(predicate, { scope }) {
-    return countFits(predicate, scope, (nodes) => isWithin(nodes, predicate, scope));
+    return countFits(predicate, scope, (nodes) => satisfiesCountBound(nodes, predicate, scope));
   },
 });
 
-interface Bound {
+interface CountBound {
   readonly bound:
     | { readonly kind: 'at'; readonly end: 'least' | 'most' }
     | { readonly kind: 'more' | 'fewer' | 'exactly' };
@@ -172,9 +180,18 @@ interface Bound {
 }
 
 /** Whether a number of nodes meets a bound such as `at least 3`. */
-export function isWithin(nodes: number, { bound, limit }: Bound, scope: Scope): boolean {
-  const sign = SIGNS[bound.kind === 'at' ? bound.end : bound.kind];
-  return compares('number', nodes, sign, limit.kind === 'one' ? 1 : numberOf(limit.amount, scope));
+export function satisfiesCountBound(
+  nodes: number,
+  { bound, limit }: CountBound,
+  scope: Scope,
+): boolean {
+  const sign = OPERATOR_BY_BOUND[bound.kind === 'at' ? bound.end : bound.kind];
+  return comparisonHolds(
+    'number',
+    nodes,
+    sign,
+    limit.kind === 'one' ? 1 : numberOf(limit.amount, scope),
+  );
 }
 
 function singular(noun: string): string {
@@ -186,20 +203,20 @@ function singular(noun: string): string {
  * Whether the number of matching nodes satisfies `fits`. Unknown if nodes with an unknown result could tip
  * it.
  */
-function countFits(predicate: Counted, scope: Scope, fits: (nodes: number) => boolean): Truth {
-  const results = named(predicate, scope).map(testOf(predicate, scope));
+function countFits(predicate: CountFields, scope: Scope, fits: (nodes: number) => boolean): Truth {
+  const results = nodesOfCountedNoun(predicate, scope).map(countClauseTest(predicate, scope));
   const least = results.filter((result) => result === true).length;
   const unknown = results.filter((result) => result === undefined);
-  return agreed([fits(least), ...unknown.map((_, at) => fits(least + at + 1))]);
+  return unanimousResult([fits(least), ...unknown.map((_, at) => fits(least + at + 1))]);
 }
 
 /** The nodes that definitely match the noun and its `in`, `have` or `are` clause. */
-function counted(predicate: Counted, scope: Scope): readonly Server[] {
-  return named(predicate, scope).filter(testOf(predicate, scope));
+function nodesMatchingCount(predicate: CountFields, scope: Scope): readonly Server[] {
+  return nodesOfCountedNoun(predicate, scope).filter(countClauseTest(predicate, scope));
 }
 
 /** Returns the test of one node against the predicate's `in`, `have` or `are` clause. */
-function testOf({ which }: Counted, scope: Scope): (server: Server) => Truth {
+function countClauseTest({ which }: CountFields, scope: Scope): (server: Server) => Truth {
   if (which === null) return () => true;
   switch (which.kind) {
     case 'in': {
@@ -209,10 +226,10 @@ function testOf({ which }: Counted, scope: Scope): (server: Server) => Truth {
     case 'have': {
       const command = textOf(which.command, scope);
       return (server) =>
-        negatedIf(which.not !== null, possesses(scope, server, command, which.stage));
+        negatedIf(which.not !== null, hasCommandAtStage(scope, server, command, which.stage));
     }
     case 'are':
-      return (server) => isIn(singular(which.state.text), server) !== which.not;
+      return (server) => isNodeInState(singular(which.state.text), server) !== which.not;
   }
 }
 
@@ -220,7 +237,7 @@ function testOf({ which }: Counted, scope: Scope): (server: Server) => Truth {
  * The nodes that the counted noun selects. `nodes` excludes those that are down, unless `have` or `are`
  * follows.
  */
-function named({ role, which }: Counted, scope: Scope): readonly Server[] {
+function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonly Server[] {
   const { world } = scope;
   const noun = singular(role.text);
   if (noun === 'voter' || noun === 'learner') return committedMembers(world)[`${noun}s`];
@@ -231,21 +248,23 @@ function named({ role, which }: Counted, scope: Scope): readonly Server[] {
   );
 }
 
-function isIn(state: string, server: Server): boolean {
+function isNodeInState(state: string, server: Server): boolean {
   if (state === 'up') return server.core !== null;
   if (state === 'running') return server.isLive;
   if (state === 'paused') return server.pausedSince >= 0;
-  return compares('role', server.state, 'is', state);
+  return comparisonHolds('role', server.state, 'is', state);
 }
 
-function countSentence(predicate: Counted, scope: Scope): string {
-  const servers = counted(predicate, scope);
+function countSentence(predicate: CountFields, scope: Scope): string {
+  const servers = nodesMatchingCount(predicate, scope);
   const noun = singular(predicate.role.text);
   if (predicate.which !== null) {
     const names = servers.length === 0 ? '' : `: ${namesOf(servers.map(({ id }) => id))}`;
-    const all = named(predicate, scope).length;
-    const test = testOf(predicate, scope);
-    const unknown = named(predicate, scope).filter((server) => test(server) === undefined);
+    const all = nodesOfCountedNoun(predicate, scope).length;
+    const test = countClauseTest(predicate, scope);
+    const unknown = nodesOfCountedNoun(predicate, scope).filter(
+      (server) => test(server) === undefined,
+    );
     const rest =
       unknown.length === 0 ? '' : `, and unknown for ${namesOf(unknown.map(({ id }) => id))}`;
     return `that is true of ${servers.length} of ${all} ${noun}${all === 1 ? '' : 's'}${names}${rest}`;

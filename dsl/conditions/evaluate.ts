@@ -4,50 +4,65 @@ import { NODES_MAX } from '../../sim/index.ts';
 import type { World } from '../../sim/index.ts';
 import { editionOf, type Scope } from '../run/scope.ts';
 import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
-import { resolved } from '../syntax/operands.ts';
+import { withVariablesResolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
 import { predicateKind, predicatesOf } from './condition.ts';
 import { eventCounts } from './event.ts';
 import { nodeProperty } from './properties.ts';
-import { compares, readerOf, rightValues } from './readings.ts';
-import type { EventMarks, Question } from './predicate-kind.ts';
+import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';
+import type { EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
 
 /**
  * The kind of statement that evaluates a condition. A condition on several nodes must hold for all of them,
  * except that one is enough to fail `never`. An unknown result satisfies no `check` or wait, and fails no
  * `always` or `never`.
  */
-export type Asker = 'check' | 'eventually' | 'always' | 'never';
+export type AssertionKind = 'check' | 'eventually' | 'always' | 'never';
 
 /** Whether a condition is true now. */
 export function holds(
   condition: Condition,
   scope: Scope,
-  asker: Asker = 'check',
-  marks: EventMarks = new Map(),
+  asker: AssertionKind = 'check',
+  marks: EventCountBaseline = new Map(),
 ): boolean {
-  return ask(condition, questionOf(scope, asker, marks), asker, asker === 'always');
+  return evaluateCondition(
+    condition,
+    evaluationContextOf(scope, asker, marks),
+    asker,
+    asker === 'always',
+  );
 }
 
 /** Whether a condition is neither true nor false, for example because it reads a node that is down. */
-export function isUnknown(condition: Condition, scope: Scope, marks: EventMarks): boolean {
-  const asked = questionOf(scope, 'check', marks);
-  return ask(condition, asked, 'check', true) !== ask(condition, asked, 'check', false);
+export function isUnknown(condition: Condition, scope: Scope, marks: EventCountBaseline): boolean {
+  const asked = evaluationContextOf(scope, 'check', marks);
+  return (
+    evaluateCondition(condition, asked, 'check', true) !==
+    evaluateCondition(condition, asked, 'check', false)
+  );
 }
 
 /** Whether a condition has a definite result once the nodes with unknown values are left out. */
-export function isAnyKnown(
+export function isDecidedByKnownNodes(
   condition: Condition,
   scope: Scope,
-  asker: Asker,
-  marks: EventMarks,
+  asker: AssertionKind,
+  marks: EventCountBaseline,
 ): boolean {
-  const asked = { ...questionOf(scope, asker, marks), skipsUnknown: true };
-  return ask(condition, asked, asker, true) === ask(condition, asked, asker, false);
+  const asked = { ...evaluationContextOf(scope, asker, marks), skipsUnknown: true };
+  return (
+    evaluateCondition(condition, asked, asker, true) ===
+    evaluateCondition(condition, asked, asker, false)
+  );
 }
 
-function questionOf(scope: Scope, asker: Asker, marks: EventMarks): Question {
+function evaluationContextOf(
+  scope: Scope,
+  asker: AssertionKind,
+  marks: EventCountBaseline,
+): EvaluationContext {
   // Without a leader, `leader in {0}` is false for `check`, and otherwise unknown. So
   // `check not leader in {0}` passes, while a wait for that condition continues.
   const withoutNodes = asker === 'check' ? false : undefined;
@@ -56,13 +71,14 @@ function questionOf(scope: Scope, asker: Asker, marks: EventMarks): Question {
 }
 
 /** Prepares `holds` for a condition that is evaluated after every event, by resolving its constant parts once. */
-export function question(
+export function compileCondition(
   condition: Condition,
   scope: Scope,
-  asker: Asker,
-  marks: EventMarks,
+  asker: AssertionKind,
+  marks: EventCountBaseline,
 ): () => boolean {
-  const fixed = condition.kind === 'compare' ? fixedQuestion(condition, scope) : undefined;
+  const fixed =
+    condition.kind === 'compare' ? compileConstantComparison(condition, scope) : undefined;
   return () => fixed?.() ?? holds(condition, scope, asker, marks);
 }
 
@@ -71,29 +87,29 @@ export function question(
  * other comparisons. The returned function gives undefined if the node has no value, and `holds` then
  * decides.
  */
-function fixedQuestion(
+function compileConstantComparison(
   left: Extract<Predicate, { kind: 'compare' }>,
   scope: Scope,
 ): (() => boolean | undefined) | undefined {
   const { comparison, right } = left;
   const id = idOf(left.selector, scope.variables);
-  const read = readerOf(left);
+  const read = propertyGetterOf(left);
   const [name] = left.names;
   const kind = name === undefined ? undefined : nodeProperty(name.text)?.reads;
   // A right side such as `leader` is no constant, because it may select another node later.
   const isFixed = right.kind !== 'path' && kind !== 'node' && kind !== 'nodes';
   if (id === undefined || read === undefined || kind === undefined || !isFixed) return undefined;
-  const [value] = rightValues(right, kind, scope);
+  const [value] = literalValues(right, kind, scope);
   return () => {
     // The node may not have joined yet, so make sure that it has a slot.
     scope.world.makeRoom(id);
     const actual = read(scope.world.node(id));
-    return actual === undefined ? undefined : compares(kind, actual, comparison, value);
+    return actual === undefined ? undefined : comparisonHolds(kind, actual, comparison, value);
   };
 }
 
 function idOf(selector: Operand, variables: Variables): number | undefined {
-  const operand = resolved(selector, variables);
+  const operand = withVariablesResolved(selector, variables);
   if (operand.kind !== 'number' && operand.kind !== 'word') return undefined;
   const id = nodeIndex(operand.text);
   return id !== undefined && id < NODES_MAX ? id : undefined;
@@ -103,17 +119,22 @@ function idOf(selector: Operand, variables: Variables): number | undefined {
  * Evaluates a condition, and returns `ifUnknown` if the result is unknown. `ifUnknown` is flipped below each
  * `not`, so that the negation of an unknown result gives the same answer.
  */
-function ask(condition: Condition, question: Question, asker: Asker, ifUnknown: boolean): boolean {
+function evaluateCondition(
+  condition: Condition,
+  question: EvaluationContext,
+  asker: AssertionKind,
+  ifUnknown: boolean,
+): boolean {
   switch (condition.kind) {
     case 'and':
-      return condition.terms.every((term) => ask(term, question, asker, ifUnknown));
+      return condition.terms.every((term) => evaluateCondition(term, question, asker, ifUnknown));
     case 'or':
-      return condition.terms.some((term) => ask(term, question, asker, ifUnknown));
+      return condition.terms.some((term) => evaluateCondition(term, question, asker, ifUnknown));
     case 'not': {
       // Under `never`, `not` swaps "any node" and "every node", so `never not all has x` fails if one node
       // lacks x.
       const inner = asker === 'never' ? { ...question, every: !question.every } : question;
-      return !ask(condition.term, inner, asker, !ifUnknown);
+      return !evaluateCondition(condition.term, inner, asker, !ifUnknown);
     }
     default:
       return predicateKind(condition).holds(condition, question) ?? ifUnknown;
@@ -121,7 +142,7 @@ function ask(condition: Condition, question: Question, asker: Asker, ifUnknown: 
 }
 
 /** Records the current counts of the events that a condition names, so that only later events satisfy it. */
-export function markEvents(condition: Condition, world: World): EventMarks {
+export function snapshotEventCounts(condition: Condition, world: World): EventCountBaseline {
   const marks = new Map<string, readonly number[]>();
   for (const predicate of predicatesOf(condition)) {
     if (predicate.kind !== 'event') continue;
@@ -132,10 +153,10 @@ export function markEvents(condition: Condition, world: World): EventMarks {
 }
 
 /** The present values of everything that a condition names, one sentence each. */
-export function observe(
+export function describeObservedValues(
   condition: Condition,
   scope: Scope,
-  marks: EventMarks = new Map(),
+  marks: EventCountBaseline = new Map(),
 ): string[] {
   const sentences = predicatesOf(condition).flatMap((predicate) =>
     predicateKind(predicate).observe(predicate, scope, marks),

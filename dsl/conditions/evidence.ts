@@ -6,18 +6,18 @@
 import { EVIDENCE_KINDS, type EvidenceKind } from '../../sim/index.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Condition, Operand, Path, Predicate } from '../syntax/ast.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { holds } from './evaluate.ts';
-import type { EventMarks } from './predicate-kind.ts';
-import { isOwn } from './own-values.ts';
+import type { EventCountBaseline } from './predicate-kind.ts';
+import { isAdapterValuePath } from './own-values.ts';
 import { nodeProperty } from './properties.ts';
-import { isOfCluster, itemsOf } from './readings.ts';
+import { isClusterWidePath, itemsOf } from './readings.ts';
 
 /** The context in which a `check`, `eventually`, `always` or `never` has just failed. */
-export interface FailedClaim {
+export interface FailedAssertion {
   readonly kind: 'check' | 'eventually' | 'always' | 'never';
   readonly scope: Scope;
-  readonly marks?: EventMarks | undefined;
+  readonly marks?: EventCountBaseline | undefined;
   /** Whether `within` gave a wait its own deadline. */
   readonly hasDeadline?: boolean;
   /** The tick in which a wait began. */
@@ -51,13 +51,13 @@ const ROLE = /^(follower|pre-candidate|candidate|leader|read-only)s?$/i;
  * The evidence for a failed assertion. `check A and B` and `never A or B` each make two assertions, and the
  * strongest evidence of those that failed is returned.
  */
-export function evidenceOfClaim(condition: Condition, claim: FailedClaim): EvidenceKind {
+export function evidenceOfAssertion(condition: Condition, claim: FailedAssertion): EvidenceKind {
   const { kind, scope, marks } = claim;
   const isWanted = kind !== 'never';
   const parts = condition.kind === (isWanted ? 'and' : 'or') ? condition.terms : [condition];
   const failed = parts.filter((part) => holds(part, scope, kind, marks) !== isWanted);
   if (kind === 'eventually' && isStillCommitting(scope, claim.since ?? 0)) return 'convention';
-  return strongest(failed.map((part) => ofCondition(part, isWanted, claim)));
+  return strongest(failed.map((part) => evidenceOfCondition(part, isWanted, claim)));
 }
 
 /**
@@ -75,16 +75,23 @@ function strongest(kinds: readonly EvidenceKind[]): EvidenceKind {
 }
 
 /** The strongest evidence among a condition's predicates. `isWanted` is the value that the assertion needed. */
-function ofCondition(condition: Condition, isWanted: boolean, claim: FailedClaim): EvidenceKind {
+function evidenceOfCondition(
+  condition: Condition,
+  isWanted: boolean,
+  claim: FailedAssertion,
+): EvidenceKind {
   if ('terms' in condition)
-    return strongest(condition.terms.map((term) => ofCondition(term, isWanted, claim)));
-  if ('term' in condition) return ofCondition(condition.term, !isWanted, claim);
+    return strongest(condition.terms.map((term) => evidenceOfCondition(term, isWanted, claim)));
+  if ('term' in condition) return evidenceOfCondition(condition.term, !isWanted, claim);
   if (isWanted && awaitsLeader(condition, claim)) return 'outcome';
-  return ofPredicate(condition, isWanted, claim);
+  return evidenceOfPredicate(condition, isWanted, claim);
 }
 
 /** Whether the failed wait needed some leader to be elected. Clients notice a cluster that has none. */
-function awaitsLeader(predicate: Predicate, { kind, scope, hasDeadline }: FailedClaim): boolean {
+function awaitsLeader(
+  predicate: Predicate,
+  { kind, scope, hasDeadline }: FailedAssertion,
+): boolean {
   if (kind !== 'eventually') return false;
   const isLeader = (operand: Operand): boolean => wordOf(operand, scope) === 'leader';
   if (predicate.kind === 'count')
@@ -98,28 +105,36 @@ function awaitsLeader(predicate: Predicate, { kind, scope, hasDeadline }: Failed
   return comparison === 'is' && right.kind !== 'path' && isLeader(right);
 }
 
-function ofPredicate(predicate: Predicate, isWanted: boolean, claim: FailedClaim): EvidenceKind {
+function evidenceOfPredicate(
+  predicate: Predicate,
+  isWanted: boolean,
+  claim: FailedAssertion,
+): EvidenceKind {
   switch (predicate.kind) {
     case 'client':
       return 'outcome';
     case 'has':
     case 'quorum':
-      return ofStage(predicate.stage, isWanted === (predicate.not === null), claim);
+      return evidenceOfCommandStage(predicate.stage, isWanted === (predicate.not === null), claim);
     case 'count':
     case 'numbered':
     case 'bounded':
-      return ofCount(predicate, isWanted, claim);
+      return evidenceOfCount(predicate, isWanted, claim);
     case 'compare': {
       const { right } = predicate;
-      if (right.kind !== 'path') return ofPath(predicate, [right], claim);
-      return strongest([ofPath(predicate, [], claim), ofPath(right, [], claim)]);
+      if (right.kind !== 'path') return evidenceOfPath(predicate, [right], claim);
+      return strongest([evidenceOfPath(predicate, [], claim), evidenceOfPath(right, [], claim)]);
     }
     case 'among':
-      return ofPath(predicate, itemsOf(predicate.values), claim);
+      return evidenceOfPath(predicate, itemsOf(predicate.values), claim);
     case 'member':
-      return predicate.group.kind === 'path' ? ofPath(predicate.group, [], claim) : 'convention';
+      return predicate.group.kind === 'path'
+        ? evidenceOfPath(predicate.group, [], claim)
+        : 'convention';
     case 'follows':
-      return lagsBehind(predicate.selector, predicate.leader, claim.scope) ? 'act' : 'convention';
+      return logEndsDiffer(predicate.selector, predicate.leader, claim.scope)
+        ? 'act'
+        : 'convention';
     case 'event':
       return STATUS_EVENTS.has(predicate.name.text.toLowerCase()) ? 'convention' : 'act';
     case 'hears':
@@ -133,7 +148,11 @@ function ofPredicate(predicate: Predicate, isWanted: boolean, claim: FailedClaim
 }
 
 /** The evidence for a failed `has`. `mustHave` is false if the assertion needed the nodes to lack the command. */
-function ofStage(stage: string | null, mustHave: boolean, { kind }: FailedClaim): EvidenceKind {
+function evidenceOfCommandStage(
+  stage: string | null,
+  mustHave: boolean,
+  { kind }: FailedAssertion,
+): EvidenceKind {
   if (stage === 'applied') return mustHave ? 'outcome' : 'act';
   if (stage !== 'committed') return 'act';
   // A commit index that is too high or moves back is only status. The invariants check what the node does
@@ -141,22 +160,26 @@ function ofStage(stage: string | null, mustHave: boolean, { kind }: FailedClaim)
   return mustHave && (kind === 'check' || kind === 'eventually') ? 'outcome' : 'convention';
 }
 
-function ofCount(
+function evidenceOfCount(
   predicate: Extract<Predicate, { kind: 'count' | 'numbered' | 'bounded' }>,
   isWanted: boolean,
-  claim: FailedClaim,
+  claim: FailedAssertion,
 ): EvidenceKind {
   const { role, which } = predicate;
   if (which?.kind !== 'have')
     return ROLE.test(which?.kind === 'are' ? which.state.text : role.text) ? 'convention' : 'act';
   const isNone = predicate.kind === 'count' && predicate.count === 'no';
-  return ofStage(which.stage, (isWanted !== isNone) === (which.not === null), claim);
+  return evidenceOfCommandStage(which.stage, (isWanted !== isNone) === (which.not === null), claim);
 }
 
 /** The evidence for a failed comparison of a path with `values`. */
-function ofPath(path: Path, values: readonly Operand[], claim: FailedClaim): EvidenceKind {
-  if (isOwn(path)) return 'act';
-  const property = isOfCluster(path) ? undefined : nodeProperty(path.names[0]?.text ?? '');
+function evidenceOfPath(
+  path: Path,
+  values: readonly Operand[],
+  claim: FailedAssertion,
+): EvidenceKind {
+  if (isAdapterValuePath(path)) return 'act';
+  const property = isClusterWidePath(path) ? undefined : nodeProperty(path.names[0]?.text ?? '');
   if (property === undefined || property.name === 'data') return 'outcome';
   // A membership change that never completes is user-visible, like a write that never does.
   if (property.topic === 'members' && claim.kind === 'eventually') return 'outcome';
@@ -167,7 +190,7 @@ function ofPath(path: Path, values: readonly Operand[], claim: FailedClaim): Evi
 }
 
 /** Whether any follower's last log index or term differs from the leader's. */
-function lagsBehind(followers: Operand, leader: Operand, scope: Scope): boolean {
+function logEndsDiffer(followers: Operand, leader: Operand, scope: Scope): boolean {
   const logs = [...nodesOf(leader, scope), ...nodesOf(followers, scope)].map(
     (id) => scope.world.node(id).core?.log,
   );
@@ -177,5 +200,5 @@ function lagsBehind(followers: Operand, leader: Operand, scope: Scope): boolean 
 }
 
 function wordOf(operand: Operand, { variables }: Scope): string {
-  return operandText(resolved(operand, variables)).toLowerCase();
+  return operandText(withVariablesResolved(operand, variables)).toLowerCase();
 }

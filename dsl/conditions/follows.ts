@@ -3,12 +3,12 @@
 
 import type { Server, World } from '../../sim/index.ts';
 import { nodesOf } from '../run/scope.ts';
-import { one, selector } from '../syntax/values.ts';
-import { NODES_EXPLAINED, namesOf, noMatchSentence } from './paths.ts';
+import { singleNodeOperand, selector } from '../syntax/values.ts';
+import { EXPLAINED_NODES_MAX, namesOf, noMatchSentence } from './paths.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const follows = predicate({
-  syntax: [{ selector }, 'follow/follows', { leader: one }],
+  syntax: [{ selector }, 'follow/follows', { leader: singleNodeOperand }],
   also: {
     'SUBJECT follow~ NODE | SUBJECT (catch~ | [has/have/is/are] caught) up with/to NODE':
       'SUBJECT follows NODE',
@@ -24,7 +24,7 @@ export const follows = predicate({
     const leaderId = nodesOf(leader, scope).at(0);
     if (ids.length === 0 || leaderId === undefined) return withoutValues;
     const fits = (id: number): boolean =>
-      whyNot(world.node(id), world.node(leaderId), world) === null;
+      whyNotCaughtUpWithLeader(world.node(id), world.node(leaderId), world) === null;
     return every ? ids.every(fits) : ids.some(fits);
   },
   observe({ selector, leader }, scope) {
@@ -33,14 +33,20 @@ export const follows = predicate({
     const leaderId = nodesOf(leader, scope).at(0);
     if (leaderId === undefined) return [noMatchSentence(leader, scope)];
     if (ids.length === 0) return [noMatchSentence(selector, scope)];
-    const reasons = ids.flatMap((id) => whyNot(world.node(id), world.node(leaderId), world) ?? []);
+    const reasons = ids.flatMap(
+      (id) => whyNotCaughtUpWithLeader(world.node(id), world.node(leaderId), world) ?? [],
+    );
     if (reasons.length === 0) return [`${namesOf([leaderId])} is followed by ${namesOf(ids)}`];
-    return [...new Set(reasons)].slice(0, NODES_EXPLAINED);
+    return [...new Set(reasons)].slice(0, EXPLAINED_NODES_MAX);
   },
   explain: () => ({ facts: [], cause: 'replication' }),
 });
 
-function whyNot({ name, core }: Server, leader: Server, { raft }: World): string | null {
+function whyNotCaughtUpWithLeader(
+  { name, core }: Server,
+  leader: Server,
+  { raft }: World,
+): string | null {
   if (leader.core?.role.kind !== 'leader') return `${leader.name} is not a leader`;
   const { log, currentTerm, commitIndex } = leader.core;
   const hasOwnEntry = log.lastTerm === currentTerm;

@@ -1,28 +1,33 @@
 // Predicates on which nodes have a command: `0 has committed foo`, `quorum of {0 1 2} has foo`.
 
 import { type Configuration, configurationOf } from '../../core/index.ts';
-import { hasMajority, newestConfiguration, whereIsCommand, whyNode } from '../../sim/index.ts';
+import {
+  hasMajority,
+  newestConfiguration,
+  whereIsCommand,
+  explainNodeState,
+} from '../../sim/index.ts';
 import { editionOf, nodesOf, type Scope, textOf } from '../run/scope.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
-import { beforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
+import { optionalBeforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
-import { namesOf, NODES_EXPLAINED, noMatchSentence } from './paths.ts';
-import { possesses } from './possession.ts';
-import { agreed, combined, negatedIf, type Truth } from './truth.ts';
+import { namesOf, EXPLAINED_NODES_MAX, noMatchSentence } from './paths.ts';
+import { hasCommandAtStage } from './possession.ts';
+import { unanimousResult, combineTruths, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 /** The syntax after `has`, as in `has not committed foo`. */
-export const possessed = [
-  { not: beforeValue(phrase('not')) },
-  { stage: beforeValue(oneOf('committed', 'applied', 'acknowledged')) },
+export const syntaxAfterHas = [
+  { not: optionalBeforeValue(phrase('not')) },
+  { stage: optionalBeforeValue(oneOf('committed', 'applied', 'acknowledged')) },
   { command: value },
 ] as const;
-const possession = [{ selector }, 'has/have', ...possessed] as const;
-type Possession = FieldsOf<typeof possession>;
+const hasPredicateSyntax = [{ selector }, 'has/have', ...syntaxAfterHas] as const;
+type HasPredicateFields = FieldsOf<typeof hasPredicateSyntax>;
 
 export const has = predicate({
-  syntax: possession,
+  syntax: hasPredicateSyntax,
   also: {
     'SUBJECT HAVE STAGE COMMAND | SUBJECT [OF] log HAVE COMMAND | SUBJECT HAVE COMMAND in [its/their] log~':
       'SUBJECT HAVE STAGE COMMAND',
@@ -38,49 +43,52 @@ export const has = predicate({
   holds(predicate, question) {
     const { scope } = question;
     const results = nodesOf(predicate.selector, scope).map((id) =>
-      negatedIf(predicate.not !== null, isOwner(id, predicate, scope)),
+      negatedIf(predicate.not !== null, nodeHasNamedCommand(id, predicate, scope)),
     );
-    return results.length === 0 ? question.withoutValues : combined(results, question);
+    return results.length === 0 ? question.withoutValues : combineTruths(results, question);
   },
-  observe: (predicate, scope) => [hasSentence(predicate, scope)],
+  observe: (predicate, scope) => [describeWhoHasCommand(predicate, scope)],
   explain({ command, selector }, scope) {
     const { world } = scope;
     const down = nodesOf(selector, scope)
-      .slice(0, NODES_EXPLAINED)
+      .slice(0, EXPLAINED_NODES_MAX)
       .filter((id) => world.node(id).core === null);
     const facts = whereIsCommand(world, textOf(command, scope));
-    const reasons = down.flatMap((id) => whyNode(world, id, 'log'));
+    const reasons = down.flatMap((id) => explainNodeState(world, id, 'log'));
     return { facts: [...facts, ...reasons], cause: 'replication' };
   },
 });
 
 export const quorum = predicate({
   ...has,
-  syntax: ['quorum of', ...possession],
+  syntax: ['quorum of', ...hasPredicateSyntax],
   also: {
     '[a] quorum/majority [of MACHINES] has/have/see~ STORED =/==/is ITEM | STORED =/==/is ITEM on [a] quorum/majority [of MACHINES]':
-      unclear('nodes are counted by their commands, and not by their keys', {
+      rejectWithChoices('nodes are counted by their commands, and not by their keys', {
         'quorum of voters has applied "STORED = ITEM"': 'if no later write has changed it',
       }),
 
     '[a] quorum/majority [of MACHINES] HAVE [STAGE] COMMAND': 'quorum of voters HAVE STAGE COMMAND',
   },
   holds(predicate, { scope, withoutValues }) {
-    const configurations = electorateOf(predicate, scope);
+    const configurations = quorumConfigurations(predicate, scope);
     if (configurations[0].voters.length === 0) return withoutValues;
     const hasQuorum = (ifUnknown: boolean): boolean =>
       configurations.every((configuration) =>
-        hasMajority(configuration, (id) => isOwner(id, predicate, scope) ?? ifUnknown),
+        hasMajority(configuration, (id) => nodeHasNamedCommand(id, predicate, scope) ?? ifUnknown),
       );
-    return negatedIf(predicate.not !== null, agreed([hasQuorum(false), hasQuorum(true)]));
+    return negatedIf(predicate.not !== null, unanimousResult([hasQuorum(false), hasQuorum(true)]));
   },
   observe(predicate, scope) {
-    const halves = electorateOf(predicate, scope)
+    const halves = quorumConfigurations(predicate, scope)
       .flatMap(({ outgoing, voters }) => [outgoing, voters])
       .flatMap((ids) => (ids.length === 0 ? [] : `{${ids.join(' ')}}`));
     const isPlain = halves.join() === `{${nodesOf(predicate.selector, scope).join(' ')}}`;
     const needed = `a quorum is a majority of ${[...new Set(halves)].join(' and of ')}`;
-    return [hasSentence(predicate, scope), ...(isPlain || halves.length === 0 ? [] : [needed])];
+    return [
+      describeWhoHasCommand(predicate, scope),
+      ...(isPlain || halves.length === 0 ? [] : [needed]),
+    ];
   },
 });
 
@@ -89,9 +97,14 @@ export const quorum = predicate({
  * committed configuration and an uncommitted joint one that follows it. Otherwise, the selected nodes are the
  * voters.
  */
-function electorateOf({ selector }: Possession, scope: Scope): readonly Configuration[] {
+function quorumConfigurations(
+  { selector }: HasPredicateFields,
+  scope: Scope,
+): readonly Configuration[] {
   const { world, variables } = scope;
-  const isCluster = /^(?:voters|all)$/i.test(operandText(resolved(selector, variables)));
+  const isCluster = /^(?:voters|all)$/i.test(
+    operandText(withVariablesResolved(selector, variables)),
+  );
   if (!isCluster || editionOf(scope).countsJointQuorums !== true)
     return [configurationOf(nodesOf(selector, scope))];
   const { configuration } = world.checker.committedConfiguration;
@@ -100,16 +113,20 @@ function electorateOf({ selector }: Possession, scope: Scope): readonly Configur
   return isJointSuccessor ? [configuration, inUse] : [configuration];
 }
 
-function isOwner(id: number, { command, stage }: Possession, scope: Scope): Truth {
-  return possesses(scope, scope.world.node(id), textOf(command, scope), stage);
+function nodeHasNamedCommand(
+  id: number,
+  { command, stage }: HasPredicateFields,
+  scope: Scope,
+): Truth {
+  return hasCommandAtStage(scope, scope.world.node(id), textOf(command, scope), stage);
 }
 
-function hasSentence(predicate: Possession, scope: Scope): string {
+function describeWhoHasCommand(predicate: HasPredicateFields, scope: Scope): string {
   const { selector, stage, command } = predicate;
   const ids = nodesOf(selector, scope);
   if (ids.length === 0) return noMatchSentence(selector, scope);
   const [owners, others, unknown] = [true, false, undefined].map((truth) =>
-    ids.filter((id) => isOwner(id, predicate, scope) === truth),
+    ids.filter((id) => nodeHasNamedCommand(id, predicate, scope) === truth),
   );
   const what = `${stage === null ? '' : `${stage} `}${textOf(command, scope)}`;
   const parts: string[] = [];

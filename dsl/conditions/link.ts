@@ -3,14 +3,14 @@
 import { endpointName, type Link, type World } from '../../sim/index.ts';
 import { linksOf } from '../run/actions/changes.ts';
 import { flag, oneOf } from '../syntax/parts.ts';
-import { end, selector } from '../syntax/values.ts';
+import { linkEndOperand, selector } from '../syntax/values.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const link = predicate({
   syntax: [
     { selector },
     { way: oneOf('->', '<->') },
-    { to: end },
+    { to: linkEndOperand },
     { tense: oneOf('is', 'was') },
     { not: flag('not') },
     'cut',
@@ -31,7 +31,7 @@ export const link = predicate({
   },
   observe(predicate, scope) {
     const links = linksOf({ ...predicate, from: predicate.selector }, scope);
-    return links.length === 0 ? ['this names no link'] : cutLines(links, scope.world);
+    return links.length === 0 ? ['this names no link'] : describeLinkCuts(links, scope.world);
   },
   explain: () => ({ facts: [], cause: null }),
 });
@@ -39,18 +39,18 @@ export const link = predicate({
 export const namedLink = predicate({ ...link, syntax: ['link', ...link.syntax] });
 
 /** Describes when each link was cut, one line per link. Two directions with the same history share a line. */
-export function cutLines(links: readonly Link[], world: World): readonly string[] {
+export function describeLinkCuts(links: readonly Link[], world: World): readonly string[] {
   if (links.length === 0) return ['no link has been cut'];
   const lines = links.map(({ from, to }) => {
-    const history = historyOf(from, to, world);
-    if (history !== historyOf(to, from, world))
+    const history = cutHistoryText(from, to, world);
+    if (history !== cutHistoryText(to, from, world))
       return `${endpointName(from)} -> ${endpointName(to)} ${history}`;
     return `${endpointName(Math.min(from, to))} <-> ${endpointName(Math.max(from, to))} ${history}`;
   });
   return [...new Set(lines)];
 }
 
-function historyOf(from: number, to: number, { network }: World): string {
+function cutHistoryText(from: number, to: number, { network }: World): string {
   const { count, periods } = network.pastCutsOf(from, to);
   const since = network.cutSince(from, to);
   const ticks = periods.map(({ min, max }) => `${min}..${max}`).join(', ');

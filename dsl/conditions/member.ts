@@ -1,10 +1,16 @@
 // The `in` predicates: `leader in {3 4 5}`, `3 is not in leader.config`, `0.state in {follower candidate}`.
 
-import { whyMembers, whyNode } from '../../sim/index.ts';
+import { explainMembership, explainNodeState } from '../../sim/index.ts';
 import { editionOf, nodesOf } from '../run/scope.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { flag } from '../syntax/parts.ts';
-import { compared, pathText, properties, selector, valueOf } from '../syntax/values.ts';
+import {
+  comparisonRightSide,
+  pathText,
+  properties,
+  selector,
+  operandPart,
+} from '../syntax/values.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
 import { compare } from './compare.ts';
 import {
@@ -12,19 +18,19 @@ import {
   describePath,
   explainPath,
   namesOf,
-  NODES_EXPLAINED,
+  EXPLAINED_NODES_MAX,
   nodesIn,
   noMatchSentence,
-  whyNotNewest,
+  whyConfigurationIsStale,
 } from './paths.ts';
-import { compareReadings, goNodeByNode } from './pairs.ts';
-import { itemsOf, kindOf, type Reading, readPath, rightReadings } from './readings.ts';
-import { combined, negatedIf, type Truth } from './truth.ts';
+import { compareReadings, comparesEachNodeWithItself } from './pairs.ts';
+import { itemsOf, kindOf, type NodeValue, readPath, readRightSide } from './readings.ts';
+import { combineTruths, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 
 const MEMBERS = /\b(?:voter|learner)s\b/i;
 
-const not = (verb: string): string => (verb.endsWith('not') ? 'not' : '');
+const negationOfVerb = (verb: string): string => (verb.endsWith('not') ? 'not' : '');
 
 /** The predicate on whether nodes are in a set, such as `leader in {3 4 5}`. */
 export const member = predicate({
@@ -33,7 +39,7 @@ export const member = predicate({
     'is? are?',
     { not: flag('not') },
     'in',
-    { group: { ...compared, form: '{NODE …}' } },
+    { group: { ...comparisonRightSide, form: '{NODE …}' } },
   ],
   also: {
     '[new] leader BE [ID or] IDS': ({ BE, ID, IDS }) =>
@@ -41,17 +47,18 @@ export const member = predicate({
     'ID or IDS is/becomes leader | leader [is] (in | one of | among) SET': ({ ID, IDS, SET }) =>
       `leader in ${SET || `{${ID} ${IDS}}`}`,
     'SUBJECT [. state] BE up/alive/running/online': ({ SUBJECT, BE }) =>
-      `${SUBJECT} ${not(BE)} in running`,
+      `${SUBJECT} ${negationOfVerb(BE)} in running`,
     'SUBJECT [. state] BE ([a] voter~/member~ | in cluster/config/configuration)': ({
       SUBJECT,
       BE,
-    }) => `${SUBJECT} ${not(BE)} in voters`,
-    'SUBJECT [. state] BE [a] learner~': ({ SUBJECT, BE }) => `${SUBJECT} ${not(BE)} in learners`,
+    }) => `${SUBJECT} ${negationOfVerb(BE)} in voters`,
+    'SUBJECT [. state] BE [a] learner~': ({ SUBJECT, BE }) =>
+      `${SUBJECT} ${negationOfVerb(BE)} in learners`,
     'SUBJECT [. state] is/are removed': 'SUBJECT not in voters and SUBJECT not in learners',
     'SUBJECT [BE] in (SET | PATH) | PATH HAVE SUBJECT': ({ SUBJECT, BE, HAVE, SET, PATH }) =>
-      `${SUBJECT} ${not(BE + HAVE)} in ${SET || PATH}`,
+      `${SUBJECT} ${negationOfVerb(BE + HAVE)} in ${SET || PATH}`,
     '[one/a] [new] leader (other than | except | that is not) SET': 'leader not in SET',
-    'leader . id BE ID': ({ BE, ID }) => `leader ${not(BE)} in {${ID}}`,
+    'leader . id BE ID': ({ BE, ID }) => `leader ${negationOfVerb(BE)} in {${ID}}`,
   },
   check({ selector, group }, by) {
     by.nodesIn(selector);
@@ -67,19 +74,20 @@ export const member = predicate({
   },
   holds({ selector, not, group }, question) {
     const { scope } = question;
-    const sets = rightReadings(group, 'nodes', scope);
+    const sets = readRightSide(group, 'nodes', scope);
     const ids = nodesOf(selector, scope);
     if (sets.length === 0) return question.withoutValues;
     if (ids.length === 0) return question.withoutNodes;
-    const isPaired = group.kind === 'path' && goNodeByNode(selector, group.selector, scope);
-    const fits = (id: number, { value, isUnknown }: Reading): Truth =>
+    const isPaired =
+      group.kind === 'path' && comparesEachNodeWithItself(selector, group.selector, scope);
+    const fits = (id: number, { value, isUnknown }: NodeValue): Truth =>
       isUnknown === true && editionOf(scope).keepsUnknowns === true
         ? undefined
         : (Array.isArray(value) && value.includes(id)) !== not;
     const results = ids.flatMap((id) =>
       sets.filter(({ server }) => !isPaired || server?.id === id).map((set) => fits(id, set)),
     );
-    return combined(results, question);
+    return combineTruths(results, question);
   },
   observe({ selector, group }, scope) {
     const sentences = [selector, group].flatMap((side) => {
@@ -95,18 +103,21 @@ export const member = predicate({
       : [`the left side is ${namesOf(nodesOf(selector, scope))}`];
   },
   explain({ selector, group }, scope) {
-    if (group.kind !== 'path' && MEMBERS.test(operandText(resolved(group, scope.variables))))
-      return { facts: whyMembers(scope.world), cause: 'replication' };
-    const ids = nodesOf(selector, scope).slice(0, NODES_EXPLAINED);
+    if (
+      group.kind !== 'path' &&
+      MEMBERS.test(operandText(withVariablesResolved(group, scope.variables)))
+    )
+      return { facts: explainMembership(scope.world), cause: 'replication' };
+    const ids = nodesOf(selector, scope).slice(0, EXPLAINED_NODES_MAX);
     const design =
       group.kind === 'path'
-        ? whyNotNewest(
+        ? whyConfigurationIsStale(
             group,
             nodesIn(group, scope).filter((id) => id !== undefined),
             scope.world,
           )
         : [];
-    const roles = ids.flatMap((id) => whyNode(scope.world, id, 'role'));
+    const roles = ids.flatMap((id) => explainNodeState(scope.world, id, 'role'));
     return { facts: [...design, ...roles], cause: 'elections' };
   },
 });
@@ -118,15 +129,15 @@ export const among = predicate({
     { names: properties },
     { not: flag('not') },
     'in',
-    { values: valueOf('{VALUE …}', 'set', operandText) },
+    { values: operandPart('{VALUE …}', 'set', operandText) },
   ],
   also: {
     'PATH BE [either | one of] ITEM [, ITEMS] or ITEM2': ({ PATH, BE, ITEM, ITEMS, ITEM2 }) =>
-      `${PATH} ${not(BE)} in {${ITEM} ${ITEMS} ${ITEM2}}`,
+      `${PATH} ${negationOfVerb(BE)} in {${ITEM} ${ITEMS} ${ITEM2}}`,
     'SUBJECT BE [either] [a] STATE or [a] STATE2': ({ SUBJECT, BE, STATE, STATE2 }) =>
-      `${SUBJECT}.state ${not(BE)} in {${STATE} ${STATE2}}`,
+      `${SUBJECT}.state ${negationOfVerb(BE)} in {${STATE} ${STATE2}}`,
     'PATH [BE] (in | one of) (VALUE | BRACES | ITEMS)': ({ PATH, BE, VALUE, BRACES, ITEMS }) =>
-      `${PATH} ${not(BE)} in {${BRACES || ITEMS || VALUE.replace(/^[[{]|[\]}]$/g, '')}}`,
+      `${PATH} ${negationOfVerb(BE)} in {${BRACES || ITEMS || VALUE.replace(/^[[{]|[\]}]$/g, '')}}`,
   },
   check(path, by) {
     checkPath(path, by);
@@ -138,12 +149,12 @@ export const among = predicate({
     const kind = kindOf(path);
     const readings = readPath(path, scope);
     if (readings.length === 0) return question.withoutValues;
-    const values = itemsOf(path.values).flatMap((item) => rightReadings(item, kind, scope));
-    const fits = (reading: Reading): Truth => {
+    const values = itemsOf(path.values).flatMap((item) => readRightSide(item, kind, scope));
+    const fits = (reading: NodeValue): Truth => {
       const results = values.map((other) => compareReadings(kind, reading, 'is', other, scope));
-      return negatedIf(path.not, combined(results, { every: false }));
+      return negatedIf(path.not, combineTruths(results, { every: false }));
     };
-    return combined(readings.map(fits), question);
+    return combineTruths(readings.map(fits), question);
   },
   observe: (path, scope) => [describePath(path, scope)],
   explain: (path, scope) => explainPath(path, nodesIn(path, scope), scope),

@@ -2,11 +2,11 @@
 
 import { type Server, Unsupported, type World } from '../../sim/index.ts';
 import type { Path } from '../syntax/ast.ts';
-import type { Value } from './properties.ts';
+import type { PropertyValue } from './properties.ts';
 
 export const OWN = 'own';
 
-export function isOwn({ selector, names }: Path): boolean {
+export function isAdapterValuePath({ selector, names }: Path): boolean {
   const isKey = selector.kind === 'word' && selector.text === 'stateMachine';
   return !isKey && names.at(0)?.text === OWN;
 }
@@ -15,15 +15,15 @@ export function isOwn({ selector, names }: Path): boolean {
  * Reads `NODE.own.NAME`. Undefined if the node is down or lacks it. Throws `Unsupported` for the built-in
  * Raft.
  */
-export function ownValue({ raft }: World, { core }: Server, name: string): Value {
+export function readAdapterValue({ raft }: World, { core }: Server, name: string): PropertyValue {
   const own = raft.library?.own;
   if (own === undefined) throw new Unsupported('only a node behind an adapter has `own` values');
   const text = core === null ? '' : own.valueOf(core, name);
-  return text === '' ? undefined : asOwn(text);
+  return text === '' ? undefined : numberIfNumeric(text);
 }
 
 /** Converts numeric text to a number, because adapters report all `own` values as text. */
-export function asOwn(value: Value): Value {
+export function numberIfNumeric(value: PropertyValue): PropertyValue {
   if (typeof value !== 'string' || !/^-?\d{1,15}(?:\.\d+)?$/.test(value)) return value;
   return Number(value);
 }

@@ -4,8 +4,8 @@ import {
   endpointName,
   endpointNames,
   whyValue,
-  whyMembers,
-  whyNode,
+  explainMembership,
+  explainNodeState,
   whyOldConfiguration,
   type Reason,
   type World,
@@ -13,45 +13,45 @@ import {
 import { committedMembers } from '../run/roles.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
-import { nearest, nearestHint } from '../syntax/diagnostics.ts';
+import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { pathText } from '../syntax/values.ts';
-import { nodeIndex, SELECTOR_ALIASES, SELECTOR_WORDS } from '../syntax/vocabulary.ts';
-import { isOwn, OWN } from './own-values.ts';
+import { nodeIndex, PLURAL_OF_ROLE, SELECTOR_WORDS } from '../syntax/vocabulary.ts';
+import { isAdapterValuePath, OWN } from './own-values.ts';
 import {
   NODE_PROPERTIES,
   nodeProperty,
-  type ReadKind,
+  type PropertyValueKind,
   STATE_MACHINE,
   worldProperty,
 } from './properties.ts';
 import {
-  isMarked,
-  isOfCluster,
+  isMarkedPath,
+  isClusterWidePath,
   kindOf,
-  mostAdvanced,
+  nodeWithMostApplied,
   propertyText,
   readPath,
-  type Reading,
-  valueWords,
+  type NodeValue,
+  propertyValueText,
 } from './readings.ts';
-import type { Explanation } from './predicate-kind.ts';
+import type { PredicateExplanation } from './predicate-kind.ts';
 
 /** The most nodes that are explained for one condition. */
-export const NODES_EXPLAINED = 3;
+export const EXPLAINED_NODES_MAX = 3;
 
 /** Checks a path. Returns the kind of its value; undefined if the path is wrong. */
-export function checkPath(path: Path, check: OperandChecker): ReadKind | undefined {
+export function checkPath(path: Path, check: OperandChecker): PropertyValueKind | undefined {
   const [first, second, third] = path.names;
   if (first === undefined) return undefined;
-  if (isOfCluster(path)) {
+  if (isClusterWidePath(path)) {
     if (second === undefined) return 'text';
     const message = 'write one key after `stateMachine`: keys have no parts';
     check.accept('unknown-property', second.span, message);
     return undefined;
   }
-  if (isOwn(path)) return checkOwnPath(path, check);
+  if (isAdapterValuePath(path)) return checkOwnPath(path, check);
   const property = nodeProperty(first.text);
   const world = property === undefined ? worldProperty(pathText(path)) : undefined;
   if (world !== undefined) {
@@ -65,8 +65,8 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
     );
     return undefined;
   }
-  if (!isMarked(path)) checkPathSelector(path.selector, check);
-  if (!isMarked(path) && first.text.toLowerCase() === STATE_MACHINE.toLowerCase()) {
+  if (!isMarkedPath(path)) checkPathSelector(path.selector, check);
+  if (!isMarkedPath(path) && first.text.toLowerCase() === STATE_MACHINE.toLowerCase()) {
     if (second !== undefined && third === undefined) return 'text';
     const message = 'write one key after `stateMachine`, such as `.data`';
     check.accept('unknown-property', (third ?? first).span, message);
@@ -77,13 +77,13 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
     const near = nearest(first.text, second === undefined ? all : [...all, OWN]);
     const names = NODE_PROPERTIES.filter(({ sets }) => sets === undefined).map(({ name }) => name);
     const message = `a node has no property \`${first.text}\``;
-    const hint = nearestHint(first.text, near === undefined ? names : [near]);
+    const hint = spellingHint(first.text, near === undefined ? names : [near]);
     check.accept('unknown-property', first.span, message, hint);
     return undefined;
   }
   if (property.ofPeer !== undefined) {
     const isPeer = second !== undefined && nodeIndex(second.text) !== undefined;
-    if (isPeer && third === undefined && !isMarked(path)) return property.reads;
+    if (isPeer && third === undefined && !isMarkedPath(path)) return property.reads;
     const message = `a leader has one \`${property.name}\` for each peer`;
     const hint = `name the peer by its number: \`leader.${property.name}.1\``;
     check.accept('unknown-property', (third ?? second ?? first).span, message, hint);
@@ -96,9 +96,9 @@ export function checkPath(path: Path, check: OperandChecker): ReadKind | undefin
   return property.reads;
 }
 
-function checkOwnPath(path: Path, check: OperandChecker): ReadKind | undefined {
+function checkOwnPath(path: Path, check: OperandChecker): PropertyValueKind | undefined {
   const [first, second, third] = path.names;
-  if (isMarked(path)) {
+  if (isMarkedPath(path)) {
     const hint = `remember it with \`let $before = 0.${propertyText(path)}\``;
     check.accept('unknown-property', first.span, '`mark` remembers no `own` values', hint);
     return undefined;
@@ -116,7 +116,7 @@ function checkPathSelector(selector: Operand, check: OperandChecker): void {
     selector.kind === 'word' &&
     nodeIndex(selector.text) === undefined &&
     !SELECTOR_WORDS.includes(selector.text.toLowerCase()) &&
-    !SELECTOR_ALIASES.has(selector.text.toLowerCase());
+    !PLURAL_OF_ROLE.has(selector.text.toLowerCase());
   if (!isUnknownWord) return check.nodesIn(selector);
   const message = `there is no node \`${selector.text}\``;
   const hint = check.hintOfNode(selector.text, [STATE_MACHINE]);
@@ -130,25 +130,25 @@ export function describePath(path: Path, scope: Scope): string {
   const name = propertyText(path);
   const [only] = readings;
   if (only === undefined) return noMatchSentence(path.selector, scope);
-  if (isMarked(path)) return `marked.${name} is ${readingWords(kind, only)}`;
+  if (isMarkedPath(path)) return `marked.${name} is ${nodeValueText(kind, only)}`;
   if (readings.length === 1) {
     const whose = only.server === null ? '' : `${endpointName(only.server.id)}.`;
-    return `${whose}${name} is ${readingWords(kind, only)}`;
+    return `${whose}${name} is ${nodeValueText(kind, only)}`;
   }
   const groups = new Map<string, number[]>();
   for (const reading of readings) {
-    const words = readingWords(kind, reading);
+    const words = nodeValueText(kind, reading);
     groups.set(words, [...(groups.get(words) ?? []), reading.server?.id ?? 0]);
   }
   const parts = [...groups].map(([words, ids]) => `${words} at ${namesOf(ids)}`);
   return `${name} is ${parts.join(', ')}`;
 }
 
-function readingWords(
+function nodeValueText(
   kind: ReturnType<typeof kindOf>,
-  { server, value, isUnknown }: Reading,
+  { server, value, isUnknown }: NodeValue,
 ): string {
-  if (isUnknown !== true || value !== undefined) return valueWords(kind, value);
+  if (isUnknown !== true || value !== undefined) return propertyValueText(kind, value);
   return server?.core === null ? 'unknown (it is down)' : 'unknown';
 }
 
@@ -160,7 +160,7 @@ export function namesOf(ids: readonly number[]): string {
 
 /** A sentence that says that a selector matches no node, such as "there is no leader". */
 export function noMatchSentence(selector: Operand, scope: Scope): string {
-  const text = operandText(resolved(selector, scope.variables)).toLowerCase();
+  const text = operandText(withVariablesResolved(selector, scope.variables)).toLowerCase();
   if (text === 'statemachine') return 'no node is running';
   const sentence = text === 'leader' ? 'there is no leader' : `no node matches \`${text}\``;
   const isRole = /^leader|follower|candidate|voter|learner/.test(text);
@@ -179,12 +179,14 @@ export function explainPath(
   path: Path,
   nodes: readonly (number | undefined)[],
   { world }: Scope,
-): Explanation {
-  if (isMarked(path) || isOwn(path)) return { facts: [], cause: null };
-  const ids = nodes.slice(0, NODES_EXPLAINED).flatMap((id) => id ?? mostAdvanced(world)?.id ?? []);
+): PredicateExplanation {
+  if (isMarkedPath(path) || isAdapterValuePath(path)) return { facts: [], cause: null };
+  const ids = nodes
+    .slice(0, EXPLAINED_NODES_MAX)
+    .flatMap((id) => id ?? nodeWithMostApplied(world)?.id ?? []);
   const [first, second] = path.names;
   const property = nodeProperty(first?.text ?? '');
-  if (isOfCluster(path) || property === undefined || property.name === 'data') {
+  if (isClusterWidePath(path) || property === undefined || property.name === 'data') {
     const name = (second ?? first)?.text ?? '';
     const key = name.toLowerCase() === 'data' ? null : name;
     return { facts: ids.flatMap((id) => whyValue(world, id, key)), cause: 'replication' };
@@ -193,22 +195,26 @@ export function explainPath(
   if (topic === undefined) return { facts: [], cause: null };
   if (topic === 'members')
     return {
-      facts: [...whyNotNewest(path, ids, world), ...whyMembers(world)],
+      facts: [...whyConfigurationIsStale(path, ids, world), ...explainMembership(world)],
       cause: 'replication',
     };
-  const facts = ids.flatMap((id) => whyNode(world, id, topic));
+  const facts = ids.flatMap((id) => explainNodeState(world, id, topic));
   return { facts, cause: topic === 'log' || topic === 'commit' ? 'replication' : 'elections' };
 }
 
 /** Properties that show the newest configuration in the log, unless the library adopts it only when applied. */
-const OF_NEWEST_CONFIGURATION: ReadonlySet<string | undefined> = new Set([
+const NEWEST_CONFIGURATION_PROPERTIES: ReadonlySet<string | undefined> = new Set([
   'config',
   'oldConfig',
   'learners',
 ]);
 
 /** Why a path does not show the newest configuration in the logs of its nodes. Empty for other paths. */
-export function whyNotNewest(path: Path, ids: readonly number[], world: World): readonly Reason[] {
+export function whyConfigurationIsStale(
+  path: Path,
+  ids: readonly number[],
+  world: World,
+): readonly Reason[] {
   const property = nodeProperty(path.names.at(0)?.text ?? '');
-  return OF_NEWEST_CONFIGURATION.has(property?.name) ? whyOldConfiguration(world, ids) : [];
+  return NEWEST_CONFIGURATION_PROPERTIES.has(property?.name) ? whyOldConfiguration(world, ids) : [];
 }

@@ -3,25 +3,28 @@
 import { countsAsMember } from '../run/roles.ts';
 import { nodesOf, type Scope } from '../run/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { predicatesOf } from './condition.ts';
 import { holds, isUnknown } from './evaluate.ts';
 import { namesOf } from './paths.ts';
 import { propertyText, readPath } from './readings.ts';
 
-export function pitfallsOf(condition: Condition, scope: Scope): readonly string[] {
+export function pitfallHints(condition: Condition, scope: Scope): readonly string[] {
   if (scope.world.edition.keepsUnknowns !== true) return [];
   const hints = predicatesOf(condition)
     .filter((predicate) => !holds(predicate, scope))
-    .flatMap((predicate) => withOutsiders(predicate, scope) ?? unsettled(predicate, scope) ?? []);
+    .flatMap(
+      (predicate) =>
+        nonMemberHint(predicate, scope) ?? changeInProgressHint(predicate, scope) ?? [],
+    );
   return [...new Set(hints)];
 }
 
 /** A hint if a predicate on `all` or `running` fails only because of nodes that are not members. */
-function withOutsiders(predicate: Predicate, scope: Scope): string | undefined {
+function nonMemberHint(predicate: Predicate, scope: Scope): string | undefined {
   if (!('selector' in predicate)) return undefined;
   const { selector } = predicate;
-  const word = operandText(resolved(selector, scope.variables)).toLowerCase();
+  const word = operandText(withVariablesResolved(selector, scope.variables)).toLowerCase();
   if (word !== 'all' && word !== 'running') return undefined;
   const { world } = scope;
   const { span } = selector;
@@ -36,7 +39,7 @@ function withOutsiders(predicate: Predicate, scope: Scope): string | undefined {
   return `\`${word}\` includes ${namesOf(others)}, which the committed configuration does not; the members are \`{voters learners}\``;
 }
 
-function unsettled(predicate: Predicate, scope: Scope): string | undefined {
+function changeInProgressHint(predicate: Predicate, scope: Scope): string | undefined {
   const path = predicate.kind === 'member' ? predicate.group : predicate;
   if (!('names' in path) || propertyText(path) !== 'settledConfig') return undefined;
   const changing = readPath(path, scope).flatMap(({ server, isUnknown }) =>

@@ -20,7 +20,12 @@ type CommandStage = 'committed' | 'applied' | 'acknowledged' | null;
  *
  * Editions without `keepsUnknowns` return false instead of unknown.
  */
-export function possesses(scope: Scope, server: Server, text: string, stage: CommandStage): Truth {
+export function hasCommandAtStage(
+  scope: Scope,
+  server: Server,
+  text: string,
+  stage: CommandStage,
+): Truth {
   const { world } = scope;
   const { keepsUnknowns = false, looksIntoSnapshots = false } = editionOf(scope);
   const { core, disk } = server;

@@ -4,17 +4,17 @@ import type { Reason } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Span } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import type { FieldsOf, Items } from '../syntax/parts.ts';
+import type { FieldsOf, SyntaxItems } from '../syntax/parts.ts';
 import type { Wordings } from '../syntax/wordings/wording.ts';
 import type { Quantifier, Truth } from './truth.ts';
 
 /** For each kind of event, how often it had happened at each node when a wait began. */
-export type EventMarks = ReadonlyMap<string, readonly number[]>;
+export type EventCountBaseline = ReadonlyMap<string, readonly number[]>;
 
 /** The context in which a predicate is evaluated. */
-export interface Question extends Quantifier {
+export interface EvaluationContext extends Quantifier {
   readonly scope: Scope;
-  readonly marks: EventMarks;
+  readonly marks: EventCountBaseline;
   /** The result of a predicate about who has a role, such as `leader in {0 1}`, if no node has it. */
   readonly withoutNodes: Truth;
   /** The result of a predicate about a role's values, such as `leader.term > 1`, if no node has that role. */
@@ -22,7 +22,7 @@ export interface Question extends Quantifier {
 }
 
 /** Why a predicate is true or false. */
-export interface Explanation {
+export interface PredicateExplanation {
   readonly facts: readonly Reason[];
   /**
    * The cluster activity that the predicate depends on. The report also explains why that activity is
@@ -41,14 +41,14 @@ export interface PredicateKind<T> {
   /** Static validation in addition to the checks of the individual operands. */
   check?(predicate: T & { readonly span: Span }, by: OperandChecker): void;
   /** Whether the predicate is true now. Undefined means unknown. */
-  holds(predicate: T, question: Question): Truth;
+  holds(predicate: T, question: EvaluationContext): Truth;
   /** Describes the current values that the predicate reads, for the "observed" part of a report. */
-  observe(predicate: T, scope: Scope, marks: EventMarks): readonly string[];
+  observe(predicate: T, scope: Scope, marks: EventCountBaseline): readonly string[];
   /** Explains why the predicate evaluates to `value`. */
-  explain(predicate: T, scope: Scope, value: boolean): Explanation;
+  explain(predicate: T, scope: Scope, value: boolean): PredicateExplanation;
 }
 
 /** Declares a kind of predicate. The types of its fields are inferred from `syntax`. */
-export const predicate = <const S extends Items>(
+export const predicate = <const S extends SyntaxItems>(
   kind: { readonly syntax: S } & PredicateKind<FieldsOf<S>>,
 ): typeof kind => kind;

@@ -12,17 +12,18 @@ import {
 import {
   type Capability,
   faults,
-  type Report,
+  type AdapterReport,
   type Server,
   type Topic,
   type World,
 } from '../../sim/index.ts';
 
 /** The type of a property's value. `terms` is a log as a list of terms, and `own` an adapter-defined value. */
-export type ReadKind = 'number' | 'role' | 'node' | 'terms' | 'nodes' | 'text' | 'range' | 'own';
+export type PropertyValueKind =
+  'number' | 'role' | 'node' | 'terms' | 'nodes' | 'text' | 'range' | 'own';
 
 /** What `set` takes: `ticks` is a whole number from 0, `amount` one from 1, `ticks-range` is `A..B`. */
-export type SetKind = 'ticks' | 'amount' | 'ticks-range' | 'switch';
+export type SettableValueKind = 'ticks' | 'amount' | 'ticks-range' | 'switch';
 
 /** An inclusive range. For a single number, `min` equals `max`. */
 export interface Range {
@@ -31,7 +32,7 @@ export interface Range {
 }
 
 /** A value that was read; undefined when there is none, for instance at a node that is down. */
-export type Value = number | string | readonly number[] | Range | undefined;
+export type PropertyValue = number | string | readonly number[] | Range | undefined;
 
 export interface Property {
   /** The canonical name, which reports and the formatter use. */
@@ -39,33 +40,33 @@ export interface Property {
   readonly aliases: readonly string[];
   readonly help: string;
   /** The type that conditions read. Absent if the property is write-only. */
-  readonly reads?: ReadKind;
+  readonly reads?: PropertyValueKind;
   /** The type that `set` accepts. Absent if the property is read-only. */
-  readonly sets?: SetKind;
+  readonly sets?: SettableValueKind;
 }
 
 /** A property of each node. */
 export interface NodeProperty extends Property {
-  readonly reads: ReadKind;
+  readonly reads: PropertyValueKind;
   /** Reads the property. For a node that is down, the term, vote and log come from its disk. */
-  readonly read: (server: Server) => Value;
+  readonly read: (server: Server) => PropertyValue;
   /** Replaces `read` for a property with one value per peer, as in `0.matchIndex.1`. */
-  readonly ofPeer?: (server: Server, peer: number) => Value;
+  readonly ofPeer?: (server: Server, peer: number) => PropertyValue;
   /** The capability that an implementation needs for this property to be readable. */
   readonly needs?: Capability;
   /** What the adapter must report for this property to be readable. Defaults to `writes`; null means nothing. */
-  readonly report?: Report | null;
+  readonly report?: AdapterReport | null;
   /** Selects the explanation that a report gives if a condition on this property fails. */
   readonly topic?: Topic | 'members';
 }
 
 /** A setting of the simulated world. */
 export interface WorldProperty extends Property {
-  readonly sets: SetKind;
+  readonly sets: SettableValueKind;
   readonly set: (world: World, value: Range) => void;
 }
 
-const STATE: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
+const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<Property>)[] = [
   {
     name: 'state',
     report: 'status',
@@ -269,7 +270,7 @@ function committedConfigurationOf({ core }: Server): Configuration | undefined {
 const OPTIONS: Readonly<
   Record<
     Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm'>,
-    readonly [aliases: readonly string[], sets: SetKind, help: string]
+    readonly [aliases: readonly string[], sets: SettableValueKind, help: string]
   >
 > = {
   electionTimeoutTicksMin: [[], 'amount', 'the shortest election timeout'],
@@ -292,11 +293,11 @@ const OPTIONS: Readonly<
 export const OPTION_NAMES = Object.keys(OPTIONS) as readonly (keyof typeof OPTIONS)[];
 
 export const NODE_PROPERTIES: readonly NodeProperty[] = [
-  ...STATE.map((property) => ({ aliases: [], ...property })),
+  ...NODE_STATE_PROPERTIES.map((property) => ({ aliases: [], ...property })),
   ...OPTION_NAMES.map((name): NodeProperty => {
     const [aliases, sets, help] = OPTIONS[name];
     const reads = sets === 'switch' ? 'text' : 'number';
-    const read = ({ options }: Server): Value => {
+    const read = ({ options }: Server): PropertyValue => {
       const value = options[name];
       return typeof value === 'number' ? value : value ? 'on' : 'off';
     };
@@ -304,7 +305,7 @@ export const NODE_PROPERTIES: readonly NodeProperty[] = [
   }),
 ];
 
-const WORLD: readonly Omit<WorldProperty, 'aliases'>[] = [
+const SIMULATOR_SETTINGS: readonly Omit<WorldProperty, 'aliases'>[] = [
   {
     name: 'network.latency',
     sets: 'ticks-range',
@@ -355,7 +356,7 @@ const WORLD: readonly Omit<WorldProperty, 'aliases'>[] = [
   },
 ];
 
-export const WORLD_PROPERTIES: readonly WorldProperty[] = WORLD.map((property) => ({
+export const WORLD_PROPERTIES: readonly WorldProperty[] = SIMULATOR_SETTINGS.map((property) => ({
   aliases: [],
   ...property,
 }));

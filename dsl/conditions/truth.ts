@@ -8,12 +8,15 @@ export type Truth = boolean | undefined;
 export interface Quantifier {
   /** Whether a predicate must hold for every node; otherwise one is enough. */
   readonly every: boolean;
-  /** Ignores unknown results, unless all are unknown. Only `isAnyKnown` sets this. */
+  /** Ignores unknown results, unless all are unknown. Only `isDecidedByKnownNodes` sets this. */
   readonly skipsUnknown?: boolean;
 }
 
 /** Three-valued AND of the results if `every` is set, and otherwise three-valued OR. */
-export function combined(results: readonly Truth[], { every, skipsUnknown }: Quantifier): Truth {
+export function combineTruths(
+  results: readonly Truth[],
+  { every, skipsUnknown }: Quantifier,
+): Truth {
   if (results.includes(!every)) return !every;
   if (skipsUnknown === true && results.includes(every)) return every;
   return results.includes(undefined) ? undefined : every;
@@ -24,7 +27,7 @@ export function negatedIf(isNegated: boolean, truth: Truth): Truth {
 }
 
 /** The result that all possibilities share; unknown if they differ. */
-export function agreed(possibilities: readonly boolean[]): Truth {
+export function unanimousResult(possibilities: readonly boolean[]): Truth {
   const [first] = possibilities;
   return possibilities.every((each) => each === first) ? first : undefined;
 }

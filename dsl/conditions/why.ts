@@ -4,33 +4,33 @@
 import {
   clause,
   type Reason,
-  whyWaiting,
+  whyClientsWait,
   whyNoLeader,
   whyStalled,
-  distinct,
+  withoutRepeatedClauses,
   type World,
 } from '../../sim/index.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Condition, Predicate } from '../syntax/ast.ts';
 import { predicateKind } from './condition.ts';
 import { holds, isUnknown } from './evaluate.ts';
-import type { EventMarks, Explanation } from './predicate-kind.ts';
+import type { EventCountBaseline, PredicateExplanation } from './predicate-kind.ts';
 
 /** The reasons why a condition evaluates to `value`. */
-export function why(
+export function explainCondition(
   condition: Condition,
   value: boolean,
   scope: Scope,
-  marks: EventMarks = new Map(),
+  marks: EventCountBaseline = new Map(),
 ): readonly Reason[] {
   const { world } = scope;
   const hasBegun = world.now > 0 || world.nodes.some(({ campaigned }) => campaigned !== null);
   if (!hasBegun) return [[clause('no-time', [])]];
-  const explanations = decisive(condition, value, scope, marks).map(([each, its]) =>
+  const explanations = decisivePredicates(condition, value, scope, marks).map(([each, its]) =>
     predicateKind(each).explain(each, scope, its),
   );
   const reasons = explanations.flatMap(({ facts }) => facts);
-  const depends = (on: Explanation['cause']): boolean =>
+  const depends = (on: PredicateExplanation['cause']): boolean =>
     explanations.some(({ cause }) => cause === on);
   // Explaining stalled replication covers a missing leader too. Elections only need explaining without a
   // leader.
@@ -38,35 +38,35 @@ export function why(
   else if (depends('elections') && world.leader() === undefined) {
     reasons.push(...whyNoLeader(world));
   }
-  return distinct(reasons);
+  return withoutRepeatedClauses(reasons);
 }
 
 /** Describes the observed values of only those predicates that gave a condition the unexpected `value`. */
-export function unexpected(
+export function describeUnexpectedValues(
   condition: Condition,
   value: boolean,
   scope: Scope,
-  marks: EventMarks = new Map(),
+  marks: EventCountBaseline = new Map(),
 ): string {
-  const sentences = decisive(condition, value, scope, marks).flatMap(([each]) =>
+  const sentences = decisivePredicates(condition, value, scope, marks).flatMap(([each]) =>
     predicateKind(each).observe(each, scope, marks),
   );
   return [...new Set(sentences)].join('; ');
 }
 
 /** The predicates that are responsible for a condition's `value`, each with its own value below any `not`. */
-function decisive(
+function decisivePredicates(
   condition: Condition,
   value: boolean,
   scope: Scope,
-  marks: EventMarks,
+  marks: EventCountBaseline,
 ): (readonly [Predicate, boolean])[] {
   switch (condition.kind) {
     case 'and':
     case 'or':
-      return condition.terms.flatMap((term) => decisive(term, value, scope, marks));
+      return condition.terms.flatMap((term) => decisivePredicates(term, value, scope, marks));
     case 'not':
-      return decisive(condition.term, !value, scope, marks);
+      return decisivePredicates(condition.term, !value, scope, marks);
     default:
       return holds(condition, scope, value ? 'never' : 'check', marks) === value ||
         isUnknown(condition, scope, marks)
@@ -77,6 +77,6 @@ function decisive(
 
 /** Why a client has no answer. */
 export function whyUnanswered(world: World, client: number): readonly Reason[] {
-  const own = whyWaiting(world, [world.clients.get(client) ?? []].flat());
-  return distinct([...own, ...whyStalled(world)]);
+  const own = whyClientsWait(world, [world.clients.get(client) ?? []].flat());
+  return withoutRepeatedClauses([...own, ...whyStalled(world)]);
 }

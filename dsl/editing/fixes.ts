@@ -1,7 +1,7 @@
 // Turns the hints of diagnostics into quick fixes for editors.
 
 import type { Diagnostic, Fix } from '../syntax/diagnostics.ts';
-import { codeOf, statementIn } from './help.ts';
+import { maskStringsAndComment, statementIn } from './help.ts';
 
 /** A quick fix, with the title that an editor shows. */
 export interface TitledFix extends Fix {
@@ -17,8 +17,12 @@ export function fixesOf(
   line: string,
 ): readonly TitledFix[] {
   const indent = line.slice(0, line.length - line.trimStart().length);
-  const code = { ...span, column: indent.length + 1, endColumn: codeOf(line).trimEnd().length + 1 };
-  const examples = quotedIn(hint).filter((example) => isOtherFormOf(example, line));
+  const code = {
+    ...span,
+    column: indent.length + 1,
+    endColumn: maskStringsAndComment(line).trimEnd().length + 1,
+  };
+  const examples = quotedIn(hint).filter((example) => isReplacementForLine(example, line));
   return (fixes ?? examples.map((text) => ({ span: code, text }))).map(({ span, text }) => ({
     span,
     text: text.replaceAll(/(?<=.)\n(?=.)/g, `\n${indent}`),
@@ -35,8 +39,8 @@ function quotedIn(text: string): string[] {
  * Whether `text` can replace `line`: a different valid statement with the same first word, and no
  * placeholders.
  */
-function isOtherFormOf(text: string, line: string): boolean {
+function isReplacementForLine(text: string, line: string): boolean {
   const [first] = line.trim().toLowerCase().split(/\s/, 1);
-  const isAlike = text.split(' ', 1)[0] === first && text !== codeOf(line).trim();
+  const isAlike = text.split(' ', 1)[0] === first && text !== maskStringsAndComment(line).trim();
   return isAlike && !/\b[A-Z]+\b/.test(text) && statementIn(text) !== undefined;
 }

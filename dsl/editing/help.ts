@@ -1,7 +1,7 @@
 // Finds the help for a line, or for the cursor's position in it.
 
 import { nodeProperty, type Property, worldProperty } from '../conditions/properties.ts';
-import { type CommandHelp, commands, commandsAt } from '../statements/kinds.ts';
+import { type CommandHelp, commands, commandsStartingWith } from '../statements/kinds.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parseFile } from '../syntax/parse-file.ts';
 
@@ -11,7 +11,7 @@ export function helpFor(line: string): CommandHelp | undefined {
     .trim()
     .toLowerCase()
     .split(/[\s:]+/);
-  const candidates = commandsAt(words[0]);
+  const candidates = commandsStartingWith(words[0]);
   if (candidates.length === 1) return candidates[0];
   const kind = statementIn(line)?.action.kind.toLowerCase();
   const score = ({ name }: CommandHelp): number =>
@@ -24,14 +24,14 @@ export function helpFor(line: string): CommandHelp | undefined {
 
 /** The help for the statement at an offset, which may follow a colon. Undefined inside a comment. */
 export function helpAt(line: string, offset: number): CommandHelp | undefined {
-  const code = codeOf(line);
+  const code = maskStringsAndComment(line);
   if (offset >= code.trimEnd().length) return undefined;
   return helpFor(line.slice(code.slice(0, offset).lastIndexOf(':') + 1));
 }
 
 /** The property whose name is at an offset of a line. */
 export function propertyAt(line: string, offset: number): Property | undefined {
-  const code = codeOf(line);
+  const code = maskStringsAndComment(line);
   const at = (pattern: RegExp): string =>
     [...code.matchAll(pattern)].find(
       ({ 0: text, index }) => index <= offset && offset < index + text.length,
@@ -41,7 +41,7 @@ export function propertyAt(line: string, offset: number): Property | undefined {
 }
 
 /** Strips a line's comment, and overwrites each string with quote characters, so that offsets stay valid. */
-export function codeOf(line: string): string {
+export function maskStringsAndComment(line: string): string {
   return line.replace(/"(?:\\.|[^"\\])*"?|(?:#|\/\/).*/g, (text) =>
     text.startsWith('"') ? '"'.repeat(text.length) : '',
   );
@@ -49,7 +49,7 @@ export function codeOf(line: string): string {
 
 /** Whether the end of a line is code, as opposed to a comment, a string or expected output. */
 export function endsInCode(line: string): boolean {
-  return codeOf(`${line}x`)[line.length] === 'x' && !/^\s*>/.test(line);
+  return maskStringsAndComment(`${line}x`)[line.length] === 'x' && !/^\s*>/.test(line);
 }
 
 /** Parses the first statement of a line. Undefined if the parser can make nothing of the line. */

@@ -2,7 +2,13 @@
 
 import { firstWords } from '../statements/kinds.ts';
 import { vocabulary } from '../syntax/tokens.ts';
-import { EVENTS, MESSAGES, REQUEST_ERRORS, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
+import {
+  EVENTS,
+  MESSAGE_KIND_WORDS,
+  REQUEST_ERRORS,
+  SELECTOR_WORDS,
+  STATES,
+} from '../syntax/vocabulary.ts';
 
 /** A highlighting rule for one kind of token. Patterns ignore case. */
 export interface Highlight {
@@ -29,7 +35,15 @@ const NAME = `${LETTER}+(?:-+${LETTER}+)*`;
 /** All highlighting rules. If two match at the same position, the first one wins. */
 export function highlights(): readonly Highlight[] {
   const keywords = vocabulary().flatMap(({ LABEL = '' }) => /^`([a-z-]+)`$/.exec(LABEL)?.[1] ?? []);
-  const constants = [SELECTOR_WORDS, STATES, MESSAGES, EVENTS, REQUEST_ERRORS, 'on', 'off'].flat();
+  const constants = [
+    SELECTOR_WORDS,
+    STATES,
+    MESSAGE_KIND_WORDS,
+    EVENTS,
+    REQUEST_ERRORS,
+    'on',
+    'off',
+  ].flat();
   return [
     { kind: 'comment', pattern: '(?:#|//).*' },
     { kind: 'output', after: '^\\s*', pattern: '>.*' },
@@ -38,7 +52,7 @@ export function highlights(): readonly Highlight[] {
     { kind: 'statement', after: '^\\s*|:\\s*', pattern: anyOf(firstWords) },
     { kind: 'definition', pattern: `(?<=\\bdefine )${NAME}` },
     { kind: 'property', pattern: `(?<=[^.]\\.)(?![0-9])${NAME}` },
-    { kind: 'number', pattern: whole('[nc]?[0-9]+') },
+    { kind: 'number', pattern: wholeWordPattern('[nc]?[0-9]+') },
     { kind: 'constant', pattern: anyOf(constants.filter((word) => !keywords.includes(word))) },
     { kind: 'word', pattern: anyOf(keywords) },
   ];
@@ -60,9 +74,9 @@ export function kindOfMatch({ groups = {} }: RegExpMatchArray): Highlight['kind'
 }
 
 function anyOf(words: readonly string[]): string {
-  return whole([...new Set(words)].sort().join('|'));
+  return wholeWordPattern([...new Set(words)].sort().join('|'));
 }
 
-function whole(pattern: string): string {
+function wholeWordPattern(pattern: string): string {
   return `(?<!${LETTER})(?<!\\w-)(?:${pattern})(?!-?${LETTER})`;
 }

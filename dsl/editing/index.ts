@@ -4,7 +4,7 @@
 export { fixesOf } from './fixes.ts';
 export { endsInCode, helpAt, helpFor, propertyAt } from './help.ts';
 export { type Highlight, highlightPattern, highlights, kindOfMatch } from './highlights.ts';
-export { type LineState, type LiveRun, runLive } from './live-run.ts';
-export { namesIn } from './names.ts';
-export { readablePart } from './readable-part.ts';
-export { type Reference, type Section, type Structure, structureOf } from './structure.ts';
+export { type ClusterStateAfterLine, type LiveRun, runLive } from './live-run.ts';
+export { completionNamesIn } from './names.ts';
+export { partBeforeFirstError } from './readable-part.ts';
+export { type Reference, type OutlineSection, type FileOutline, structureOf } from './structure.ts';

@@ -11,7 +11,7 @@ import { eachStatement } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
 /** The cluster after a line. Without a leader, the term and commit index are the highest of any node. */
-export interface LineState {
+export interface ClusterStateAfterLine {
   readonly tick: number;
   readonly leader: number | null;
   readonly term: number;
@@ -20,7 +20,7 @@ export interface LineState {
 
 export interface LiveRun {
   /** The state after each line, by line number. In a `repeat`, the last round counts; for a call, its end. */
-  readonly states: ReadonlyMap<number, LineState>;
+  readonly states: ReadonlyMap<number, ClusterStateAfterLine>;
   /** The line of the test that ran last. */
   readonly line: number;
   /** Absent if the budget ran out, or if the test is incomplete. */
@@ -39,9 +39,9 @@ interface LiveOptions extends Pick<RunOptions, 'random'> {
 /** The number of steps after which the run yields to its caller. */
 const SLICE_STEPS = 200;
 /** The steps charged for one slice of `explore`, which takes CPU time but advances no ticks. */
-const SEARCH_STEPS = 10_000;
+const STEPS_PER_EXPLORE_SLICE = 10_000;
 /** A tick costs this many times more when a trace is recorded, so that the trace cannot fill the memory. */
-const TRACED_WEIGHT = 10;
+const TRACED_TICK_COST = 10;
 
 /** Runs a test on the built-in Raft like `runTest`, but yields between slices and stops at the budget. */
 export function* runLive(
@@ -50,7 +50,7 @@ export function* runLive(
 ): Generator<undefined, LiveRun, void> {
   const own = new Set<Statement>();
   eachStatement(test.statements, (statement) => own.add(statement));
-  const states = new Map<number, LineState>();
+  const states = new Map<number, ClusterStateAfterLine>();
   let { line } = test.clusterSpan;
   let isPastLastLine = false;
   const note = (): void => {
@@ -68,14 +68,14 @@ export function* runLive(
       isPastLastLine = true;
     },
   });
-  const weight = Math.ceil(run.nodes / 5) * (showsTrace(test) ? TRACED_WEIGHT : 1);
+  const weight = Math.ceil(run.nodes / 5) * (showsTrace(test) ? TRACED_TICK_COST : 1);
   let spent = 0;
   let hasEnded = false;
   while (!hasEnded && spent < budget) {
     const { ticks, statements } = run;
     hasEnded = run.advance(Math.ceil(SLICE_STEPS / weight)) || (isIncomplete && isPastLastLine);
     const steps = (run.ticks - ticks) * weight + run.statements - statements;
-    spent += steps === 0 && !hasEnded ? SEARCH_STEPS : steps;
+    spent += steps === 0 && !hasEnded ? STEPS_PER_EXPLORE_SLICE : steps;
     yield;
   }
   // If the budget ran out in the middle of a line, show no state for that line.
@@ -85,7 +85,7 @@ export function* runLive(
   return hasEnded && !isIncomplete ? { ...live, result: run.result() } : live;
 }
 
-function stateOf(world: World): LineState {
+function stateOf(world: World): ClusterStateAfterLine {
   const leader = world.leader();
   let term = 0;
   let commitIndex = 0;

@@ -3,7 +3,7 @@
 import type { Surroundings } from '../syntax/completion.ts';
 
 /** The names that a text defines, and the keys that its clients write. */
-export function namesIn(text: string): Omit<Surroundings, 'nodes'> {
+export function completionNamesIn(text: string): Omit<Surroundings, 'nodes'> {
   const found = (pattern: RegExp): string[] => [
     ...new Set(Array.from(text.matchAll(pattern), ([, name]) => name)),
   ];

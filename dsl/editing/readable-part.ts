@@ -5,12 +5,16 @@ import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
 import type { FilePort } from '../syntax/source.ts';
 
 /** The most truncations to try. Each one can leave a block or header unfinished, which is a new error. */
-const CUTS_MAX = 8;
+const TRUNCATIONS_MAX = 8;
 
 /** The part of a file above its first error. Its last test may be incomplete. It has no tests if nothing can run. */
-export function readablePart(file: ParsedFile, files: FilePort, edition?: EditionName): ParsedFile {
+export function partBeforeFirstError(
+  file: ParsedFile,
+  files: FilePort,
+  edition?: EditionName,
+): ParsedFile {
   let part = file;
-  for (let cuts = 0; cuts < CUTS_MAX; cuts += 1) {
+  for (let cuts = 0; cuts < TRUNCATIONS_MAX; cuts += 1) {
     const error = part.diagnostics.find(
       ({ severity, file: path }) => severity === 'error' && path === file.path,
     );

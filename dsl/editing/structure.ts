@@ -9,7 +9,7 @@ import { TestGrouper, type TestTemplate } from '../syntax/test-case.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 
 /** An entry in a file's outline: a test or a definition. */
-export interface Section {
+export interface OutlineSection {
   readonly kind: 'test' | 'definition';
   readonly name: string;
   /** The parameters of a definition. */
@@ -29,16 +29,16 @@ export interface Reference {
   readonly target: { readonly file: string; readonly span: Span };
 }
 
-export interface Structure {
+export interface FileOutline {
   /** The tests and definitions, in source order. */
-  readonly sections: readonly Section[];
+  readonly sections: readonly OutlineSection[];
   readonly references: readonly Reference[];
   /** The names of all definitions, including those of other files. */
   readonly names: readonly string[];
 }
 
 /** Computes the outline and the references of a file. Never throws, whatever the text is. */
-export function structureOf(path: string, text: string, files: FilePort): Structure {
+export function structureOf(path: string, text: string, files: FilePort): FileOutline {
   const sink = new DiagnosticSink(DEFAULT_LIMITS.diagnostics);
   const loader = new SourceLoader(path, files, DEFAULT_LIMITS, sink);
   const source = loader.load(path, text);
@@ -67,7 +67,7 @@ export function structureOf(path: string, text: string, files: FilePort): Struct
       if (found !== undefined)
         references.push({ kind: 'call', span: name.span, target: placeOf(found) });
     } else if (action.kind === 'use') {
-      const file = beside(path, action.path.text);
+      const file = resolveImportPath(path, action.path.text);
       if (loader.texts.has(file))
         references.push({ kind: 'use', span: action.path.span, target: { file, span: NOWHERE } });
     } else if ('statement' in action) visit(action.statement);
@@ -83,7 +83,7 @@ export function structureOf(path: string, text: string, files: FilePort): Struct
 function sectionOf(
   { name, line, cluster, clusterSpan, statements }: TestTemplate,
   lastLineOf: (statement: Statement) => number,
-): Section {
+): OutlineSection {
   const last = statements.at(-1);
   return {
     kind: 'test',
@@ -96,7 +96,7 @@ function sectionOf(
 }
 
 /** Resolves the path `written` in a `use` line against the folder of the importing file at `path`. */
-function beside(path: string, written: string): string {
+function resolveImportPath(path: string, written: string): string {
   const parts = path.split('/').slice(0, -1);
   for (const part of written.split('/')) {
     if (part === '..') parts.pop();

@@ -6,7 +6,7 @@ import type { Variables } from '../syntax/test-case.ts';
 import type { RandomStream } from './random/random-port.ts';
 
 /** A statement with its file and the values of its variables: all that a report or a later check needs. */
-export interface Place {
+export interface StatementContext {
   readonly statement: Statement;
   readonly file: string;
   readonly variables: Variables;
@@ -30,7 +30,7 @@ export interface Frame {
   /** How many iterations of a `repeat` remain after the current one. */
   rounds: number;
   /** For `run random`: the generator of its statements, and the `run random` line itself. Otherwise null. */
-  readonly random: { readonly stream: RandomStream; readonly place: Place } | null;
+  readonly random: { readonly stream: RandomStream; readonly place: StatementContext } | null;
 }
 
 export function frameOf(
@@ -42,7 +42,7 @@ export function frameOf(
   return { statements, file, variables, next: 0, rounds, random: null };
 }
 
-export function randomFrame(stream: RandomStream, place: Place): Frame {
+export function randomFrame(stream: RandomStream, place: StatementContext): Frame {
   return { ...frameOf([], place.file, place.variables), random: { stream, place } };
 }
 
@@ -96,7 +96,7 @@ export class FrameStack {
   }
 
   /** Takes the next statement of a frame; null at its end. */
-  next(frame: Frame): Place | null {
+  next(frame: Frame): StatementContext | null {
     const statement = frame.statements[frame.next];
     if (statement === undefined) return null;
     frame.next += 1;
@@ -104,28 +104,28 @@ export class FrameStack {
   }
 
   /** The statement that began last. */
-  current(): Place | null {
+  current(): StatementContext | null {
     const frame = this.frames.findLast(({ statements }) => statements.length > 0);
-    const statement = frame === undefined ? undefined : begunIn(frame);
+    const statement = frame === undefined ? undefined : currentStatementOf(frame);
     if (frame === undefined || statement === undefined) return null;
     return { statement, file: frame.file, variables: frame.variables };
   }
 
   /** The line of `file` that is running. Inside a definition of another file, it is the line of the call. */
-  lineIn(file: string, place: Place): number {
+  lineIn(file: string, place: StatementContext): number {
     if (place.line !== undefined) return place.line;
     if (place.file === file) return place.statement.span.line;
     const caller = this.frames.findLast((frame) => frame.file === file);
-    return caller === undefined ? 0 : (begunIn(caller)?.span.line ?? 0);
+    return caller === undefined ? 0 : (currentStatementOf(caller)?.span.line ?? 0);
   }
 
   /**
    * Stores the current line of `file` in the place, for a statement that acts after its definition has
    * returned.
    */
-  pin(file: string, place: Place): Place {
+  pin(file: string, place: StatementContext): StatementContext {
     // Not a spread: V8 would give each result a new hidden class, which slows down all code that reads a
-    // `Place`.
+    // `StatementContext`.
     return Object.assign({}, place, { line: this.lineIn(file, place) });
   }
 
@@ -140,6 +140,6 @@ export class FrameStack {
   }
 }
 
-function begunIn({ statements, next }: Frame): Statement | undefined {
+function currentStatementOf({ statements, next }: Frame): Statement | undefined {
   return statements[Math.max(0, next - 1)];
 }

@@ -6,7 +6,7 @@ import type { Listener, World, WorldView } from '../../sim/index.ts';
 import type { TestResult } from './results/result.ts';
 
 /** What each step costs. The unit is a tick of one node. */
-const WORK = {
+const WORK_COSTS = {
   tick: 2,
   /** Charged only with an adapter, because the built-in Raft's fast path does not show messages to listeners. */
   message: 4,
@@ -18,10 +18,10 @@ const WORK = {
   silence: 400_000,
 };
 
-const REPEATS_PER_WORK = 3;
+const REPLAYED_CALLS_PER_WORK_UNIT = 3;
 
 /** Thrown to abort a run that exceeds its work limit, even inside a `settle` or a copied world. */
-class Exhausted extends Error {}
+class WorkLimitExceeded extends Error {}
 
 /** Counts the work of one run and its copies, and aborts the run when the work exceeds `most`. */
 export class Meter implements Listener {
@@ -42,15 +42,15 @@ export class Meter implements Listener {
   protected constructor(world: World, most: number) {
     this.world = world;
     this.most = most;
-    this.work = WORK.node * world.nodes.length;
+    this.work = WORK_COSTS.node * world.nodes.length;
   }
 
   tickEnded(): void {
-    this.add(WORK.tick + this.world.nodes.length);
+    this.add(WORK_COSTS.tick + this.world.nodes.length);
   }
 
   copy({ nodes }: WorldView): Listener {
-    this.work += WORK.node * nodes.length;
+    this.work += WORK_COSTS.node * nodes.length;
     return this;
   }
 
@@ -58,14 +58,14 @@ export class Meter implements Listener {
   aftermathOf({ verdict, failure }: TestResult): number {
     if (this.isExhausted || failure === undefined || this.world.raft.library === undefined)
       return 0;
-    if (verdict === 'stalled' && failure.property === undefined) return WORK.silence;
-    return failure.finding?.rule === 'crash' ? WORK.restart : 0;
+    if (verdict === 'stalled' && failure.property === undefined) return WORK_COSTS.silence;
+    return failure.finding?.rule === 'crash' ? WORK_COSTS.restart : 0;
   }
 
   protected add(work: number): void {
     this.work += work;
     this.isExhausted ||= this.work > this.most;
-    if (this.isExhausted) throw new Exhausted('the run has used up its work');
+    if (this.isExhausted) throw new WorkLimitExceeded('the run has used up its work');
   }
 }
 
@@ -74,16 +74,16 @@ class MessageMeter extends Meter {
 
   sent(): void {
     this.messages += 1;
-    this.add(WORK.message);
+    this.add(WORK_COSTS.message);
   }
 
   /** An adapter copies a node by replaying its calls, so the cost of a copy grows with the messages so far. */
   override copy(world: WorldView): Listener {
-    this.work += Math.floor(this.messages / REPEATS_PER_WORK);
+    this.work += Math.floor(this.messages / REPLAYED_CALLS_PER_WORK_UNIT);
     return super.copy(world);
   }
 
   hurried(): void {
-    this.add(WORK.message);
+    this.add(WORK_COSTS.message);
   }
 }

@@ -9,13 +9,13 @@ import {
   type Server,
   type World,
 } from '../../sim/index.ts';
-import { fewOf, SELECTOR_ALIASES } from '../syntax/vocabulary.ts';
+import { parseCountedRole, PLURAL_OF_ROLE } from '../syntax/vocabulary.ts';
 
-const OF_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
+const ROLES_NEEDING_STATUS: readonly string[] = ['leader', 'old-leader', 'followers', 'candidates'];
 
 /** The nodes that a lower-case selector word, such as `leader` or `running`, matches now. */
-export function nodesCalled(word: string, world: World, edition: Edition): readonly Server[] {
-  if (OF_STATUS.includes(word)) requireReport(world.raft.about, 'status');
+export function nodesMatchingWord(word: string, world: World, edition: Edition): readonly Server[] {
+  if (ROLES_NEEDING_STATUS.includes(word)) requireReport(world.raft.about, 'status');
   switch (word) {
     case 'running':
       return world.nodes.filter(({ isLive }) => isLive);
@@ -35,7 +35,7 @@ export function nodesCalled(word: string, world: World, edition: Edition): reado
     case 'learners':
       return committedMembers(world)[word];
     default:
-      return someOf(word, world, edition);
+      return pickFromRole(word, world, edition);
   }
 }
 
@@ -97,10 +97,11 @@ function oldLeader(world: World, edition: Edition): readonly Server[] {
  * Resolves a selector such as `a follower`, preferring nodes on which a fault matters. Healthy nodes that keep
  * their membership come first, then other healthy nodes, and last those that are down, paused or cut off.
  */
-function someOf(word: string, world: World, edition: Edition): readonly Server[] {
-  const plural = SELECTOR_ALIASES.get(word);
-  if (plural !== undefined && !edition.singularsPickOne) return nodesCalled(plural, world, edition);
-  const few = fewOf(plural === undefined ? word : `a ${word}`);
+function pickFromRole(word: string, world: World, edition: Edition): readonly Server[] {
+  const plural = PLURAL_OF_ROLE.get(word);
+  if (plural !== undefined && !edition.singularsPickOne)
+    return nodesMatchingWord(plural, world, edition);
+  const few = parseCountedRole(plural === undefined ? word : `a ${word}`);
   if (few === undefined) return [];
   const leader = world.leader();
   const inUse = (leader?.core ?? world.checker.committedConfiguration).configuration;
@@ -111,6 +112,6 @@ function someOf(word: string, world: World, edition: Edition): readonly Server[]
     const isLeaving = edition.rolesPickMembers === true && !staying.includes(id);
     return 2 * Number(isOut) + Number(isLeaving);
   };
-  const all = nodesCalled(few.role, world, edition).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const all = nodesMatchingWord(few.role, world, edition).toSorted((a, b) => rankOf(a) - rankOf(b));
   return all.length < few.count ? [] : all.slice(0, few.count);
 }

@@ -1,30 +1,30 @@
 // The `Run` that each statement receives. It is a class because creating closures for every statement is slow.
 
-import type { Trial } from '../../sim/explore/index.ts';
+import type { ExplorableTest } from '../../sim/explore/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
-import type { Place } from './frames.ts';
+import type { StatementContext } from './frames.ts';
 import type { Problem } from './results/result.ts';
 import type { Run } from './run.ts';
 import type { Wait } from './actions/waits.ts';
 
 /** What is the same for all statements of a run. */
-export interface RunParts extends Pick<Run, 'state' | 'outcome' | 'watcher'> {
-  trial(place: Place): Trial;
-  wait(what: Wait, place: Place): void;
-  perform(statement: Statement, place: Place): number | Problem | undefined;
+export interface SharedRunParts extends Pick<Run, 'state' | 'outcome' | 'watcher'> {
+  trial(place: StatementContext): ExplorableTest;
+  wait(what: Wait, place: StatementContext): void;
+  perform(statement: Statement, place: StatementContext): number | Problem | undefined;
 }
 
-export class RunAtPlace implements Run {
+export class StatementRun implements Run {
   readonly world: Run['world'];
   readonly variables: Run['variables'];
-  readonly place: Place;
+  readonly place: StatementContext;
   readonly state: Run['state'];
   readonly outcome: Run['outcome'];
   readonly watcher: Run['watcher'];
-  private readonly parts: RunParts;
+  private readonly parts: SharedRunParts;
 
-  constructor(parts: RunParts, place: Place) {
+  constructor(parts: SharedRunParts, place: StatementContext) {
     this.world = parts.state.world;
     this.variables = place.variables;
     this.place = place;
@@ -40,7 +40,7 @@ export class RunAtPlace implements Run {
       this.outcome.warnings.laterMeanings.lookedUp(this.place, word);
   }
 
-  trial(): Trial {
+  trial(): ExplorableTest {
     return this.parts.trial(this.place);
   }
 

@@ -1,6 +1,6 @@
 // How a test is run.
 
-import type { Exploration, ExploreOptions, Refusal } from '../../sim/explore/index.ts';
+import type { Exploration, ExploreOptions, ScopeRejection } from '../../sim/explore/index.ts';
 import type {
   EditionName,
   EvidenceKind,
@@ -11,7 +11,7 @@ import type {
   World,
 } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
-import type { Place } from './frames.ts';
+import type { StatementContext } from './frames.ts';
 import type { RandomPort } from './random/random-port.ts';
 
 /** A custom invariant. It is checked after every event until the end of the test, the final recovery included. */
@@ -61,7 +61,7 @@ export interface RunOptions {
   /** Statements of the test, or of the definitions that it calls, to leave out. No other random draw changes. */
   readonly without?: ReadonlySet<Statement>;
   /** Called before each statement that is carried out, except generated ones. */
-  readonly onStatement?: (place: Place) => void;
+  readonly onStatement?: (place: StatementContext) => void;
   /** @internal Called when the wait of a statement has timed out, which then does not fail the test. */
   readonly onFailedWait?: () => void;
   /** Called when the last statement is over, before the final recovery. */
@@ -71,7 +71,7 @@ export interface RunOptions {
   /** Limits for `explore`, and callbacks for when a search starts or cannot start. */
   readonly explore?: Pick<ExploreOptions, 'megabytes' | 'worlds'> & {
     readonly onStart?: (search: Exploration) => void;
-    readonly onRefusal?: (refusal: Refusal) => void;
+    readonly onRefusal?: (refusal: ScopeRejection) => void;
   };
   /** The Raft implementation that all nodes run. Without it, they run the built-in Raft. */
   readonly raft?: RaftFactory | undefined;

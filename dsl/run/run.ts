@@ -1,10 +1,10 @@
 // A running test, as its parts and its statements see it.
 
-import type { Trial } from '../../sim/explore/index.ts';
+import type { ExplorableTest } from '../../sim/explore/index.ts';
 import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
-import type { FrameStack, Place } from './frames.ts';
+import type { FrameStack, StatementContext } from './frames.ts';
 import type { EventTallies } from './results/early-events.ts';
 import type { Outcome } from './results/outcome.ts';
 import type { Problem } from './results/result.ts';
@@ -39,12 +39,12 @@ export interface RunState {
 /** A running test, as the statement that is being carried out sees it. */
 export interface Run extends Scope {
   /** The place of the statement. */
-  readonly place: Place;
+  readonly place: StatementContext;
   readonly state: RunState;
   readonly outcome: Outcome;
   readonly watcher: Watcher;
   /** A copy of the test as it is now, in which further lines can be tried. */
-  trial(): Trial;
+  trial(): ExplorableTest;
   /** Parses a line that Whitewater itself has generated, and that must be valid. */
   parse(line: string): Statement;
   /** Blocks the next statement, and lets time pass, until the wait is over. */

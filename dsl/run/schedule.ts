@@ -3,22 +3,22 @@
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
-import type { Change } from './actions/changes.ts';
-import type { Place } from './frames.ts';
+import type { UndoRecord } from './actions/changes.ts';
+import type { StatementContext } from './frames.ts';
 import { withValues } from './with-values.ts';
 import type { Run, RunState } from './run.ts';
 import { ticksOf } from './scope.ts';
 
 /** The undo record of a fault with `for N`, which is due `ticks` ticks after the fault began. */
-interface TimedChange extends Change {
-  readonly place: Place;
+interface ScheduledUndo extends UndoRecord {
+  readonly place: StatementContext;
   readonly since: number;
   readonly ticks: number;
 }
 
 /** A statement that waits for a tick. */
-interface Timer {
-  readonly place: Place;
+interface ScheduledStatement {
+  readonly place: StatementContext;
   readonly statement: Statement;
   readonly tick: number;
   /** Ticks until it runs again; absent if it runs once. */
@@ -33,8 +33,8 @@ export class Schedule {
    * The active timed faults on each piece of state, oldest first. No list is empty, and its last fault is the
    * one in effect. Copies of a run share the lists, so they are replaced and never mutated.
    */
-  private changes = new Map<unknown, readonly TimedChange[]>();
-  private timers: readonly Timer[] = [];
+  private changes = new Map<unknown, readonly ScheduledUndo[]>();
+  private timers: readonly ScheduledStatement[] = [];
   /** Nodes with an id below this count already have undo records for the faults that they inherited. */
   private nodeCount = 0;
 
@@ -47,7 +47,7 @@ export class Schedule {
   }
 
   /** The first statement that has never run. */
-  get waiting(): Timer | undefined {
+  get waiting(): ScheduledStatement | undefined {
     return this.timers.find(({ hasRun }) => hasRun !== true);
   }
 
@@ -59,7 +59,7 @@ export class Schedule {
   }
 
   /** Lets a statement wait for a later tick. */
-  add(timer: Timer): void {
+  add(timer: ScheduledStatement): void {
     this.timers = [
       ...this.timers,
       { ...timer, place: this.state.frames.pin(this.state.test.file, timer.place) },
@@ -70,7 +70,7 @@ export class Schedule {
    * Call before a statement changes the world. With a duration, schedules the undo. Without one, the change is
    * permanent, and cancels any pending undo of the same state.
    */
-  note(changes: () => readonly Change[], duration: Operand | null, run: Run): void {
+  note(changes: () => readonly UndoRecord[], duration: Operand | null, run: Run): void {
     if (duration === null) {
       if (this.changes.size === 0) return;
       const lasting = changes();
@@ -89,7 +89,7 @@ export class Schedule {
     for (const change of timed) this.push({ ...change, ...timing });
   }
 
-  private push(change: TimedChange): void {
+  private push(change: ScheduledUndo): void {
     this.changes.set(change.key, [...(this.changes.get(change.key) ?? []), change]);
   }
 
@@ -105,7 +105,7 @@ export class Schedule {
   clearFaults(): void {
     this.changes.clear();
     this.timers = this.timers.filter(
-      ({ period, statement }) => period === undefined || !isFault(statement),
+      ({ period, statement }) => period === undefined || !isLastingFault(statement),
     );
   }
 
@@ -128,7 +128,7 @@ export class Schedule {
   }
 
   /** Removes the statements that are due, or moves them to their next tick. Returns them in the order of the test. */
-  takeDue(): readonly Place[] {
+  takeDue(): readonly StatementContext[] {
     const { now } = this.state.world;
     const due = this.timers.filter(({ tick }) => tick <= now);
     if (due.length === 0) return [];
@@ -148,19 +148,19 @@ export class Schedule {
    * 3. The first fault expires. It is not in effect, so nothing is undone, but the second takes over its undo.
    * 4. The second fault expires, and restores 0%.
    */
-  private takeEnded(): readonly TimedChange[] {
+  private takeEnded(): readonly ScheduledUndo[] {
     const { world } = this.state;
-    const isOver = ({ beganAt, since, ticks }: TimedChange): boolean =>
+    const isOver = ({ beganAt, since, ticks }: ScheduledUndo): boolean =>
       world.now >= (beganAt?.(world) ?? since) + ticks;
-    const ended: TimedChange[] = [];
+    const ended: ScheduledUndo[] = [];
     for (const [key, changes] of this.changes) {
       if (!changes.some(isOver)) continue;
-      const kept: TimedChange[] = [];
-      let over: TimedChange | undefined;
+      const kept: ScheduledUndo[] = [];
+      let over: ScheduledUndo | undefined;
       for (const change of changes) {
         // If the previous fault has expired, this one must restore the value from before both.
         const { undo, heirs } = over ?? change;
-        const next: TimedChange = { ...change, undo, heirs };
+        const next: ScheduledUndo = { ...change, undo, heirs };
         over = isOver(change) ? next : undefined;
         if (over === undefined) kept.push(next);
       }
@@ -173,6 +173,6 @@ export class Schedule {
 }
 
 /** Whether a statement injects a fault that lasts. */
-export function isFault({ action }: Statement): boolean {
+export function isLastingFault({ action }: Statement): boolean {
   return 'duration' in action;
 }

@@ -7,15 +7,15 @@ import {
   type Endpoint,
   faults,
   NODES_MAX,
-  rpcTicksOf,
+  rpcTimeoutTicks,
   type World,
 } from '../../sim/index.ts';
 import type { Range } from '../conditions/properties.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { resolved, valueText } from '../syntax/operands.ts';
+import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { clientIndex, nodeIndex } from '../syntax/vocabulary.ts';
-import { nodesCalled } from './roles.ts';
+import { nodesMatchingWord } from './roles.ts';
 
 export interface Scope {
   readonly world: World;
@@ -33,7 +33,7 @@ export function editionOf({ world, laterEdition }: Scope): Edition {
 
 /** The nodes that a selector matches now, each once, in order. */
 export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
-  const operand = resolved(selector, scope.variables);
+  const operand = withVariablesResolved(selector, scope.variables);
   if (operand.kind === 'set') {
     return [...new Set(operand.items.flatMap((item) => nodesOf(item, scope)))];
   }
@@ -47,12 +47,12 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   }
   const word = operand.text.toLowerCase();
   scope.noteRole?.(word);
-  return nodesCalled(word, world, editionOf(scope)).map((server) => server.id);
+  return nodesMatchingWord(word, world, editionOf(scope)).map((server) => server.id);
 }
 
 /** Like `nodesOf`, but also resolves clients such as `c1`, which can be ends of links. */
 export function endpointsOf(selector: Operand, scope: Scope): readonly Endpoint[] {
-  const operand = resolved(selector, scope.variables);
+  const operand = withVariablesResolved(selector, scope.variables);
   if (operand.kind === 'set') {
     return [...new Set(operand.items.flatMap((item) => endpointsOf(item, scope)))];
   }
@@ -61,40 +61,41 @@ export function endpointsOf(selector: Operand, scope: Scope): readonly Endpoint[
 }
 
 /** Whether a selector is `all`, or a set that has it. */
-export function namesAll(selector: Operand, scope: Scope): boolean {
-  const operand = resolved(selector, scope.variables);
-  if (operand.kind === 'set') return operand.items.some((item) => namesAll(item, scope));
+export function includesAllSelector(selector: Operand, scope: Scope): boolean {
+  const operand = withVariablesResolved(selector, scope.variables);
+  if (operand.kind === 'set') return operand.items.some((item) => includesAllSelector(item, scope));
   return operand.kind === 'word' && operand.text.toLowerCase() === 'all';
 }
 
 /** The ends that a lasting fault or its repair covers. Since edition 0.9, `all` includes the nodes that have yet to join. */
-export function coveredBy(selector: Operand, scope: Scope): readonly Endpoint[] {
+export function faultTargetsOf(selector: Operand, scope: Scope): readonly Endpoint[] {
   const ends = endpointsOf(selector, scope);
-  if (scope.world.edition.coversLaterNodes !== true || !namesAll(selector, scope)) return ends;
+  if (scope.world.edition.coversLaterNodes !== true || !includesAllSelector(selector, scope))
+    return ends;
   return [...new Set([...ends, ...faults.everyNode(scope.world)])];
 }
 
 /**
- * `coveredBy` for each selector. Resolving one may create a node, and `all` is then resolved again to include
+ * `faultTargetsOf` for each selector. Resolving one may create a node, and `all` is then resolved again to include
  * it.
  */
-export function coveredByEach(
+export function faultTargetsOfEach(
   selectors: readonly Operand[],
   scope: Scope,
 ): readonly (readonly Endpoint[])[] {
   const { length } = scope.world.nodes;
-  const ends = selectors.map((selector) => coveredBy(selector, scope));
-  return scope.world.nodes.length === length ? ends : coveredByEach(selectors, scope);
+  const ends = selectors.map((selector) => faultTargetsOf(selector, scope));
+  return scope.world.nodes.length === length ? ends : faultTargetsOfEach(selectors, scope);
 }
 
 /** A value as text, as clients send it. */
 export function textOf(operand: Operand, { variables }: Pick<Scope, 'variables'>): string {
-  return valueText(resolved(operand, variables));
+  return valueText(withVariablesResolved(operand, variables));
 }
 
 /** The value of a number. Other operands were rejected before the test ran. */
 export function numberOf(operand: Operand, scope: Pick<Scope, 'variables'>): number {
-  const value = resolved(operand, scope.variables);
+  const value = withVariablesResolved(operand, scope.variables);
   return value.kind === 'number' ? value.value : 0;
 }
 
@@ -106,15 +107,15 @@ export function ticksOf(operand: Operand, scope: Scope): number {
 }
 
 /** The ticks of `within`. A bound in timeouts also allows for one RPC that gets no response. */
-export function boundOf(operand: Operand, scope: Scope): number {
+export function waitLimitOf(operand: Operand, scope: Scope): number {
   const { world } = scope;
-  const wait = 'unit' in operand ? rpcTicksOf(world, world.node(0).options) : 0;
+  const wait = 'unit' in operand ? rpcTimeoutTicks(world, world.node(0).options) : 0;
   return ticksOf(operand, scope) + Math.ceil(wait);
 }
 
 /** The ends of a range. A single number is both. */
 export function rangeOf(operand: Operand, scope: Pick<Scope, 'variables'>): Range {
-  const value = resolved(operand, scope.variables);
+  const value = withVariablesResolved(operand, scope.variables);
   if (value.kind !== 'range') {
     const only = numberOf(value, scope);
     return { min: only, max: only };

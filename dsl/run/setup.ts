@@ -3,7 +3,7 @@
 import { type Options, optionProblems, DEFAULT_OPTIONS } from '../../core/index.ts';
 import type { WorldSetup } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { resolved } from '../syntax/operands.ts';
+import { withVariablesResolved } from '../syntax/operands.ts';
 import { nodeProperty } from '../conditions/properties.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
 import { numberOf, rangeOf, textOf } from './scope.ts';
@@ -41,7 +41,7 @@ export function clusterSetup(test: Pick<TestCase, 'cluster' | 'variables'>): Clu
     } else if (option.kind === 'durable') {
       host = { ...host, hasDurableMachines: true };
     } else if (option.kind === 'own') {
-      const chosen = [option.name.text, ownValueOf(option.value, test)] as const;
+      const chosen = [option.name.text, librarySettingValueOf(option.value, test)] as const;
       host = { ...host, ownSettings: new Map([...(host.ownSettings ?? []), chosen]) };
     } else if (option.kind === 'learners') {
       learners = numberOf(option.count, test);
@@ -74,12 +74,15 @@ export function optionsOf(
 }
 
 /** The value of one of a library's own settings. */
-export function ownValueOf(operand: Operand, scope: Pick<TestCase, 'variables'>): number {
+export function librarySettingValueOf(
+  operand: Operand,
+  scope: Pick<TestCase, 'variables'>,
+): number {
   const offset = ['off', 'on'].indexOf(textOf(operand, scope).toLowerCase());
   return offset < 0 ? numberOf(operand, scope) : offset;
 }
 
 function termsOf(operand: Operand, variables: Variables): number[] {
-  const value = resolved(operand, variables);
+  const value = withVariablesResolved(operand, variables);
   return value.kind === 'list' ? value.items.map((item) => numberOf(item, { variables })) : [];
 }

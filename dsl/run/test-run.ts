@@ -1,11 +1,11 @@
 // A running test. It can stop after any number of ticks, be looked at and copied, and go on. Statements are carried out one after
 // the other; while one waits, time passes.
 
-import type { Trial } from '../../sim/explore/index.ts';
+import type { ExplorableTest } from '../../sim/explore/index.ts';
 import {
   CannotContinue,
-  checkGap,
-  lackIn,
+  notCheckedGap,
+  skipReasonOfError,
   Convergence,
   faults,
   IS_PLANTED,
@@ -17,40 +17,44 @@ import {
   Unsupported,
   World,
 } from '../../sim/index.ts';
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { departureOf, writtenDepartureOf } from './needs/departures.ts';
+import { excludedFaultOf, excludedFaultOfUserLine } from './needs/departures.ts';
 import {
-  firstLackFor,
-  lackForStatement,
-  lackForWritten,
+  skipReasonFor,
+  whyGeneratedUnsupported,
+  whyUserLineUnsupported,
   setupFor,
-  stepFor,
+  reportThatEnablesTest,
 } from './needs/requirements.ts';
-import { type Frame, frameOf, FrameStack, type Place } from './frames.ts';
+import { type Frame, frameOf, FrameStack, type StatementContext } from './frames.ts';
 import { eventTallies } from './results/early-events.ts';
 import { Outcome } from './results/outcome.ts';
 import type { Recording } from './recording.ts';
 import { withValues } from './with-values.ts';
-import { joinedStrictness, recordedStrictness } from './results/strictness.ts';
+import { mergeStrictness, recordedStrictness } from './results/strictness.ts';
 import type { Problem, TestResult } from './results/result.ts';
 import type { Invariant, RunOptions } from './run-options.ts';
 import type { RunState } from './run.ts';
-import { RunAtPlace, type RunParts } from './run-at-place.ts';
+import { StatementRun, type SharedRunParts } from './run-at-place.ts';
 import { type Scope, textOf } from './scope.ts';
 import { showsTrace, waitsForCoverage } from './shows.ts';
-import { asRecorded } from './actions/orders.ts';
+import { markedForRecording } from './actions/orders.ts';
 import type { Wait } from './actions/waits.ts';
 import { Watcher } from './watcher.ts';
 
 /** The most steps that one call of `advance` takes. */
 const STEPS_PER_ADVANCE = 10_000;
 /** How many ticks `runOnce` simulates in each call of `advance`. */
-const STRIDE = 10_000;
+const TICKS_PER_ADVANCE = 10_000;
 /** Families of statements that wait, check or show. */
-const PASSIVE: ReadonlySet<string | undefined> = new Set(['time', 'conditions', 'showing']);
+const PASSIVE_FAMILIES: ReadonlySet<string | undefined> = new Set([
+  'time',
+  'conditions',
+  'showing',
+]);
 
 /**
  * Runs a test. If it fails without a trace, it runs again with one, so that the failure has the events before it. Both runs must
@@ -77,7 +81,7 @@ export function runTest(test: TestCase, options: RunOptions = {}): TestResult {
 
 function runOnce(test: TestCase, options: RunOptions): TestResult {
   const run = new TestRun(test, options);
-  while (!run.advance(STRIDE)) continue;
+  while (!run.advance(TICKS_PER_ADVANCE)) continue;
   return run.result();
 }
 
@@ -96,9 +100,9 @@ export class TestRun {
   private readonly state: RunState;
   private readonly outcome: Outcome;
   private readonly watcher: Watcher;
-  private readonly parts: RunParts;
+  private readonly parts: SharedRunParts;
   /** What the last statement waits for, and its place. */
-  private waiting: { readonly wait: Wait; readonly place: Place } | null = null;
+  private waiting: { readonly wait: Wait; readonly place: StatementContext } | null = null;
   /** The final recovery; null until all statements are carried out. */
   private convergence: Convergence | null = null;
   /** Statements carried out so far. */
@@ -113,7 +117,8 @@ export class TestRun {
   constructor(test: TestCase, options: RunOptions = {}, copied?: TestRun) {
     this.isOpen = copied?.isOpen ?? options.open === true;
     this.seed = copied?.seed ?? seedOf(test, options);
-    this.state = copied === undefined ? stateOf(test, options, this.seed) : copyOf(copied.state);
+    this.state =
+      copied === undefined ? initialRunState(test, options, this.seed) : copyRunState(copied.state);
     this.outcome = copied?.outcome.copyFor(this.state) ?? new Outcome(this.state);
     this.watcher = new Watcher(
       this.state,
@@ -133,9 +138,9 @@ export class TestRun {
     };
     if (copied !== undefined) return;
     const { raft, edition, startFailure } = this.state.world;
-    const lack = firstLackFor(test, raft.about, this.state.isPlan, edition);
+    const lack = skipReasonFor(test, raft.about, this.state.isPlan, edition);
     if (lack !== undefined)
-      this.outcome.skip(lack, stepFor(test, raft.about, this.state.isPlan, edition));
+      this.outcome.skip(lack, reportThatEnablesTest(test, raft.about, this.state.isPlan, edition));
     else if (startFailure !== null) this.outcome.breakDown(startFailure);
     for (const invariant of options.invariants ?? []) this.watcher.addInvariant(invariant);
     this.watcher.check();
@@ -332,13 +337,16 @@ export class TestRun {
     if (!this.finishesBlocks || !this.isInBlock) this.outcome.checkAnswers();
   }
 
-  private generate({ stream, place }: NonNullable<Frame['random']>): Place | null | 'busy' {
+  private generate({
+    stream,
+    place,
+  }: NonNullable<Frame['random']>): StatementContext | null | 'busy' {
     const statement = stream.next(this.state.world);
-    return statement === null || statement === 'busy' ? statement : generated(statement, place);
+    return statement === null || statement === 'busy' ? statement : asGeneratedBy(statement, place);
   }
 
   /** A copy of the run in which `explore` can try lines. Failures are attributed to the statement at `place`. */
-  private trial(place: Place): Trial {
+  private trial(place: StatementContext): ExplorableTest {
     const copy = this.copy();
     const { world } = copy.state;
     world.trace?.forget();
@@ -348,7 +356,7 @@ export class TestRun {
       hasFailed: false,
       run: (line: string): void => {
         try {
-          copy.execute(generated(parseStatement(line), place));
+          copy.execute(asGeneratedBy(parseStatement(line), place));
           if (!copy.hasEnded) copy.watcher.check();
         } catch (error) {
           // A run that cannot continue is not a finding. It ends the search, which cannot tell what
@@ -376,7 +384,7 @@ export class TestRun {
   }
 
   /** Counts a statement. Returns false if the limit ends the test. */
-  private count(place: Place | null): boolean {
+  private count(place: StatementContext | null): boolean {
     this.executed += 1;
     if (this.executed <= this.state.test.limits.statements) return true;
     this.outcome.exceed(place, 'statements');
@@ -387,7 +395,7 @@ export class TestRun {
    * Executes and records a statement. One `inside` a trigger such as `when` is already recorded with that
    * trigger.
    */
-  private execute(place: Place, where: 'here' | 'inside' = 'here'): void {
+  private execute(place: StatementContext, where: 'here' | 'inside' = 'here'): void {
     const { world, options, test, frames } = this.state;
     const { statement, variables } = place;
     if (options.without?.has(statement) === true) return;
@@ -399,7 +407,7 @@ export class TestRun {
       const plain = withValues(statement, variables);
       const isWritten = !test.plan && place.isGenerated !== true;
       const isCareful = isWritten && world.edition.hasCarefulOperator === true;
-      this.recorded.push(isCareful ? asRecorded(plain) : plain);
+      this.recorded.push(isCareful ? markedForRecording(plain) : plain);
     }
     if (place.isGenerated !== true) options.onStatement?.(place);
     const examine = this.outcome.warnings.begin(place, this.watcher.schedule);
@@ -409,17 +417,17 @@ export class TestRun {
   }
 
   /** Carries out a statement at a place. Returns the client that gets the answer, or a problem. */
-  private perform({ action }: Statement, place: Place): number | Problem | undefined {
+  private perform({ action }: Statement, place: StatementContext): number | Problem | undefined {
     const { state, outcome, watcher } = this;
-    const run = new RunAtPlace(this.parts, place);
-    const kind = kinds.get(action.kind);
-    if (!PASSIVE.has(kind?.family)) outcome.operations.lastAction = place.statement;
+    const run = new StatementRun(this.parts, place);
+    const kind = statementKinds.get(action.kind);
+    if (!PASSIVE_FAMILIES.has(kind?.family)) outcome.operations.lastAction = place.statement;
     const isRandom = state.isPlan || place.isGenerated === true;
-    if (!isRandom && !PASSIVE.has(kind?.family))
+    if (!isRandom && !PASSIVE_FAMILIES.has(kind?.family))
       state.eventsBeforeAction = eventTallies(state.world);
     const mayBeSkipped = isRandom || state.options.open;
     const mayLackFeatures = (state.options.raft ?? state.world.setup.stage) !== undefined;
-    const findLack = isRandom ? lackForStatement : lackForWritten;
+    const findLack = isRandom ? whyGeneratedUnsupported : whyUserLineUnsupported;
     const lack =
       mayBeSkipped === true && mayLackFeatures
         ? findLack(
@@ -436,7 +444,7 @@ export class TestRun {
         watcher.schedule.note(kind.changes.bind(kind, action, run), duration, run);
     }
     try {
-      const excludedFault = (isRandom ? departureOf : writtenDepartureOf)(
+      const excludedFault = (isRandom ? excludedFaultOf : excludedFaultOfUserLine)(
         action,
         state.world.raft.about,
       );
@@ -451,7 +459,7 @@ export class TestRun {
       return answer;
     } catch (error) {
       if (!(error instanceof Unsupported) || error instanceof CannotContinue) throw error;
-      outcome.lack(place, lackIn(error));
+      outcome.lack(place, skipReasonOfError(error));
       return undefined;
     }
   }
@@ -502,7 +510,7 @@ export class TestRun {
     this.outcome.warnings.end();
     this.watcher.end();
     if (this.hasEnded) return;
-    if (!test.convergence) world.noteGap(checkGap('convergence', 'turned-off'));
+    if (!test.convergence) world.noteGap(notCheckedGap('convergence', 'turned-off'));
     if (this.hasFailed || !test.convergence) return this.outcome.checkHistory();
     if (world.trace !== null) world.trace.line = 0;
     this.outcome.isRecovering = true;
@@ -536,7 +544,10 @@ export class TestRun {
 }
 
 /** Wraps a generated statement, so that reports point at the line that generated it. */
-function generated({ action }: Statement, { statement, file, variables }: Place): Place {
+function asGeneratedBy(
+  { action }: Statement,
+  { statement, file, variables }: StatementContext,
+): StatementContext {
   return { statement: { action, span: statement.span }, file, variables, isGenerated: true };
 }
 
@@ -544,7 +555,7 @@ function seedOf(test: TestCase, options: RunOptions): string {
   return test.seed === null ? (options.seed ?? '1') : textOf(test.seed, test);
 }
 
-function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
+function initialRunState(test: TestCase, options: RunOptions, seed: string): RunState {
   const { stateMachine = options.machine, raft, disabled = [] } = options;
   const expected = test.expectedViolation?.name.toLowerCase();
   const world = new World({
@@ -557,10 +568,10 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
     lenient: options.lenient ?? (IS_PLANTED && expected !== undefined && expected !== 'assertion'),
     // A test that expects a violation ignores the caller's known bugs and waivers, which could hide it.
     ...(expected === undefined || options.ignoreExpectedViolation
-      ? { known: options.known, ...joinedStrictness(options, test) }
+      ? { known: options.known, ...mergeStrictness(options, test) }
       : {
           expected: findProperty(expected)?.id,
-          ...joinedStrictness(test, { failOn: options.failOn, stage: options.stage }),
+          ...mergeStrictness(test, { failOn: options.failOn, stage: options.stage }),
         }),
     eventsPerTick: test.limits.eventsPerTick,
     staysInModel: options.staysInModel,
@@ -574,7 +585,7 @@ function stateOf(test: TestCase, options: RunOptions, seed: string): RunState {
   return { test, frames, options, isPlan, world, randomRuns: 0 };
 }
 
-function copyOf(state: RunState): RunState {
+function copyRunState(state: RunState): RunState {
   return { ...state, world: state.world.copy(), frames: state.frames.copy() };
 }
 

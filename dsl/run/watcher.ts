@@ -1,24 +1,30 @@
 // Evaluates `always`, `never`, `when`, `whenever` and custom invariants after every event, and runs the
 // statement of `at event` just before its event.
 
-import { type Asker, isAnyKnown, markEvents, question, observe } from '../conditions/evaluate.ts';
-import { evidenceOfClaim } from '../conditions/evidence.ts';
-import type { EventMarks } from '../conditions/predicate-kind.ts';
-import { unexpected, why } from '../conditions/why.ts';
+import {
+  type AssertionKind,
+  isDecidedByKnownNodes,
+  snapshotEventCounts,
+  compileCondition,
+  describeObservedValues,
+} from '../conditions/evaluate.ts';
+import { evidenceOfAssertion } from '../conditions/evidence.ts';
+import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
+import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
 import { AimedEvents } from './random/aimed-events.ts';
-import type { Place } from './frames.ts';
+import type { StatementContext } from './frames.ts';
 import type { Outcome } from './results/outcome.ts';
 import type { Invariant } from './run-options.ts';
 import type { RunState } from './run.ts';
-import { isFault, Schedule } from './schedule.ts';
+import { isLastingFault, Schedule } from './schedule.ts';
 
 /** A condition that is checked after every event. */
-interface Watch {
+interface WatchedCondition {
   readonly kind: 'always' | 'never' | 'when' | 'whenever';
-  readonly place: Place;
+  readonly place: StatementContext;
   readonly condition: Condition;
-  readonly marks: EventMarks;
+  readonly marks: EventCountBaseline;
   readonly holds: () => boolean;
   readonly isKnown: () => boolean;
   /** For `always` and `never`: whether the condition has been unknown ever since its line. */
@@ -28,8 +34,8 @@ interface Watch {
 }
 
 /** An `at event` statement, which runs just before event number `event` of tick `tick`. */
-export interface Appointment {
-  readonly place: Place;
+export interface AtEventTrigger {
+  readonly place: StatementContext;
   readonly event: number;
   readonly tick: number;
   readonly statement: Statement;
@@ -43,12 +49,12 @@ export class Watcher {
   readonly schedule: Schedule;
   private readonly state: RunState;
   private readonly outcome: Outcome;
-  private readonly execute: (place: Place) => void;
+  private readonly execute: (place: StatementContext) => void;
   private readonly record: (when: Statement) => void;
   /** Null unless a random run aims faults at events. */
   private aimed: AimedEvents | null = null;
-  private watches: readonly Watch[] = [];
-  private eventTriggers: readonly Appointment[] = [];
+  private watches: readonly WatchedCondition[] = [];
+  private eventTriggers: readonly AtEventTrigger[] = [];
   private invariants: readonly Invariant[] = [];
   /** Whether a triggered statement is running. Nothing is checked meanwhile, so triggers cannot nest. */
   private isInside = false;
@@ -60,7 +66,7 @@ export class Watcher {
   constructor(
     state: RunState,
     outcome: Outcome,
-    execute: (place: Place) => void,
+    execute: (place: StatementContext) => void,
     record: (when: Statement) => void,
   ) {
     this.state = state;
@@ -107,29 +113,29 @@ export class Watcher {
   }
 
   /** Checks a condition after every event from now on. */
-  watch(kind: Watch['kind'], condition: Condition, place: Place): void {
-    const marks = markEvents(condition, this.state.world);
+  watch(kind: WatchedCondition['kind'], condition: Condition, place: StatementContext): void {
+    const marks = snapshotEventCounts(condition, this.state.world);
     const pinned = this.state.frames.pin(this.state.test.file, place);
     this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
     this.attach();
   }
 
   private createWatch(
-    kind: Watch['kind'],
+    kind: WatchedCondition['kind'],
     condition: Condition,
-    place: Place,
-    marks: EventMarks,
-  ): Watch {
+    place: StatementContext,
+    marks: EventCountBaseline,
+  ): WatchedCondition {
     const scope = { world: this.state.world, variables: place.variables };
-    const asker: Asker = kind === 'always' || kind === 'never' ? kind : 'eventually';
-    const isTrue = question(condition, scope, asker, marks);
+    const asker: AssertionKind = kind === 'always' || kind === 'never' ? kind : 'eventually';
+    const isTrue = compileCondition(condition, scope, asker, marks);
     const { laterMeanings } = this.outcome.warnings;
     const noting = (): boolean => {
       const value = isTrue();
       laterMeanings.evaluated(place, { condition, asker, marks, value });
       return value;
     };
-    const isKnown = (): boolean => isAnyKnown(condition, scope, asker, marks);
+    const isKnown = (): boolean => isDecidedByKnownNodes(condition, scope, asker, marks);
     const isUndecided = asker !== 'eventually' && scope.world.edition.keepsUnknowns === true;
     const holds = laterMeanings.isActive ? noting : isTrue;
     return { kind, condition, place, marks, holds, isKnown, isUndecided };
@@ -146,7 +152,7 @@ export class Watcher {
     this.schedule.clearFaults();
     this.watches = this.watches.filter(({ place }) => {
       const { action } = place.statement;
-      return action.kind !== 'whenever' || !isFault(action.statement);
+      return action.kind !== 'whenever' || !isLastingFault(action.statement);
     });
     this.attach();
   }
@@ -157,7 +163,7 @@ export class Watcher {
     this.attach();
   }
 
-  appoint(trigger: Appointment): void {
+  appoint(trigger: AtEventTrigger): void {
     this.eventTriggers = [...this.eventTriggers, trigger];
     this.attach();
   }
@@ -167,7 +173,10 @@ export class Watcher {
     const [missed] = this.eventTriggers;
     for (const { place, condition, marks } of this.watches.filter((one) => one.isUndecided)) {
       const scope = { world: this.state.world, variables: place.variables };
-      this.outcome.warnings.addNeverKnown(place, observe(condition, scope, marks).join('; '));
+      this.outcome.warnings.addNeverKnown(
+        place,
+        describeObservedValues(condition, scope, marks).join('; '),
+      );
     }
     this.watches = [];
     this.eventTriggers = [];
@@ -190,7 +199,7 @@ export class Watcher {
     if (!this.hasConditions || this.isInside || this.state.world.halted) return;
     for (const invariant of this.invariants) {
       if (this.outcome.failure !== null) return;
-      const problem = problemOf(invariant, this.state);
+      const problem = invariantFailureOf(invariant, this.state);
       if (problem !== undefined) return this.outcome.violateInvariant(invariant.name, problem);
     }
     for (const watch of this.watches) {
@@ -204,7 +213,7 @@ export class Watcher {
     while (this.aimed?.hasNews === true) this.aim(this.aimed.answerNext(this.state));
   }
 
-  private aim(answers: readonly Place[]): void {
+  private aim(answers: readonly StatementContext[]): void {
     for (const place of answers) {
       const { action } = place.statement;
       if (this.outcome.failure !== null || action.kind !== 'when') return;
@@ -246,7 +255,7 @@ export class Watcher {
     }
   }
 
-  private failMissedTrigger({ place, event, tick }: Appointment, observed: string): void {
+  private failMissedTrigger({ place, event, tick }: AtEventTrigger, observed: string): void {
     if (this.state.isPlan) return;
     const expected = `event ${event} of tick ${tick}`;
     this.outcome.fail('failed', place, {
@@ -271,7 +280,7 @@ export class Watcher {
   }
 
   /** Fails the test for a broken `always` or `never`, or runs the statement of a `when` or `whenever`. */
-  private react(watch: Watch): void {
+  private react(watch: WatchedCondition): void {
     const { kind, condition, place, marks } = watch;
     const { action } = place.statement;
     this.outcome.warnings.standIns.watched(place);
@@ -283,7 +292,7 @@ export class Watcher {
     const { world } = this.state;
     if (action.kind === 'whenever') {
       this.executeInside({ ...place, statement: action.statement });
-      const next = this.createWatch(kind, condition, place, markEvents(condition, world));
+      const next = this.createWatch(kind, condition, place, snapshotEventCounts(condition, world));
       next.isSpent = next.holds();
       this.watches = this.watches.map((each) => (each === watch ? next : each));
       return;
@@ -293,13 +302,17 @@ export class Watcher {
     const text = this.outcome.textOf(condition.span, place);
     const verdict = `became ${isAlways ? 'false' : 'true'} at tick ${world.now}`;
     this.outcome.fail('failed', place, {
-      evidence: evidenceOfClaim(condition, { kind: isAlways ? 'always' : 'never', scope, marks }),
+      evidence: evidenceOfAssertion(condition, {
+        kind: isAlways ? 'always' : 'never',
+        scope,
+        marks,
+      }),
       message: `this ${verdict}`,
       symptom: `\`${text}\` ${verdict}`,
       expected: isAlways ? text : `never ${text}`,
-      observed: observe(condition, scope, marks).join('; '),
-      unexpected: unexpected(condition, !isAlways, scope, marks),
-      why: why(condition, !isAlways, scope, marks),
+      observed: describeObservedValues(condition, scope, marks).join('; '),
+      unexpected: describeUnexpectedValues(condition, !isAlways, scope, marks),
+      why: explainCondition(condition, !isAlways, scope, marks),
     });
     // The suite has turned the failure into a warning. Stop watching, so that it is not repeated.
     if (!this.outcome.hasEnded) this.drop(place.statement);
@@ -321,7 +334,7 @@ export class Watcher {
     return passes;
   }
 
-  private refuseDrop(ordinal: number, place: Place): void {
+  private refuseDrop(ordinal: number, place: StatementContext): void {
     if (this.state.isPlan) return;
     this.outcome.fail('failed', place, {
       message: `event ${ordinal} of tick ${this.state.world.now} does not deliver a message`,
@@ -331,7 +344,7 @@ export class Watcher {
   }
 
   /** Executes a triggered statement, and then restores the trace's current line and cause. */
-  executeInside(place: Place): void {
+  executeInside(place: StatementContext): void {
     const { world } = this.state;
     const { trace, cause } = world;
     const line = trace?.line ?? 0;
@@ -344,7 +357,7 @@ export class Watcher {
 }
 
 /** What an invariant returns or throws. */
-function problemOf(invariant: Invariant, { world }: RunState): string | undefined {
+function invariantFailureOf(invariant: Invariant, { world }: RunState): string | undefined {
   try {
     return invariant.check(world);
   } catch (error) {

@@ -2,10 +2,10 @@
 
 import type { Operand, Statement } from '../syntax/ast.ts';
 import { checkStatement } from '../syntax/check-statement.ts';
-import { SILENT } from '../syntax/diagnostics.ts';
+import { IGNORE_DIAGNOSTICS } from '../syntax/diagnostics.ts';
 import { DEFAULT_LIMITS } from '../syntax/limits.ts';
 import { OperandChecker } from '../syntax/operand-checker.ts';
-import { resolved } from '../syntax/operands.ts';
+import { withVariablesResolved } from '../syntax/operands.ts';
 import { parseLine } from '../syntax/parser.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { Variables } from '../syntax/test-case.ts';
@@ -14,42 +14,47 @@ import { linesOf } from '../syntax/tokens.ts';
 /** A statement with all variables replaced by their values. */
 export function withValues(statement: Statement, variables: Variables): Statement {
   if (variables.size === 0) return statement;
-  const plain = replaced(statement, variables);
-  const written = shapeOf(statement);
+  const plain = substituteVariables(statement, variables);
+  const written = jsonWithoutSpans(statement);
   const words = [...variables].filter(
     ([name, { kind }]) => kind === 'word' && written.includes(JSON.stringify(name)),
   );
-  if (words.length === 0 || readsBack(plain)) return plain;
+  if (words.length === 0 || survivesRoundTrip(plain)) return plain;
   // The printed line parses differently, so try quotes. A command named `and` needs them, but the selector
   // `leader` must not get any.
   const quoting = (chosen: typeof words): Statement => {
     const strings = chosen.map(
       ([name, word]) => [name, { ...word, kind: 'string' } as Operand] as const,
     );
-    return replaced(statement, new Map([...variables, ...strings]));
+    return substituteVariables(statement, new Map([...variables, ...strings]));
   };
   const choices = [...words.map((one) => [one]), words];
-  return choices.map(quoting).find(readsBack) ?? plain;
+  return choices.map(quoting).find(survivesRoundTrip) ?? plain;
 }
 
-function replaced<Part>(part: Part, variables: Variables): Part {
-  if (Array.isArray(part)) return part.map((item: unknown) => replaced(item, variables)) as Part;
+function substituteVariables<Part>(part: Part, variables: Variables): Part {
+  if (Array.isArray(part))
+    return part.map((item: unknown) => substituteVariables(item, variables)) as Part;
   if (typeof part !== 'object' || part === null) return part;
   if ('kind' in part && part.kind === 'variable')
-    return resolved(part as unknown as Operand, variables) as Part;
+    return withVariablesResolved(part as unknown as Operand, variables) as Part;
   return Object.fromEntries(
     Object.entries(part).map(([key, inner]: [string, unknown]) => [
       key,
-      replaced(inner, variables),
+      substituteVariables(inner, variables),
     ]),
   ) as Part;
 }
 
 /** Whether the printed line means the same statement, and has no error. */
-function readsBack(statement: Statement): boolean {
+function survivesRoundTrip(statement: Statement): boolean {
   const [line] = linesOf(printStatements([statement])[0]);
-  const read = parseLine(line.tokens, new Set(), DEFAULT_LIMITS, SILENT);
-  if (read?.kind !== 'statement' || shapeOf(read.statement) !== shapeOf(statement)) return false;
+  const read = parseLine(line.tokens, new Set(), DEFAULT_LIMITS, IGNORE_DIAGNOSTICS);
+  if (
+    read?.kind !== 'statement' ||
+    jsonWithoutSpans(read.statement) !== jsonWithoutSpans(statement)
+  )
+    return false;
   const errors: string[] = [];
   const { nodes } = DEFAULT_LIMITS;
   checkStatement(
@@ -59,6 +64,6 @@ function readsBack(statement: Statement): boolean {
   return errors.length === 0;
 }
 
-function shapeOf({ action }: Statement): string {
+function jsonWithoutSpans({ action }: Statement): string {
   return JSON.stringify(action, (key, value: unknown) => (key === 'span' ? undefined : value));
 }

@@ -1,7 +1,7 @@
 // Prints the responses that clients get, for the REPL.
 
 import { grouped, type World } from '../../sim/index.ts';
-import { endSentence } from '../conditions/client.ts';
+import { requestOutcomeSentence } from '../conditions/client.ts';
 
 /** The most responses that are printed for one statement. The rest are only counted. */
 const ANSWERS_MAX = 20;
@@ -18,7 +18,7 @@ export function answersSince(counts: AnswerCounts, world: World): readonly strin
   const ended = [...world.clients]
     .flatMap(([number, client]) => client.ended.slice(counts.get(number) ?? 0))
     .sort((one, other) => one.endedAt - other.endedAt);
-  const lines = ended.slice(0, ANSWERS_MAX).map(endSentence);
+  const lines = ended.slice(0, ANSWERS_MAX).map(requestOutcomeSentence);
   const more = ended.length - lines.length;
   return more === 0 ? lines : [...lines, `… ${grouped(more)} more`];
 }

@@ -2,34 +2,34 @@
 // reach, so parsing does not slow down as they accumulate.
 
 import type { Statement } from '../syntax/ast.ts';
-import { reachable } from '../syntax/each-statement.ts';
+import { reachableStatements } from '../syntax/each-statement.ts';
 
 /** An append-only list of definitions. Several sets share it, and each sees only its own prefix. */
-interface Log {
+interface SharedDefinitionList {
   readonly statements: Statement[];
   /** By lower-case name: the positions of its definitions in `statements`. */
   readonly places: Map<string, number[]>;
 }
 
 /** An immutable set of `define` statements: the first `count` entries of a shared list. */
-export class Defined {
-  private readonly log: Log;
+export class DefinitionSet {
+  private readonly log: SharedDefinitionList;
   private readonly count: number;
 
-  constructor(log: Log = { statements: [], places: new Map() }, count = 0) {
+  constructor(log: SharedDefinitionList = { statements: [], places: new Map() }, count = 0) {
     this.log = log;
     this.count = count;
   }
 
   /** Returns a new set that also has `statement`. */
-  with(statement: Statement, name: string): Defined {
+  with(statement: Statement, name: string): DefinitionSet {
     const { log, count } = this;
-    if (log.statements[count] === statement) return new Defined(log, count + 1);
+    if (log.statements[count] === statement) return new DefinitionSet(log, count + 1);
     // After an `undo` or a fork, the list's later entries belong to another set, so copy the prefix.
-    const own = count > 0 && count === log.statements.length ? log : startOf(log, count);
+    const own = count > 0 && count === log.statements.length ? log : copyPrefix(log, count);
     own.statements.push(statement);
     own.places.set(name, [...(own.places.get(name) ?? []), count]);
-    return new Defined(own, count + 1);
+    return new DefinitionSet(own, count + 1);
   }
 
   get names(): readonly string[] {
@@ -45,20 +45,23 @@ export class Defined {
       const statement = at === undefined ? undefined : this.log.statements[at];
       if (statement?.action.kind !== 'define') continue;
       found.push(statement);
-      for (const called of calledBy(statement.action.body)) wanted.add(called);
+      for (const called of namesCalledBy(statement.action.body)) wanted.add(called);
     }
     return found;
   }
 }
 
 /** The names that some statements call, in lower case. */
-export function calledBy(statements: readonly Statement[]): readonly string[] {
-  return reachable(statements).flatMap(({ action }) =>
+export function namesCalledBy(statements: readonly Statement[]): readonly string[] {
+  return reachableStatements(statements).flatMap(({ action }) =>
     action.kind === 'call' ? action.name.text.toLowerCase() : [],
   );
 }
 
-function startOf({ statements, places }: Log, count: number): Log {
+function copyPrefix(
+  { statements, places }: SharedDefinitionList,
+  count: number,
+): SharedDefinitionList {
   const earlier = [...places].map(([name, all]) => [name, all.filter((at) => at < count)] as const);
   return { statements: statements.slice(0, count), places: new Map(earlier) };
 }

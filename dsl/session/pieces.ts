@@ -3,14 +3,14 @@
 
 import type { EditionName } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import { type ParsedFile, parseFile } from '../syntax/parse-file.ts';
-import type { FilePort, TextAbove } from '../syntax/source.ts';
+import type { FilePort, PrecedingSource } from '../syntax/source.ts';
 import type { Limits } from '../syntax/limits.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { clientOf } from '../syntax/each-statement.ts';
 import { linesOf } from '../syntax/tokens.ts';
-import { calledBy, Defined } from './defined.ts';
+import { namesCalledBy, DefinitionSet } from './defined.ts';
 
 /** Some whole lines: a statement with its block and its golden lines, or lines without a statement. */
 export interface Chunk {
@@ -41,12 +41,12 @@ export function chunksOf(text: string): readonly Chunk[] {
 }
 
 /** What the parser needs from the input so far. Definitions are in `defined`, not in `statements`. */
-export interface Above extends TextAbove {
-  readonly defined: Defined;
+export interface PrecedingInput extends PrecedingSource {
+  readonly defined: DefinitionSet;
 }
 
 /** A chunk that was parsed. */
-export interface Piece {
+export interface ParsedChunk {
   readonly text: string;
   /** The chunk's top-level statements, including header lines. */
   readonly statements: readonly Statement[];
@@ -54,10 +54,10 @@ export interface Piece {
   readonly test: TestCase | null;
   /** How many tests begin here: for a `cluster of`, one for each value of its `for` lines, and otherwise 0. */
   readonly begins: number;
-  readonly above: Above;
+  readonly above: PrecedingInput;
 }
 
-export interface Reading {
+export interface SessionParseOptions {
   /** The path that errors and failures name. */
   readonly name: string;
   readonly files?: FilePort;
@@ -65,26 +65,39 @@ export interface Reading {
   readonly edition?: EditionName | undefined;
 }
 
-export const NOTHING_ABOVE: Above = { text: '', lines: 0, statements: [], defined: new Defined() };
+export const NO_PRECEDING_INPUT: PrecedingInput = {
+  text: '',
+  lines: 0,
+  statements: [],
+  defined: new DefinitionSet(),
+};
 
 /** Parses `text` as the continuation of the input so far. */
-export function readBelow(above: Above, text: string, reading: Reading): ParsedFile {
+export function parseContinuation(
+  above: PrecedingInput,
+  text: string,
+  reading: SessionParseOptions,
+): ParsedFile {
   const readWith = (names: readonly string[]): ParsedFile => {
     const statements = [...above.statements, ...above.defined.reachedBy(names)];
     statements.sort((one, other) => one.span.line - other.span.line);
-    return readWithHeaders({ ...above, statements }, text, reading);
+    return parseAllowingTrailingHeaders({ ...above, statements }, text, reading);
   };
   const words = [...linesOf(text)].flatMap(({ tokens }) =>
     tokens.map(({ image }) => image.toLowerCase()),
   );
-  const file = readWith([...words, ...calledBy(above.statements)]);
+  const file = readWith([...words, ...namesCalledBy(above.statements)]);
   // After an unknown command, parse again with all definitions, so that the hint can suggest any of them.
   const isUnknown = file.diagnostics.some(({ code }) => code === 'unknown-command');
   return isUnknown ? readWith(above.defined.names) : file;
 }
 
 /** Parses the text, and accepts header lines at its end whose `cluster of` has not been typed yet. */
-function readWithHeaders(above: TextAbove, text: string, reading: Reading): ParsedFile {
+function parseAllowingTrailingHeaders(
+  above: PrecedingSource,
+  text: string,
+  reading: SessionParseOptions,
+): ParsedFile {
   const { name, files, limits, edition } = reading;
   const file = parseFile(name, text, files, limits, above, edition);
   const errors = file.diagnostics.filter(({ severity }) => severity === 'error');
@@ -96,13 +109,13 @@ function readWithHeaders(above: TextAbove, text: string, reading: Reading): Pars
  * A parsed text as pieces. `current` is the test that the lines above belong to. `wanted` is the name of the test to take
  * where `for` lines make several; the first without it.
  */
-export function piecesOf(
+export function parsedChunksOf(
   text: string,
   file: ParsedFile,
-  above: Above,
+  above: PrecedingInput,
   current: TestCase | null,
   wanted = current?.name,
-): readonly Piece[] {
+): readonly ParsedChunk[] {
   const testAt = (line: number): readonly TestCase[] =>
     file.tests.filter(({ clusterSpan }) => clusterSpan.line === line);
   const pick = (tests: readonly TestCase[]): TestCase | null =>
@@ -120,18 +133,22 @@ export function piecesOf(
     const begun = cluster === undefined ? [] : testAt(cluster.span.line);
     if (begun.length > 0) test = pick(begun);
     const piece = { text: chunk.text, statements, test, begins: begun.length, above: before };
-    before = below(piece);
+    before = inputThrough(piece);
     return piece;
   });
 }
 
 /** The parser's context for the input that follows this piece. */
-export function below({ text, statements, above }: Omit<Piece, 'test' | 'begins'>): Above {
+export function inputThrough({
+  text,
+  statements,
+  above,
+}: Omit<ParsedChunk, 'test' | 'begins'>): PrecedingInput {
   return {
     text: `${above.text}${text}\n`,
     lines: above.lines + text.split('\n').length,
     statements: statements.reduce(withStatement, above.statements),
-    requests: statements.reduce(withRequest, above.requests ?? []),
+    requests: statements.reduce(withLatestRequest, above.requests ?? []),
     defined: statements.reduce((defined, statement) => {
       const { action } = statement;
       return action.kind === 'define'
@@ -151,16 +168,19 @@ function withStatement(
   statement: Statement,
 ): readonly Statement[] {
   if (statement.action.kind === 'define') return statements;
-  if (statement.action.kind === 'cluster') return [...forNextTest(statements), statement];
+  if (statement.action.kind === 'cluster') return [...headersForNextTest(statements), statement];
   const last = statements.at(-1);
   const isCovered = last !== undefined && !isHeader(last) && !isHeader(statement);
-  const kept = last && rememberedBy(last);
+  const kept = last && nameBoundBy(last);
   const isFirst =
-    kept !== undefined && statements.find((one) => rememberedBy(one) === kept) === last;
+    kept !== undefined && statements.find((one) => nameBoundBy(one) === kept) === last;
   return [...(isCovered && !isFirst ? statements.slice(0, -1) : statements), statement];
 }
 
-function withRequest(requests: readonly Statement[], statement: Statement): readonly Statement[] {
+function withLatestRequest(
+  requests: readonly Statement[],
+  statement: Statement,
+): readonly Statement[] {
   if (statement.action.kind === 'cluster') return [];
   const client = clientOf(statement);
   if (client === undefined) return requests;
@@ -168,13 +188,13 @@ function withRequest(requests: readonly Statement[], statement: Statement): read
 }
 
 /** The name that a `let` or `mark` introduces for later lines. */
-function rememberedBy({ action }: Statement): string | undefined {
+function nameBoundBy({ action }: Statement): string | undefined {
   if (action.kind === 'let') return `$${action.name.text}`;
   return action.kind === 'mark' ? 'marked' : undefined;
 }
 
 /** What a new test needs: its own header lines, the last `edition`, and the last `use` of each file. */
-function forNextTest(statements: readonly Statement[]): readonly Statement[] {
+function headersForNextTest(statements: readonly Statement[]): readonly Statement[] {
   const end = statements.findLastIndex((each) => !isHeader(each) || each.action.kind === 'cluster');
   const names = statements.map(({ action }) => {
     if (action.kind === 'edition') return 'the edition';
@@ -188,7 +208,7 @@ function forNextTest(statements: readonly Statement[]): readonly Statement[] {
 
 /** Whether a statement begins or describes a test, instead of doing something in it. */
 export function describesTest({ action }: Statement): boolean {
-  return kinds.get(action.kind)?.describe !== undefined && action.kind !== 'define';
+  return statementKinds.get(action.kind)?.describe !== undefined && action.kind !== 'define';
 }
 
 /** Whether a statement describes the test or is a `define`, so that there is nothing to execute. */
@@ -197,7 +217,7 @@ export function isHeader(statement: Statement): boolean {
 }
 
 /** Sets the size of the last `cluster of` to `nodes`, so that new input can name nodes that have joined since. */
-export function withNodes(above: Above, nodes: number): Above {
+export function withClusterSize(above: PrecedingInput, nodes: number): PrecedingInput {
   const at = above.statements.findLastIndex(({ action }) => action.kind === 'cluster');
   const statements = above.statements.map((statement, offset) => {
     const { action, span } = statement;

@@ -15,17 +15,17 @@ import { TestRun } from '../run/test-run.ts';
 import { shownLines } from '../statements/show.ts';
 import { type AnswerCounts, answerCounts, answersSince } from './answers.ts';
 import {
-  type Above,
-  below,
+  type PrecedingInput,
+  inputThrough,
   chunksOf,
   isHeader,
-  NOTHING_ABOVE,
-  type Piece,
-  piecesOf,
-  readBelow,
-  withNodes,
+  NO_PRECEDING_INPUT,
+  type ParsedChunk,
+  parsedChunksOf,
+  parseContinuation,
+  withClusterSize,
 } from './pieces.ts';
-import { type StandIn, textInPlaceOf } from './stand-in.ts';
+import { type StatementReplacement, replacementTextFor } from './stand-in.ts';
 import { SessionWatches, type WatchChange } from './watches.ts';
 
 /** What a session begins with; also how its tests are run. */
@@ -102,13 +102,13 @@ export interface SessionStatus {
 }
 
 /** A piece of the scenario that is or will be carried out. */
-interface Entry extends Piece {
+interface SessionEntry extends ParsedChunk {
   /** What replaces this entry in the scenario, if it failed and the test continued. */
-  readonly standIn?: StandIn;
+  readonly standIn?: StatementReplacement;
 }
 
 /** The state of the run when an entry began to execute. */
-interface Begun {
+interface StateAtEntryStart {
   readonly tick: number;
   readonly hash: string;
   readonly hadEnded: boolean;
@@ -119,7 +119,7 @@ interface Begun {
 }
 
 /** A copy of the run after the first `entries` entries, from which `undo` can resume. */
-interface Copy {
+interface UndoCheckpoint {
   readonly entries: number;
   readonly run: TestRun;
 }
@@ -127,12 +127,12 @@ interface Copy {
 /** Events that an interactive session keeps at least, for `show trace` and `show request`. */
 const EVENTS_KEPT = 50_000;
 /** The most checkpoints to keep. An `undo` beyond the oldest reruns the test from its start. */
-const COPIES_MAX = 64;
+const CHECKPOINTS_MAX = 64;
 /**
  * The ticks and entries between two checkpoints, for each entry so far. A longer test costs more to copy, so
  * its checkpoints are further apart.
  */
-const WORK_PER_ENTRY = 1 / 4;
+const CHECKPOINT_SPACING_PER_ENTRY = 1 / 4;
 
 /**
  * A growing scenario and its run. Call `offer`, then `advance` until it returns true, then `takeEvents`.
@@ -144,16 +144,16 @@ const WORK_PER_ENTRY = 1 / 4;
 export class Session {
   readonly settings: SessionSettings;
   /** The input that has been executed. */
-  private entries: Entry[] = [];
+  private entries: SessionEntry[] = [];
   /** The input that is accepted, but has not finished executing. */
-  private queue: Entry[] = [];
+  private queue: SessionEntry[] = [];
   /** How many queued entries are being replayed after an `undo`. They report no events. */
   private repeated = 0;
   /** The run of the last test; null before the first. */
   private run: TestRun | null = null;
   /** The state of the run when the first queued entry began. Null until it begins. */
-  private entryStart: Begun | null = null;
-  private checkpoints: Copy[] = [];
+  private entryStart: StateAtEntryStart | null = null;
+  private checkpoints: UndoCheckpoint[] = [];
   /** Ticks and entries since the last copy. */
   private workSinceCheckpoint = 0;
   private events: SessionEvent[] = [];
@@ -209,11 +209,12 @@ export class Session {
     const parsed = this.read(text);
     const diagnostics = errorsOf(parsed);
     if (diagnostics.length > 0) return { kind: 'wrong', diagnostics, linesAbove: above.lines };
-    const pieces = piecesOf(text, parsed, above, this.entries.at(-1)?.test ?? null, wanted);
+    const pieces = parsedChunksOf(text, parsed, above, this.entries.at(-1)?.test ?? null, wanted);
     const next = pieces.findIndex(({ begins }) => begins > 0);
     const ofThisTest = pieces.slice(0, next < 0 ? undefined : next);
-    if (this.run?.hasEnded === true && ofThisTest.some(acts)) return { kind: 'ended' };
-    const repeated = next < 0 ? pieces.flatMap((piece) => repeatedIn(piece, parsed.path)) : [];
+    if (this.run?.hasEnded === true && ofThisTest.some(hasAction)) return { kind: 'ended' };
+    const repeated =
+      next < 0 ? pieces.flatMap((piece) => duplicateDefinitionErrors(piece, parsed.path)) : [];
     if (repeated.length > 0) {
       return { kind: 'wrong', diagnostics: repeated, linesAbove: above.lines };
     }
@@ -242,7 +243,7 @@ export class Session {
     );
     const next = this.queue.findIndex(({ begins }, at) => at > begin && begins > 0);
     const end = this.queue.findLastIndex(
-      (entry, at) => at < next && (entry.begins > 0 || acts(entry)),
+      (entry, at) => at < next && (entry.begins > 0 || hasAction(entry)),
     );
     this.entries = this.queue.slice(0, begin);
     this.queue = this.queue.slice(begin, next < 0 ? undefined : end + 1);
@@ -353,12 +354,12 @@ export class Session {
   scenario(): string | null {
     const { entries } = this;
     if (!entries.some(({ begins }) => begins > 0)) return null;
-    const last = entries.findLastIndex((entry) => entry.begins > 0 || acts(entry));
+    const last = entries.findLastIndex((entry) => entry.begins > 0 || hasAction(entry));
     const begin = entries.findLastIndex(({ begins }) => begins > 0);
     const planned = entries.slice(begin).filter(({ standIn }) => standIn?.needsPlan === true);
     const lines = entries.flatMap((entry, at) => {
       // At the end of a file, header lines without a cluster are an error.
-      if (at > last && entry.statements.some(isWaiting)) return [];
+      if (at > last && entry.statements.some(needsFollowingCluster)) return [];
       // If the last action failed, keep its original text, so that the file reproduces the failure. That does
       // not work if an earlier failure has added a `plan` line, which would skip it.
       const text =
@@ -377,7 +378,7 @@ export class Session {
   }
 
   /** The header lines that the test of entry `at` needs, besides its own, to come to the same hash. */
-  private headerLines({ test }: Entry, at: number, last: number): readonly string[] {
+  private headerLines({ test }: SessionEntry, at: number, last: number): readonly string[] {
     const next = this.entries.findIndex(({ begins }, other) => other > at && begins > 0);
     const own = this.entries.slice(at, next < 0 ? last : next);
     const needsPlan = own.some(({ standIn }) => standIn?.needsPlan === true);
@@ -395,18 +396,22 @@ export class Session {
   }
 
   /** The text above the next piece. */
-  private get above(): Above {
+  private get above(): PrecedingInput {
     const last = this.entries.at(-1);
-    return last === undefined ? NOTHING_ABOVE : below({ ...last, ...last.standIn });
+    return last === undefined ? NO_PRECEDING_INPUT : inputThrough({ ...last, ...last.standIn });
   }
 
   private read(text: string): ParsedFile {
     const { above, run, settings } = this;
-    this.parsed = readBelow(run === null ? above : withNodes(above, run.nodes), text, settings);
+    this.parsed = parseContinuation(
+      run === null ? above : withClusterSize(above, run.nodes),
+      text,
+      settings,
+    );
     return this.parsed;
   }
 
-  private begin(entry: Entry): Begun {
+  private begin(entry: SessionEntry): StateAtEntryStart {
     const { test, begins } = entry;
     const { statements } = entry.standIn ?? entry;
     const hadEnded = begins === 0 && this.run?.hasEnded === true;
@@ -416,7 +421,7 @@ export class Session {
       this.report({ kind: 'test', test, others: begins - 1 });
       this.watches.mark(this.run.scope);
     } else if (this.run !== null && test !== null && !hadEnded) {
-      if (acts(entry)) this.checkpointIfDue(this.run);
+      if (hasAction(entry)) this.checkpointIfDue(this.run);
       // Lines such as `no convergence` change how the test ends.
       this.run.continueWith(
         test,
@@ -432,7 +437,7 @@ export class Session {
     return { tick: run.ticks, hash: run.hash, hadEnded, shown: run.shown.length, answers };
   }
 
-  private finish(entry: Entry, entryStart: Begun): void {
+  private finish(entry: SessionEntry, entryStart: StateAtEntryStart): void {
     const { run } = this;
     const [statement] = entry.statements;
     this.entryStart = null;
@@ -458,7 +463,7 @@ export class Session {
    * Reports a failure. If only the statement failed, the test continues, and the scenario gets a replacement
    * for it.
    */
-  private fail(entry: Entry, entryStart: Begun, run: TestRun): void {
+  private fail(entry: SessionEntry, entryStart: StateAtEntryStart, run: TestRun): void {
     const result = run.result();
     // Golden lines that differ do not even end the run.
     const isGolden = !run.hasEnded;
@@ -477,11 +482,11 @@ export class Session {
   }
 
   private replacementFor(
-    entry: Entry,
-    entryStart: Begun,
+    entry: SessionEntry,
+    entryStart: StateAtEntryStart,
     run: TestRun,
     { verdict, failure }: TestResult,
-  ): StandIn | undefined {
+  ): StatementReplacement | undefined {
     const [statement] = entry.statements;
     if (verdict !== 'failed' || failure === undefined || statement === undefined) return undefined;
     // A line that expands to several statements cannot be replaced in part.
@@ -493,18 +498,18 @@ export class Session {
     if (!(isItself || isRefusal) || !run.reopen(statement)) return undefined;
     const ticks = run.ticks - entryStart.tick;
     const isUnchanged = ticks === 0 && run.hash === entryStart.hash;
-    const text = textInPlaceOf(statement, entry.text, ticks, isUnchanged);
+    const text = replacementTextFor(statement, entry.text, ticks, isUnchanged);
     if (text === null) return { ...entry, needsPlan: true };
     return { ...this.parsedAs(text), needsPlan: isRefusal && !isUnchanged };
   }
 
-  private parsedAs(text: string): Pick<Entry, 'text' | 'statements'> {
+  private parsedAs(text: string): Pick<SessionEntry, 'text' | 'statements'> {
     const { lines } = this.above;
     const { statements } = this.read(text);
     return { text, statements: statements.filter(({ span }) => span.line > lines) };
   }
 
-  private keep(entry: Entry): void {
+  private keep(entry: SessionEntry): void {
     const last = this.entries.at(-1);
     const ticks = ticksOf(entry) + (last === undefined ? Infinity : ticksOf(last));
     // Outside the REPL, merge consecutive `tick` lines, because a program may tick a million times.
@@ -530,10 +535,13 @@ export class Session {
 
   private checkpointIfDue(run: TestRun): void {
     const { length } = this.entries;
-    if (this.settings.isInteractive !== true || this.workSinceCheckpoint < length * WORK_PER_ENTRY)
+    if (
+      this.settings.isInteractive !== true ||
+      this.workSinceCheckpoint < length * CHECKPOINT_SPACING_PER_ENTRY
+    )
       return;
     this.checkpoints = [
-      ...this.checkpoints.slice(1 - COPIES_MAX),
+      ...this.checkpoints.slice(1 - CHECKPOINTS_MAX),
       { entries: length, run: run.copy() },
     ];
     this.workSinceCheckpoint = 0;
@@ -549,7 +557,10 @@ function errorsOf({ diagnostics }: ParsedFile): readonly Diagnostic[] {
 }
 
 /** Definitions that would be ignored, because the test uses an earlier one of the same name. */
-function repeatedIn({ statements, test, above }: Piece, file: string): readonly Diagnostic[] {
+function duplicateDefinitionErrors(
+  { statements, test, above }: ParsedChunk,
+  file: string,
+): readonly Diagnostic[] {
   const begin = above.statements.findLastIndex(({ action }) => action.kind === 'cluster');
   if (above.statements.slice(begin).every(isHeader)) return [];
   return statements.flatMap(({ action, span }) => {
@@ -564,23 +575,23 @@ function repeatedIn({ statements, test, above }: Piece, file: string): readonly 
 }
 
 /** Whether a piece has a statement that is neither a header nor a `show`. */
-function acts({ statements }: Piece): boolean {
+function hasAction({ statements }: ParsedChunk): boolean {
   return statements.some((statement) => !isHeader(statement) && statement.action.kind !== 'show');
 }
 
-function countsForUndo({ statements }: Piece): boolean {
+function countsForUndo({ statements }: ParsedChunk): boolean {
   return statements.some(({ action }) => action.kind !== 'show');
 }
 
 /** Whether a statement describes the next `cluster of` and means nothing without it. */
-function isWaiting({ action }: Statement): boolean {
+function needsFollowingCluster({ action }: Statement): boolean {
   return ['edition', 'test', 'seed', 'for', 'plan', 'failOn', 'waive', 'stage'].includes(
     action.kind,
   );
 }
 
 /** The ticks of a plain `tick N`; infinite for everything else. */
-function ticksOf({ text, standIn }: Entry): number {
+function ticksOf({ text, standIn }: SessionEntry): number {
   if (standIn !== undefined) return Infinity;
   return Number(/^tick ([0-9]+)$/.exec(text)?.[1] ?? Infinity);
 }

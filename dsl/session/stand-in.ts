@@ -5,7 +5,7 @@ import type { Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 
 /** What replaces a failed statement. */
-export interface StandIn {
+export interface StatementReplacement {
   readonly text: string;
   readonly statements: readonly Statement[];
   /** Whether the scenario needs a `plan` line to replay past this statement, as when it was executed in part. */
@@ -16,7 +16,7 @@ export interface StandIn {
  * Lines that have the effect of a statement which failed after `ticks` ticks, without failing. Null if there
  * are none. `given` is the statement's source text.
  */
-export function textInPlaceOf(
+export function replacementTextFor(
   statement: Statement,
   given: string,
   ticks: number,

@@ -1,8 +1,8 @@
 // The conditions that a session watches: they are looked at after every tick and statement, and their changes reported.
 
 import type { Condition } from '../syntax/ast.ts';
-import { holds, markEvents, observe } from '../conditions/evaluate.ts';
-import type { EventMarks } from '../conditions/predicate-kind.ts';
+import { holds, snapshotEventCounts, describeObservedValues } from '../conditions/evaluate.ts';
+import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import type { Scope } from '../run/scope.ts';
 
 /** The value of a watched condition, or a change of it. */
@@ -13,15 +13,15 @@ export interface WatchChange {
   readonly observed: string;
 }
 
-interface Watching {
+interface SessionWatch {
   readonly text: string;
   readonly condition: Condition;
-  marks: EventMarks;
+  marks: EventCountBaseline;
   holds: boolean;
 }
 
 export class SessionWatches {
-  private list: Watching[] = [];
+  private list: SessionWatch[] = [];
 
   get count(): number {
     return this.list.length;
@@ -29,7 +29,7 @@ export class SessionWatches {
 
   /** Watches a condition from now on. Returns whether it holds. */
   add(text: string, condition: Condition, scope: Scope): boolean {
-    const marks = markEvents(condition, scope.world);
+    const marks = snapshotEventCounts(condition, scope.world);
     const watching = { text, condition, marks, holds: holds(condition, scope, 'check', marks) };
     this.list = [...this.list.filter((each) => each.text !== text), watching];
     return watching.holds;
@@ -39,7 +39,7 @@ export class SessionWatches {
   now(scope: Scope | null): readonly WatchChange[] {
     return this.list.map(({ text, condition, marks }) => {
       if (scope === null) return { tick: 0, text, holds: false, observed: 'there is no cluster' };
-      const observed = observe(condition, scope, marks).join('; ');
+      const observed = describeObservedValues(condition, scope, marks).join('; ');
       return {
         tick: scope.world.now,
         text,
@@ -62,7 +62,7 @@ export class SessionWatches {
    */
   mark(scope: Scope): void {
     for (const watching of this.list) {
-      watching.marks = markEvents(watching.condition, scope.world);
+      watching.marks = snapshotEventCounts(watching.condition, scope.world);
       watching.holds = holds(watching.condition, scope, 'check', watching.marks);
     }
   }
@@ -75,7 +75,7 @@ export class SessionWatches {
       const now = holds(condition, scope, 'check', marks);
       if (now === watching.holds) continue;
       watching.holds = now;
-      const observed = observe(condition, scope, marks).join('; ');
+      const observed = describeObservedValues(condition, scope, marks).join('; ');
       changes.push({ tick: scope.world.now, text, holds: now, observed });
     }
     return changes;

@@ -1,14 +1,14 @@
 import { changeMembers } from '../run/actions/orders.ts';
-import { flag, one, statement, through } from '../syntax/index.ts';
-import { AMBIGUOUS } from '../syntax/operand-checker.ts';
-import { THROUGH } from './shared-options.ts';
-import { forEachNode, unclear } from '../syntax/wordings/wording.ts';
+import { flag, singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { AMBIGUOUS_LINE_CODE } from '../syntax/operand-checker.ts';
+import { THROUGH_HELP } from './shared-options.ts';
+import { oneChangePerNode, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const add = statement({
   family: 'membership',
   syntax: [
     'add',
-    { node: one },
+    { node: singleNodeOperand },
     { learner: flag('as learner') },
     { promote: flag('then promote') },
     { through },
@@ -17,15 +17,15 @@ export const add = statement({
   options: {
     'as learner': 'adds a learner instead',
     'then promote': 'promotes the node once it has caught up',
-    ...THROUGH,
+    ...THROUGH_HELP,
   },
   example: 'add 3',
   also: {
-    'add [a/another/one] [new] node/server/voter/member NEXT': unclear(
+    'add [a/another/one] [new] node/server/voter/member NEXT': rejectWithChoices(
       'a new node needs a number',
       { 'add NEXT': '' },
     ),
-    'add [a] [new] learner NEXT': unclear('a new node needs a number', {
+    'add [a] [new] learner NEXT': rejectWithChoices('a new node needs a number', {
       'add NEXT as learner': '',
     }),
     'add NUMBER [more/new] (MACHINES | learner~)': ({ NUMBER }, { words, nodes }) => {
@@ -34,19 +34,21 @@ export const add = statement({
         : ['', 'settledConfig'];
       const ids = Array.from({ length: Math.min(Number(NUMBER), 9) }, (_, at) => nodes + at);
       const lines = ids.flatMap((id) => [`add ${id}${how}`, `tick until ${id} in leader.${role}`]);
-      return unclear('each new node needs a number', { [lines.slice(0, -1).join('\n')]: '' });
+      return rejectWithChoices('each new node needs a number', {
+        [lines.slice(0, -1).join('\n')]: '',
+      });
     },
 
     'add/join [a] [new] learner/non-voter/nonvoter ID | add/join [new] ID as [a] learner/non-voter/nonvoter':
       'add ID as learner',
     'add/join [a] [new] [voter] NODES [(to/into) cluster] [as [a] voter~/member~/follower~] | [new] NODES join~ [cluster]':
-      forEachNode('add', 'in leader.settledConfig'),
+      oneChangePerNode('add', 'in leader.settledConfig'),
   },
   check: ({ node }, by) => {
     if (node.kind !== 'word' || !/^(?:a )?(?:follower|learner|voter)$/i.test(node.text)) return;
     const message = `\`${node.text}\` names a node that is in the cluster already`;
     by.warn(
-      AMBIGUOUS,
+      AMBIGUOUS_LINE_CODE,
       node.span,
       message,
       'give a new node the next number, as in `add 3` or `add 3 as learner`',

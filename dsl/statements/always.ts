@@ -1,5 +1,5 @@
 import { condition, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const always = statement({
   family: 'conditions',
@@ -9,7 +9,7 @@ export const always = statement({
   also: {
     '[CHECK] always [that] CONDITION | invariant [:] CONDITION': 'always CONDITION',
     '[CHECK] always CONDITION for/within/during TIME | for/during TIME [,/:] always CONDITION':
-      unclear('`always` lasts until the end of the test', {
+      rejectWithChoices('`always` lasts until the end of the test', {
         'always CONDITION\ntick TIME': 'at the end of a test',
       }),
   },

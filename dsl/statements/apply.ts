@@ -1,25 +1,28 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { applyLag, applyPause, ofNodes } from '../run/actions/changes.ts';
-import { cover, eachNode, yetToJoin } from '../run/actions/each-node.ts';
+import { undoApplyLag, undoApplyPause, undoOnNodes } from '../run/actions/changes.ts';
+import { actOnPresentAndFutureNodes, eachNode, futureNodesOf } from '../run/actions/each-node.ts';
 import { numberOf, rangeOf } from '../run/scope.ts';
 import { count, duration, node, nodes, range, statement } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { nodeEffect } from '../warnings/effects/on-nodes.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { nodeFaultProbes } from '../warnings/effects/on-nodes.ts';
 
 export const pauseApply = statement({
   family: 'disks and clocks',
   syntax: ['pause apply on', { nodes }, { duration }],
   help: 'Keeps nodes from applying committed entries, also across restarts.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'pause apply on 1',
   needs: () => ['writes'],
-  changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause),
+  changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoApplyPause),
   effect: ({ nodes }, run) =>
-    nodeEffect(nodes, run, { ...OF_APPLY, holds: ({ applier }) => applier.pausedSince >= 0 }),
+    nodeFaultProbes(nodes, run, {
+      ...APPLY_DELAY_EFFECT,
+      holds: ({ applier }) => applier.pausedSince >= 0,
+    }),
   act: ({ nodes }, run) => {
     const pause = (id: number): boolean => faults.pauseApply(run.world, id);
     const problem = eachNode(nodes, run, 'applies entries', pause, whyPaused);
-    yetToJoin(nodes, run).forEach(pause);
+    futureNodesOf(nodes, run).forEach(pause);
     return problem;
   },
 });
@@ -30,12 +33,12 @@ export const resumeApply = statement({
   help: 'Ends a pause or lag, and applies the backlog.',
   example: 'pause apply on 1\nresume apply on 1',
   needs: () => ['writes'],
-  changes: ({ nodes }, run) => ofNodes(nodes, run, applyPause, applyLag),
+  changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoApplyPause, undoApplyLag),
   effect: 'no-fault',
   act: ({ nodes }, run) => {
     const resume = (id: number): boolean => faults.resumeApply(run.world, id);
-    const problem = eachNode(nodes, run, 'applies late', resume, whyPrompt);
-    yetToJoin(nodes, run).forEach(resume);
+    const problem = eachNode(nodes, run, 'applies late', resume, whyApplyIsNotDelayed);
+    futureNodesOf(nodes, run).forEach(resume);
     return problem;
   },
 });
@@ -44,14 +47,19 @@ export const applyLags = statement({
   family: 'disks and clocks',
   syntax: ['apply on', { nodes: node }, 'lags', { ticks: range('the lag') }, { duration }],
   help: 'Sets the ticks between commit and apply. With 0, entries are applied after the reads of the same tick.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'apply on 0 lags 2..5',
   needs: () => ['writes'],
-  changes: ({ nodes }, run) => ofNodes([nodes], run, applyLag),
+  changes: ({ nodes }, run) => undoOnNodes([nodes], run, undoApplyLag),
   effect: ({ nodes }, run) =>
-    nodeEffect([nodes], run, { ...OF_APPLY, holds: ({ applier }) => applier.lag !== null }),
+    nodeFaultProbes([nodes], run, {
+      ...APPLY_DELAY_EFFECT,
+      holds: ({ applier }) => applier.lag !== null,
+    }),
   act: ({ nodes, ticks }, run) =>
-    cover([nodes], run, (id) => faults.lagApply(run.world, id, rangeOf(ticks, run))),
+    actOnPresentAndFutureNodes([nodes], run, (id) =>
+      faults.lagApply(run.world, id, rangeOf(ticks, run)),
+    ),
 });
 
 export const applyNext = statement({
@@ -76,21 +84,21 @@ function whyPaused({ name, applier }: Server): readonly string[] {
   return [`${name} has applied nothing since tick ${applier.pausedSince}`];
 }
 
-function whyPrompt({ id, name }: Server): readonly string[] {
+function whyApplyIsNotDelayed({ id, name }: Server): readonly string[] {
   return [`${name} applies each entry at once; write \`pause apply on ${id}\` first`];
 }
 
 function whyNoEntries(server: Server): readonly string[] {
   const { name, core, applier } = server;
-  if (!applier.isSlow) return whyPrompt(server);
+  if (!applier.isSlow) return whyApplyIsNotDelayed(server);
   if (core === null || !server.isLive) return [];
   return [`${name} has committed up to ${core.commitIndex}, and applied up to ${core.lastApplied}`];
 }
 
-const isBehind = ({ core, applier }: Server): boolean =>
+const hasApplyBacklog = ({ core, applier }: Server): boolean =>
   core !== null && core.commitIndex > applier.limit;
 
-const OF_APPLY = {
-  shownBy: { state: isBehind, advanced: isBehind },
+const APPLY_DELAY_EFFECT = {
+  shownBy: { state: hasApplyBacklog, advanced: hasApplyBacklog },
   reason: 'no committed entry had to wait',
 };

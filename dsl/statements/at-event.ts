@@ -1,5 +1,5 @@
 import { numberOf } from '../run/scope.ts';
-import { count, line, statement } from '../syntax/index.ts';
+import { count, statementAfterColon, statement } from '../syntax/index.ts';
 
 export const atEvent = statement({
   family: 'conditions',
@@ -9,7 +9,7 @@ export const atEvent = statement({
     'of tick',
     { tick: count('the tick', 0, (limits) => limits.ticks, 'T') },
     ':',
-    { statement: line },
+    { statement: statementAfterColon },
   ],
   help: 'Schedules a statement for just before one event of a tick.',
   example: 'at event 17 of tick 40: drop it',

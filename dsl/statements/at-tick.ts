@@ -1,5 +1,5 @@
 import { numberOf } from '../run/scope.ts';
-import { count, line, statement } from '../syntax/index.ts';
+import { count, statementAfterColon, statement } from '../syntax/index.ts';
 
 const ticks = count('the number of ticks', 1);
 
@@ -9,7 +9,7 @@ export const atTick = statement({
     'at tick',
     { tick: count('the tick', 0, (limits) => limits.ticks, 'T') },
     ':',
-    { statement: line },
+    { statement: statementAfterColon },
   ],
   help: 'Schedules a statement for the end of a tick.',
   example: 'at tick 50: crash 0\ntick 60',
@@ -36,7 +36,7 @@ export const atTick = statement({
 
 export const after = statement({
   family: 'conditions',
-  syntax: ['after', { ticks }, 'ticks/tick', ':', { statement: line }],
+  syntax: ['after', { ticks }, 'ticks/tick', ':', { statement: statementAfterColon }],
   help: 'Schedules a statement for N ticks from now.',
   example: 'after 20 ticks: crash 0\ntick 30',
   also: {
@@ -55,7 +55,7 @@ export const after = statement({
 
 export const every = statement({
   family: 'conditions',
-  syntax: ['every', { ticks }, 'ticks/tick', ':', { statement: line }],
+  syntax: ['every', { ticks }, 'ticks/tick', ':', { statement: statementAfterColon }],
   help: 'Schedules a statement for every N ticks.',
   example: 'every 50 ticks: crash 0 for 20\ntick 200',
   also: {

@@ -1,23 +1,23 @@
 import { endpointName, operators } from '../../sim/index.ts';
-import { oneNode, refusal } from '../run/actions/members.ts';
-import { one, statement } from '../syntax/index.ts';
-import { otherSource } from '../warnings/substitutes/of-peers.ts';
+import { oneNode, rejectionProblem } from '../run/actions/members.ts';
+import { singleNodeOperand, statement } from '../syntax/index.ts';
+import { switchedSourceProbes } from '../warnings/substitutes/of-peers.ts';
 
 export const attach = statement({
   family: 'read-only peers',
-  syntax: ['attach', { node: one }, 'to', { to: one }],
+  syntax: ['attach', { node: singleNodeOperand }, 'to', { to: singleNodeOperand }],
   help: 'Adds a read-only peer, which copies committed entries from another node.',
   example: 'attach 5 to 2',
   needs: () => ['read-only-peers'],
   brings: ({ node }) => [node],
-  substitutes: ({ node, to }, run) => otherSource(node, to, run),
+  substitutes: ({ node, to }, run) => switchedSourceProbes(node, to, run),
   act: ({ node, to }, run) => {
     const source = oneNode(to, run);
     if (typeof source !== 'number') return source;
     const peer = oneNode(node, run);
     if (typeof peer !== 'number') return peer;
     if (source >= run.world.nodes.length)
-      return refusal(source, 'to exist', 'it was never started');
+      return rejectionProblem(source, 'to exist', 'it was never started');
     const outcome = operators.attach(run.world, peer, source);
     if (outcome.ok) return undefined;
     const feeder = endpointName(source);
@@ -27,6 +27,6 @@ export const attach = statement({
       down: 'it is down',
       loop: `it already feeds ${feeder}, directly or through others`,
     };
-    return refusal(peer, `to be fed by ${feeder}`, reasons[outcome.reason]);
+    return rejectionProblem(peer, `to be fed by ${feeder}`, reasons[outcome.reason]);
   },
 });

@@ -2,7 +2,7 @@ import {
   faults,
   NO_OPERATIONS,
   type OwnOperation,
-  ownOperation,
+  findLibraryOperation,
   SETTING_MAX,
   Unsupported,
 } from '../../sim/index.ts';
@@ -10,13 +10,13 @@ import { eachNode } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
-import { count, nodes, optional, ownName, statement } from '../syntax/index.ts';
+import { count, nodes, optional, userDefinedName, statement } from '../syntax/index.ts';
 
 export const callOperation = statement({
   family: 'nodes',
   syntax: [
     'call',
-    { name: ownName },
+    { name: userDefinedName },
     { value: optional(count('the number of an operation', 0, SETTING_MAX)) },
     'on',
     { nodes },
@@ -28,10 +28,11 @@ export const callOperation = statement({
     const { world } = run;
     const { about } = world.raft;
     if (about.operations === undefined) throw new Unsupported(NO_OPERATIONS.reason);
-    const operation = ownOperation(about, name.text);
+    const operation = findLibraryOperation(about, name.text);
     const number = value === null ? undefined : numberOf(value, run);
-    if (operation === undefined) return reject(unknown(name.text, about.operations), run);
-    const mistake = wrongNumber(operation, number);
+    if (operation === undefined)
+      return reject(unknownOperationProblem(name.text, about.operations), run);
+    const mistake = invalidArgumentProblem(operation, number);
     if (mistake !== undefined) return reject(mistake, run);
     return eachNode(nodes, run, 'runs', (id) => faults.operate(world, id, operation.name, number));
   },
@@ -46,13 +47,16 @@ function reject(mistake: Problem, run: Run): undefined {
   run.fail(mistake, 'broken');
 }
 
-function unknown(name: string, operations: readonly OwnOperation[]): Problem {
+function unknownOperationProblem(name: string, operations: readonly OwnOperation[]): Problem {
   const names = operations.map((one) => `\`${one.name}\``).join(', ');
   const message = `the adapter has no operation \`${name}\`, only ${names}`;
   return { headline: 'Unknown operation', message, expected: '', observed: '' };
 }
 
-function wrongNumber({ name, min = 0, max }: OwnOperation, number?: number): Problem | undefined {
+function invalidArgumentProblem(
+  { name, min = 0, max }: OwnOperation,
+  number?: number,
+): Problem | undefined {
   const fits = number === undefined ? max === undefined : number >= min && number <= (max ?? -1);
   if (fits) return undefined;
   const range = max === undefined ? 'no number' : `a number from ${min} to ${max}`;

@@ -1,12 +1,12 @@
 import { grouped } from '../../sim/index.ts';
 import { bound, frameOf } from '../run/frames.ts';
-import { list, orNone, ownName, setting, statement } from '../syntax/index.ts';
-import { resolved } from '../syntax/operands.ts';
+import { list, optionalList, userDefinedName, setting, statement } from '../syntax/index.ts';
+import { withVariablesResolved } from '../syntax/operands.ts';
 
 /** A line that begins with the name of a definition. */
 export const call = statement({
   family: 'files and tests',
-  syntax: [{ name: ownName }, { arguments: orNone(list(setting)) }],
+  syntax: [{ name: userDefinedName }, { arguments: optionalList(list(setting)) }],
   help: 'Runs the block that `define` gave this name.',
   example: 'define wait\n  tick 5\nend\ncluster of 3\nwait',
   act: ({ name, arguments: values }, run) => {
@@ -20,7 +20,7 @@ export const call = statement({
       const expected = `at most ${levels} levels`;
       return run.fail({ message, expected, observed: `more than ${levels}` }, 'broken');
     }
-    const given = values.map((value) => resolved(value, run.variables));
+    const given = values.map((value) => withVariablesResolved(value, run.variables));
     const variables = bound(definition.parameters, given);
     frames.push(frameOf(definition.body, definition.file, variables));
   },

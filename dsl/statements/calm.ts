@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
 import { statement } from '../syntax/index.ts';
-import { anyKeptOut } from '../warnings/substitutes/of-starts.ts';
+import { anyBlockedStartProbes } from '../warnings/substitutes/of-starts.ts';
 
 export const calm = statement({
   family: 'nodes',
@@ -12,7 +12,7 @@ export const calm = statement({
       'calm',
   },
   effect: 'no-fault',
-  substitutes: (_, run) => anyKeptOut(run),
+  substitutes: (_, run) => anyBlockedStartProbes(run),
   act: (_, run) => {
     run.watcher.clearFaults();
     faults.clearFaults(run.world);

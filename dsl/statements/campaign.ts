@@ -1,7 +1,7 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { instruct } from '../run/actions/each-node.ts';
+import { requestOnNodes } from '../run/actions/each-node.ts';
 import { requireElection } from '../run/needs/founder.ts';
-import { refusal } from '../run/actions/members.ts';
+import { rejectionProblem } from '../run/actions/members.ts';
 import type { Problem } from '../run/results/result.ts';
 import { flag, nodes, statement } from '../syntax/index.ts';
 
@@ -30,17 +30,19 @@ export const campaign = statement({
       const isKnown =
         world.raft.about.can.has('concurrent-writes') || server.disk.pending.length === 0;
       if (isKnown && !world.halted && world.edition.failsOnIgnoredCampaign)
-        ignored ??= ignoredBy(server);
+        ignored ??= ignoredCampaignProblem(server);
       return true;
     };
-    return instruct(nodes, run, 'runs and does not lead', start, () => 'leads-already') ?? ignored;
+    return (
+      requestOnNodes(nodes, run, 'runs and does not lead', start, () => 'leads-already') ?? ignored
+    );
   },
 });
 
 /** Returns a problem if a node that was told to campaign has not started an election. */
-function ignoredBy({ id, core }: Server): Problem | undefined {
+function ignoredCampaignProblem({ id, core }: Server): Problem | undefined {
   if (core?.role.kind !== 'follower' && core?.role.kind !== 'read-only') return undefined;
   return core.configuration.voters.includes(id)
-    ? refusal(id, 'to campaign', 'it remains a follower')
-    : refusal(id, 'to campaign', 'it is not a voter', 'not-a-voter');
+    ? rejectionProblem(id, 'to campaign', 'it remains a follower')
+    : rejectionProblem(id, 'to campaign', 'it is not a voter', 'not-a-voter');
 }

@@ -1,8 +1,8 @@
 import { beginChaos } from '../../sim/index.ts';
 import { rangeOf } from '../run/scope.ts';
 import { duration, range, statement } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { noteEnd } from '../run/actions/changes.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { noteFaultEnd } from '../run/actions/changes.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 
 export const chaos = statement({
@@ -14,13 +14,17 @@ export const chaos = statement({
     { duration },
   ],
   help: 'Crashes the leader repeatedly, until `calm`.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'chaos leader dies every 50..80 ticks',
   needs: () => ['status'],
   changes: (_, run) => {
     const before = run.world.chaos && { ...run.world.chaos };
     return [
-      { key: 'chaos', undo: (world) => (world.chaos = before && { ...before }), note: noteEnd },
+      {
+        key: 'chaos',
+        undo: (world) => (world.chaos = before && { ...before }),
+        note: noteFaultEnd,
+      },
     ];
   },
   effect: () => [

@@ -1,10 +1,10 @@
-import { recoversAlone } from '../conditions/alone.ts';
-import { holds, observe } from '../conditions/evaluate.ts';
-import { evidenceOfClaim } from '../conditions/evidence.ts';
-import { pitfallsOf } from '../conditions/pitfalls.ts';
-import { unexpected, why } from '../conditions/why.ts';
-import { condition, laterFlag, several, statement } from '../syntax/index.ts';
-import { cannot, unclear } from '../syntax/wordings/wording.ts';
+import { checkRecoveryAlone } from '../conditions/alone.ts';
+import { holds, describeObservedValues } from '../conditions/evaluate.ts';
+import { evidenceOfAssertion } from '../conditions/evidence.ts';
+import { pitfallHints } from '../conditions/pitfalls.ts';
+import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
+import { condition, flagAddedAfterRelease, nodeGroupOperand, statement } from '../syntax/index.ts';
+import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 const NOT_CHECKED = {
   kind: 'skipped',
@@ -14,7 +14,7 @@ const NOT_CHECKED = {
 
 export const check = statement({
   family: 'conditions',
-  syntax: ['check', { condition }, { isForCore: laterFlag('for core') }],
+  syntax: ['check', { condition }, { isForCore: flagAddedAfterRelease('for core') }],
   help: 'Fails the test unless a condition holds now.',
   options: { 'for core': 'checks only the built-in Raft' },
   example: 'check all.log match',
@@ -32,45 +32,45 @@ export const check = statement({
     if (value) return;
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({
-      evidence: evidenceOfClaim(condition, { kind: 'check', scope: run }),
+      evidence: evidenceOfAssertion(condition, { kind: 'check', scope: run }),
       message: 'this is false',
       symptom: `\`${expected}\` is false`,
       expected,
-      observed: observe(condition, run).join('; '),
-      unexpected: unexpected(condition, false, run),
-      why: [...pitfallsOf(condition, run), ...why(condition, false, run)],
+      observed: describeObservedValues(condition, run).join('; '),
+      unexpected: describeUnexpectedValues(condition, false, run),
+      why: [...pitfallHints(condition, run), ...explainCondition(condition, false, run)],
     });
   },
 });
 
 export const checkAlone = statement({
   family: 'conditions',
-  syntax: ['check', { nodes: several }, 'recover alone'],
+  syntax: ['check', { nodes: nodeGroupOperand }, 'recover alone'],
   help: 'Checks, in a copy of the cluster, that these nodes elect a leader and commit while all others are frozen.',
   example: 'check {0 1 2} recover alone',
   also: {
     'check GROUP [can] recover~ (alone | on their/its own | by themselves/itself)':
       'check GROUP recover alone',
-    'check GROUP recover~': unclear('the words for this are `recover alone`', {
+    'check GROUP recover~': rejectWithChoices('the words for this are `recover alone`', {
       'check GROUP recover alone': '',
     }),
     '(always/never/eventually | tick until) GROUP recover~ alone [WITHIN] | when GROUP recover~ alone : STATEMENT':
-      cannot(
+      rejectAsInexpressible(
         'only `check` can ask whether nodes recover alone',
         '`check NODES recover alone` requires that they recover, and only at that point of the test',
         'check GROUP recover alone',
       ),
-    'check not GROUP recover~ alone': cannot(
+    'check not GROUP recover~ alone': rejectAsInexpressible(
       '`recover alone` cannot be negated',
       'to show that nodes make no progress, cut them off and use `never`',
       'check GROUP recover alone',
     ),
-    'check recover~ alone': cannot(
+    'check recover~ alone': rejectAsInexpressible(
       'name the nodes that should recover without the others',
       'for example `check {0 1 2} recover alone`',
       'check all recover alone',
     ),
     'check GROUP recover~ alone and CONDITION': 'check GROUP recover alone\ncheck CONDITION',
   },
-  act: ({ nodes }, run) => recoversAlone(nodes, run),
+  act: ({ nodes }, run) => checkRecoveryAlone(nodes, run),
 });

@@ -1,9 +1,15 @@
 import { commandAsk } from '../../sim/index.ts';
-import { ask } from '../run/actions/requests.ts';
+import { submitClientRequest } from '../run/actions/requests.ts';
 import { textOf } from '../run/scope.ts';
-import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
-import { otherNode } from '../warnings/substitutes/of-requests.ts';
-import { TO_NODE } from './shared-options.ts';
+import {
+  toNodeClause,
+  client,
+  redirects,
+  statement,
+  valueWithPlaceholder,
+} from '../syntax/index.ts';
+import { otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
+import { TO_NODE_HELP } from './shared-options.ts';
 
 export const clientCas = statement({
   family: 'clients',
@@ -11,16 +17,16 @@ export const clientCas = statement({
     'client',
     { client },
     'cas',
-    { key: valueCalled('KEY') },
+    { key: valueWithPlaceholder('KEY') },
     'from',
-    { expected: valueCalled('OLD') },
+    { expected: valueWithPlaceholder('OLD') },
     'to',
-    { value: valueCalled('NEW') },
-    { to: askedTo },
+    { value: valueWithPlaceholder('NEW') },
+    { to: toNodeClause },
     { redirects },
   ],
   help: 'Compares and sets a key.',
-  options: TO_NODE,
+  options: TO_NODE_HELP,
   example: 'client 1 cas x from 5 to 6',
   also: {
     'CLIENT cas ITEM from VALUE to VALUE2 [VIA]': 'CLIENT cas ITEM from VALUE to VALUE2 VIA',
@@ -28,11 +34,11 @@ export const clientCas = statement({
     'CLIENT (cas | compare-and-swap~/compare-and-set~ | compare~ and swap~/set~) [key] ITEM [,/from/:/=] VALUE [to/,/->/=>/with] VALUE2 [VIA]':
       'CLIENT cas ITEM from VALUE to VALUE2 VIA',
   },
-  substitutes: otherNode,
+  substitutes: otherResponderProbes,
   act: (fields, run) => {
     const key = textOf(fields.key, run);
     const value = textOf(fields.value, run);
     const from = textOf(fields.expected, run);
-    return ask(fields, run, commandAsk({ kind: 'cas', key, from, to: value }));
+    return submitClientRequest(fields, run, commandAsk({ kind: 'cas', key, from, to: value }));
   },
 });

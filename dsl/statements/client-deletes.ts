@@ -1,9 +1,15 @@
 import { commandAsk } from '../../sim/index.ts';
-import { ask } from '../run/actions/requests.ts';
+import { submitClientRequest } from '../run/actions/requests.ts';
 import { textOf } from '../run/scope.ts';
-import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
-import { otherNode } from '../warnings/substitutes/of-requests.ts';
-import { TO_NODE } from './shared-options.ts';
+import {
+  toNodeClause,
+  client,
+  redirects,
+  statement,
+  valueWithPlaceholder,
+} from '../syntax/index.ts';
+import { otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
+import { TO_NODE_HELP } from './shared-options.ts';
 
 export const clientDeletes = statement({
   family: 'clients',
@@ -11,12 +17,12 @@ export const clientDeletes = statement({
     'client',
     { client },
     'deletes',
-    { key: valueCalled('KEY') },
-    { to: askedTo },
+    { key: valueWithPlaceholder('KEY') },
+    { to: toNodeClause },
     { redirects },
   ],
   help: 'Deletes a key.',
-  options: TO_NODE,
+  options: TO_NODE_HELP,
   example: 'client 1 deletes x',
   also: {
     'CLIENT delete~ [key] USED [VIA] | WHO remove~ [key] USED [VIA]': ({
@@ -26,7 +32,7 @@ export const clientDeletes = statement({
       VIA,
     }) => `${CLIENT || `client ${WHO}`} deletes ${USED} ${VIA}`,
   },
-  substitutes: otherNode,
+  substitutes: otherResponderProbes,
   act: (fields, run) =>
-    ask(fields, run, commandAsk({ kind: 'delete', key: textOf(fields.key, run) })),
+    submitClientRequest(fields, run, commandAsk({ kind: 'delete', key: textOf(fields.key, run) })),
 });

@@ -1,9 +1,9 @@
-import { ask, nextAnswer } from '../run/actions/requests.ts';
+import { submitClientRequest, locateNextResponse } from '../run/actions/requests.ts';
 import { untilRead } from '../run/actions/waits.ts';
 import { numberOf, textOf } from '../run/scope.ts';
 import {
   after,
-  askedFrom,
+  fromNodeClause,
   client,
   either,
   oneOf,
@@ -11,12 +11,12 @@ import {
   redirects,
   statement,
   value,
-  valueCalled,
+  valueWithPlaceholder,
 } from '../syntax/index.ts';
-import { REDIRECTS } from './shared-options.ts';
+import { REDIRECTS_HELP } from './shared-options.ts';
 import { operandText } from '../syntax/operands.ts';
 import { readsThroughLog } from '../../sim/index.ts';
-import { otherMethod, otherNode } from '../warnings/substitutes/of-requests.ts';
+import { otherReadMethodProbe, otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
 
 export const clientReads = statement({
   family: 'clients',
@@ -24,11 +24,11 @@ export const clientReads = statement({
     'client',
     { client },
     'reads',
-    { key: valueCalled('KEY') },
+    { key: valueWithPlaceholder('KEY') },
     {
       how: optional(either({ by: ['by', { manner: oneOf('index', 'lease') }], stale: ['stale'] })),
     },
-    { to: askedFrom },
+    { to: fromNodeClause },
     { redirects },
     { expecting: optional(after('expecting', value)) },
   ],
@@ -39,7 +39,7 @@ export const clientReads = statement({
     'by lease': 'uses the leader’s lease; needs `leaseReads on`',
     stale: 'reads the node’s local state, which is not checked',
     'from NODE': 'asks this node first; since edition 1.0, a `stale` read asks no other',
-    ...REDIRECTS,
+    ...REDIRECTS_HELP,
   },
   example: 'client 1 reads x',
   also: {
@@ -68,15 +68,15 @@ export const clientReads = statement({
     return how?.manner === 'lease' ? ['reads', 'lease-reads'] : ['reads'];
   },
   substitutes: (fields, run) => [
-    ...otherNode(fields, run, fields.how?.kind === 'stale'),
-    ...(fields.how?.kind === 'by' ? [otherMethod(fields, fields.how.manner, run)] : []),
+    ...otherResponderProbes(fields, run, fields.how?.kind === 'stale'),
+    ...(fields.how?.kind === 'by' ? [otherReadMethodProbe(fields, fields.how.manner, run)] : []),
   ],
   act: (fields, run) => {
     const manner = fields.how?.kind === 'by' ? fields.how.manner : (fields.how?.kind ?? 'index');
-    const answer = nextAnswer(numberOf(fields.client, run), run.world);
+    const answer = locateNextResponse(numberOf(fields.client, run), run.world);
     const isPinned =
       manner === 'stale' && fields.to !== null && run.world.edition.pinsStaleReads === true;
-    const problem = ask(
+    const problem = submitClientRequest(
       fields,
       run,
       { kind: 'read', query: textOf(fields.key, run), manner },

@@ -1,7 +1,7 @@
 import { retryLast } from '../../sim/index.ts';
 import { numberOf } from '../run/scope.ts';
 import { client, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const clientRetries = statement({
   family: 'clients',
@@ -11,7 +11,7 @@ export const clientRetries = statement({
   also: {
     'CLIENT retry~ [[its] [last] request/write]': 'CLIENT retries',
     'WHO resend~/repeat~ [its] [last] request/write': 'client WHO retries',
-    'WHO retry~/resend~ [write/writing] PAIR': unclear(
+    'WHO retry~/resend~ [write/writing] PAIR': rejectWithChoices(
       'a client can only repeat its last request',
       { 'client WHO retries': '' },
     ),

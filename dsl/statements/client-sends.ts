@@ -1,10 +1,16 @@
 import { commandAsk } from '../../sim/index.ts';
-import { ask } from '../run/actions/requests.ts';
+import { submitClientRequest } from '../run/actions/requests.ts';
 import { textOf } from '../run/scope.ts';
-import { askedTo, client, redirects, statement, valueCalled } from '../syntax/index.ts';
-import { TO_NODE } from './shared-options.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { otherNode } from '../warnings/substitutes/of-requests.ts';
+import {
+  toNodeClause,
+  client,
+  redirects,
+  statement,
+  valueWithPlaceholder,
+} from '../syntax/index.ts';
+import { TO_NODE_HELP } from './shared-options.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
 
 export const clientSends = statement({
   family: 'clients',
@@ -12,25 +18,29 @@ export const clientSends = statement({
     'client',
     { client },
     'sends',
-    { command: valueCalled('COMMAND') },
-    { to: askedTo },
+    { command: valueWithPlaceholder('COMMAND') },
+    { to: toNodeClause },
     { redirects },
   ],
   help: 'Sends one command.',
-  options: TO_NODE,
+  options: TO_NODE_HELP,
   example: 'client 1 sends foo',
   also: {
     'CLIENT send~/submit~/propose~ [command] VALUE [VIA]': 'CLIENT sends VALUE VIA',
     'CLIENT send~ VALUE ,/and/then VALUE2': 'CLIENT sends VALUE\nCLIENT sends VALUE2',
-    'CLIENT sends WORD WORD2': unclear('put a value of several words in double quotes', {
+    'CLIENT sends WORD WORD2': rejectWithChoices('put a value of several words in double quotes', {
       'CLIENT sends "WORD WORD2"': '',
     }),
-    'CLIENT send~/submit~/propose~ NUMBER write~/command~/request~/entry~': unclear(
+    'CLIENT send~/submit~/propose~ NUMBER write~/command~/request~/entry~': rejectWithChoices(
       'a client sends one command per line',
       { 'repeat NUMBER times\nCLIENT sends a\nend': '' },
     ),
   },
-  substitutes: otherNode,
+  substitutes: otherResponderProbes,
   act: (fields, run) =>
-    ask(fields, run, commandAsk({ kind: 'value', value: textOf(fields.command, run) })),
+    submitClientRequest(
+      fields,
+      run,
+      commandAsk({ kind: 'value', value: textOf(fields.command, run) }),
+    ),
 });

@@ -1,10 +1,17 @@
 import { commandAsk } from '../../sim/index.ts';
-import { ask } from '../run/actions/requests.ts';
+import { submitClientRequest } from '../run/actions/requests.ts';
 import { textOf } from '../run/scope.ts';
-import { askedTo, client, redirects, statement, value, valueCalled } from '../syntax/index.ts';
-import { TO_NODE } from './shared-options.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { otherNode } from '../warnings/substitutes/of-requests.ts';
+import {
+  toNodeClause,
+  client,
+  redirects,
+  statement,
+  value,
+  valueWithPlaceholder,
+} from '../syntax/index.ts';
+import { TO_NODE_HELP } from './shared-options.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { otherResponderProbes } from '../warnings/substitutes/of-requests.ts';
 
 export const clientWrites = statement({
   family: 'clients',
@@ -12,17 +19,17 @@ export const clientWrites = statement({
     'client',
     { client },
     'writes',
-    { key: valueCalled('KEY') },
+    { key: valueWithPlaceholder('KEY') },
     '=',
     { value },
-    { to: askedTo },
+    { to: toNodeClause },
     { redirects },
   ],
   help: 'Writes a key.',
-  options: TO_NODE,
+  options: TO_NODE_HELP,
   example: 'client 1 writes x = 5',
   also: {
-    'WRITER NUMBER [more] value~/key~/entry~/command~/time~': unclear(
+    'WRITER NUMBER [more] value~/key~/entry~/command~/time~': rejectWithChoices(
       'a client writes one value per line',
       { 'repeat NUMBER times\nWRITER writes x = 1\nend': '' },
     ),
@@ -33,10 +40,10 @@ export const clientWrites = statement({
     'WRITER PAIR ,/and PAIR2': 'WRITER writes PAIR\nWRITER writes PAIR2',
     '(CHECK | eventually) WRITER PAIR [VIA]': 'WRITER writes PAIR VIA\neventually WRITER got ok',
   },
-  substitutes: otherNode,
+  substitutes: otherResponderProbes,
   act: (fields, run) => {
     const key = textOf(fields.key, run);
     const value = textOf(fields.value, run);
-    return ask(fields, run, commandAsk({ kind: 'write', key, value }));
+    return submitClientRequest(fields, run, commandAsk({ kind: 'write', key, value }));
   },
 });

@@ -2,21 +2,21 @@ import { commandAsk, submit } from '../../sim/index.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { textOf } from '../run/scope.ts';
-import { list, statement, valueCalled } from '../syntax/index.ts';
-import { AMBIGUOUS, type OperandChecker } from '../syntax/operand-checker.ts';
+import { list, statement, valueWithPlaceholder } from '../syntax/index.ts';
+import { AMBIGUOUS_LINE_CODE, type OperandChecker } from '../syntax/operand-checker.ts';
 import { operandText, quoted } from '../syntax/operands.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
 
 export const client = statement({
   family: 'clients',
-  syntax: ['client', { commands: list(valueCalled('COMMAND')) }],
+  syntax: ['client', { commands: list(valueWithPlaceholder('COMMAND')) }],
   help: 'The default client c0 sends commands, one at a time.',
   example: 'client foo bar baz',
   also: {
     'client STRING [ITEMS]': 'client STRING ITEMS',
   },
   check: ({ commands }, by) => {
-    if (!checkVerb(commands, by)) checkSentence(commands, by);
+    if (!reportMistypedRequest(commands, by)) warnIfCommandsReadAsSentence(commands, by);
   },
   act: ({ commands }, run) => {
     for (const command of commands) {
@@ -27,7 +27,7 @@ export const client = statement({
   },
 });
 
-const REQUESTS: Readonly<Record<string, string>> = {
+const REQUEST_USAGE_BY_VERB: Readonly<Record<string, string>> = {
   sends: 'sends COMMAND',
   writes: 'writes KEY = VALUE',
   reads: 'reads KEY expecting VALUE',
@@ -36,7 +36,7 @@ const REQUESTS: Readonly<Record<string, string>> = {
   appends: 'appends VALUE to KEY',
   retries: 'retries',
 };
-const VERBS = Object.keys(REQUESTS);
+const VERBS = Object.keys(REQUEST_USAGE_BY_VERB);
 
 /** Maps inflections such as `wrote` to the request verb, here `writes`. */
 const FORMS_OF_VERBS: ReadonlyMap<string, string> = new Map([
@@ -47,7 +47,7 @@ const FORMS_OF_VERBS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Synonyms of request verbs. `client 1 put x` parses as three commands, but was probably meant as a request. */
-const OTHER_VERBS = new Map(
+const USAGE_BY_VERB_SYNONYM = new Map(
   Object.entries({
     get: 'reads KEY',
     set: 'writes KEY = VALUE',
@@ -61,21 +61,21 @@ const OTHER_VERBS = new Map(
  * `client foo bar` accepts any words, so a mistyped request such as `client 1 raeds x` parses as three
  * commands. Reports an error or warning for such a line, and returns whether it did.
  */
-function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
+function reportMistypedRequest(commands: readonly Operand[], by: OperandChecker): boolean {
   const [name, verb] = commands;
   if (name === undefined || verb === undefined) return false;
   const written = verb.kind === 'word' ? verb.text.toLowerCase() : '';
   const isVerb = VERBS.includes(written);
   if (name.kind === 'number') {
     const meant = verb.kind === 'word' ? verbNear(written) : undefined;
-    const request = OTHER_VERBS.get(written.replace(/s$/, ''));
+    const request = USAGE_BY_VERB_SYNONYM.get(written.replace(/s$/, ''));
     // An unknown verb, as in `client 1 increments x`.
     const isVerbLike = meant === undefined && commands.length > 2 && /^[a-z]{3,}s$/.test(written);
     if (request !== undefined || isVerbLike)
       warnOfCommands(
         name,
         verb,
-        `client ${name.text} ${request ?? REQUESTS['writes']}`,
+        `client ${name.text} ${request ?? REQUEST_USAGE_BY_VERB['writes']}`,
         `client "${name.text}" …`,
         by,
       );
@@ -89,13 +89,13 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
       meant !== written && commands.length === 3 && /sends|reads|deletes/.test(meant);
     const advice = isEnough
       ? `did you mean \`${meant}\`?`
-      : `write it like \`client ${name.text} ${REQUESTS[meant]}\`.`;
+      : `write it like \`client ${name.text} ${REQUEST_USAGE_BY_VERB[meant]}\`.`;
     const text = `${advice} ${howToQuote(commands)}`.trimEnd();
     by.accept('client-verb', verb.span, message, { text, replacements: isEnough ? [meant] : [] });
   } else if (name.kind === 'word' && isVerb) {
     const message = `a client is named by a number, not by \`${name.text}\``;
     const text =
-      `write it like \`client 1 ${REQUESTS[written]}\`. ${howToQuote(commands)}`.trimEnd();
+      `write it like \`client 1 ${REQUEST_USAGE_BY_VERB[written]}\`. ${howToQuote(commands)}`.trimEnd();
     by.accept('client-number', name.span, message, text);
   } else if (name.kind === 'word' && VERBS.includes(name.text.toLowerCase())) {
     warnOfCommands(name, verb, `client 1 ${name.text} …`, `client "${name.text}" …`, by);
@@ -107,25 +107,25 @@ function checkVerb(commands: readonly Operand[], by: OperandChecker): boolean {
 }
 
 /** Matches words that look like verbs about a client: a fixed list, and most words that end in `s`. */
-const OF_CLIENTS =
+const LOOKS_LIKE_VERB =
   /^(?:is|has|was|got|did|should|must|will|can|cannot|(?:dis|re)?connect(?:ed)?|crash(?:ed)?|restart(?:ed)?|wait|retry|timeout|timed|[a-z]+[^aiosu\W\d]s|goes|does)$/i;
 
 /** Warns of commands that read like a sentence about a client: `client 1 disconnects`, `client crashes`. */
-function checkSentence(commands: readonly Operand[], by: OperandChecker): void {
+function warnIfCommandsReadAsSentence(commands: readonly Operand[], by: OperandChecker): void {
   const [first, second] = commands.map((one) => (one.kind === 'word' ? one.text : ''));
   const isNamed = commands[0].kind === 'number' || clientIndex(first) !== undefined;
-  const isRequest = FORMS_OF_VERBS.has(first) || OTHER_VERBS.has(first);
+  const isRequest = FORMS_OF_VERBS.has(first) || USAGE_BY_VERB_SYNONYM.has(first);
   const isSentence =
     (isNamed && /^[a-z]{2,}/i.test(second ?? '')) ||
     (isRequest && commands.length > 1) ||
-    OF_CLIENTS.test(first) ||
-    (first.length === 1 && OF_CLIENTS.test(second ?? ''));
+    LOOKS_LIKE_VERB.test(first) ||
+    (first.length === 1 && LOOKS_LIKE_VERB.test(second ?? ''));
   if (!isSentence) return;
   const words = commands.slice(0, 3).map((one) => `\`${operandText(one)}\``);
   const what = words.length === 1 ? 'a command' : 'commands';
   const message = `this sends ${words.join(', ')}${commands.length > 3 ? ', …' : ''} as ${what} of the default client`;
   const hint = `a client only makes requests, such as \`client 1 sends foo\`; \`cut c1 <-> all\` cuts it off, and \`check client 1 is answered\` asks about it. ${howToQuote(commands)}`;
-  by.warn(AMBIGUOUS, commands[0].span, message, hint.trimEnd());
+  by.warn(AMBIGUOUS_LINE_CODE, commands[0].span, message, hint.trimEnd());
 }
 
 /** The request verb of which `word` is an inflection or a one-letter typo. */

@@ -1,11 +1,11 @@
 import { faults, type Server, type World } from '../../sim/index.ts';
-import { cover } from '../run/actions/each-node.ts';
+import { actOnPresentAndFutureNodes } from '../run/actions/each-node.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, node, statement } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { ofNodes, clockRate } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { nodeEffect } from '../warnings/effects/on-nodes.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { undoOnNodes, undoClockRate } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { nodeFaultProbes } from '../warnings/effects/on-nodes.ts';
 
 export const clockRuns = statement({
   family: 'disks and clocks',
@@ -18,21 +18,25 @@ export const clockRuns = statement({
     { duration },
   ],
   help: 'Sets the speed of a clock; 100% is normal.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'clock 1 runs 150%',
   also: {
     '(clock [of/on] GROUP | GROUP [OF] clock) (run~ [at] | speed/rate) SHARE [speed] [FOR]':
       'clock GROUP runs SHARE% FOR',
-    '(skew/drift [clock [of/on]] GROUP | clock skew/drift [on] GROUP) [by] [TIME | SHARE]': unclear(
-      'a clock has a speed, and no offset',
-      { 'clock GROUP runs 150%': 'for a fast one', 'clock GROUP runs 50%': 'for a slow one' },
-    ),
+    '(skew/drift [clock [of/on]] GROUP | clock skew/drift [on] GROUP) [by] [TIME | SHARE]':
+      rejectWithChoices('a clock has a speed, and no offset', {
+        'clock GROUP runs 150%': 'for a fast one',
+        'clock GROUP runs 50%': 'for a slow one',
+      }),
     'set GROUP [OF] (clock [.] [rate/speed] | clockrate/clockspeed) to/= SHARE':
       'clock GROUP runs SHARE%',
-    '(clock [of/on] GROUP | GROUP [OF] clock) [runs/is] fast/faster': unclear('say how fast', {
-      'clock GROUP runs 150%': '',
-    }),
-    '(clock [of/on] GROUP | GROUP [OF] clock) [runs/is] slow/slower/slowly': unclear(
+    '(clock [of/on] GROUP | GROUP [OF] clock) [runs/is] fast/faster': rejectWithChoices(
+      'say how fast',
+      {
+        'clock GROUP runs 150%': '',
+      },
+    ),
+    '(clock [of/on] GROUP | GROUP [OF] clock) [runs/is] slow/slower/slowly': rejectWithChoices(
       'say how slow',
       { 'clock GROUP runs 50%': '' },
     ),
@@ -41,15 +45,20 @@ export const clockRuns = statement({
       DIGITS,
     }) => `clock ${GROUP} runs ${Number(DIGITS || 2) * 100}%`,
   },
-  changes: ({ nodes }, run) => ofNodes([nodes], run, clockRate),
+  changes: ({ nodes }, run) => undoOnNodes([nodes], run, undoClockRate),
   effect: ({ nodes, percent }, run) => {
     const rate = numberOf(percent, run);
     return rate === 100
       ? []
-      : nodeEffect([nodes], run, { ...OF_CLOCK, holds: ({ clock }) => clock.ratePercent === rate });
+      : nodeFaultProbes([nodes], run, {
+          ...CLOCK_FAULT_EFFECT,
+          holds: ({ clock }) => clock.ratePercent === rate,
+        });
   },
   act: ({ nodes, percent }, run) =>
-    cover([nodes], run, (id) => faults.setClockRate(run.world, id, numberOf(percent, run))),
+    actOnPresentAndFutureNodes([nodes], run, (id) =>
+      faults.setClockRate(run.world, id, numberOf(percent, run)),
+    ),
 });
 
 export const clockStops = statement({
@@ -64,15 +73,17 @@ export const clockStops = statement({
   help: 'Stops a clock for N ticks.',
   example: 'clock 1 stops 20',
   effect: ({ nodes }, run) =>
-    nodeEffect([nodes], run, {
-      ...OF_CLOCK,
+    nodeFaultProbes([nodes], run, {
+      ...CLOCK_FAULT_EFFECT,
       holds: ({ clock }, { now }) => clock.stoppedUntil >= now,
     }),
   act: ({ nodes, duration }, run) =>
-    cover([nodes], run, (id) => faults.stopClock(run.world, id, numberOf(duration, run))),
+    actOnPresentAndFutureNodes([nodes], run, (id) =>
+      faults.stopClock(run.world, id, numberOf(duration, run)),
+    ),
 });
 
-const OF_CLOCK = {
+const CLOCK_FAULT_EFFECT = {
   shownBy: { tick: ({ lastTick }: Server, { now }: World) => lastTick === now },
   reason: 'the node ran for no tick while it lasted',
 };

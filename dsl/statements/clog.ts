@@ -3,7 +3,7 @@ import { eachLink } from '../run/actions/links.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, link, statement } from '../syntax/index.ts';
 import { MAX_DELAY } from '../syntax/operand-checker.ts';
-import { linksNamed, clogEffect } from '../warnings/effects/on-links.ts';
+import { linksNamed, clogProbes } from '../warnings/effects/on-links.ts';
 
 export const clog = statement({
   family: 'network',
@@ -19,7 +19,7 @@ export const clog = statement({
   also: {
     'clog LINK for TIME': 'clog LINK for TIME',
   },
-  effect: ({ link }, run) => clogEffect(linksNamed(link, run)),
+  effect: ({ link }, run) => clogProbes(linksNamed(link, run)),
   act: ({ link, duration }, run) =>
     eachLink(link, run, (one) => faults.clog(run.world, one, numberOf(duration, run))),
 });

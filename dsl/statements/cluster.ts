@@ -1,16 +1,16 @@
 import type { Name, Operand } from '../syntax/ast.ts';
-import { nearestHint } from '../syntax/diagnostics.ts';
+import { spellingHint } from '../syntax/diagnostics.ts';
 import {
   after,
   count,
   either,
-  laterFlag,
+  flagAddedAfterRelease,
   list,
   listValue,
-  newName,
-  orNone,
-  ownName,
-  ownValue,
+  optionNameOperand,
+  optionalList,
+  userDefinedName,
+  librarySettingValue,
   setting,
   statement,
 } from '../syntax/index.ts';
@@ -28,14 +28,14 @@ const option = either({
   durable: ['durable state machine/machines'],
   own: [
     'setting',
-    { name: ownName },
-    { value: ownValue },
-    { isOptional: laterFlag('if possible') },
+    { name: userDefinedName },
+    { value: librarySettingValue },
+    { isOptional: flagAddedAfterRelease('if possible') },
   ],
   setting: [
-    { name: newName('OPTION') },
+    { name: optionNameOperand('OPTION') },
     { value: setting },
-    { isOptional: laterFlag('if possible') },
+    { isOptional: flagAddedAfterRelease('if possible') },
   ],
 });
 
@@ -45,7 +45,7 @@ export const cluster = statement({
   syntax: [
     'cluster of',
     { size: count('the size of a cluster', 1, ({ nodes }) => nodes) },
-    { options: orNone(after('with', list(option, ','))) },
+    { options: optionalList(after('with', list(option, ','))) },
   ],
   help: 'Starts a test with N nodes, n0 to n(N-1).',
   options: {
@@ -97,7 +97,7 @@ function checkSetting(name: Name, value: Operand, check: OperandChecker): void {
   }
   const known = [...CLUSTER_SETTINGS, 'logs', 'learners', 'sessions'];
   const message = `a cluster has no option \`${name.text}\``;
-  check.accept('unknown-option', name.span, message, nearestHint(name.text, known));
+  check.accept('unknown-option', name.span, message, spellingHint(name.text, known));
 }
 
 function checkLogs(logs: readonly Operand[], cluster: Operand, check: OperandChecker): void {
@@ -117,11 +117,11 @@ function checkLogs(logs: readonly Operand[], cluster: Operand, check: OperandChe
     }
     terms.push(numbers);
   }
-  checkMatching(logs, terms, check);
+  checkInitialLogMatching(logs, terms, check);
 }
 
 /** Rejects initial logs that violate Log Matching: they share an index and term, but differ before that entry. */
-function checkMatching(
+function checkInitialLogMatching(
   logs: readonly Operand[],
   terms: readonly number[][],
   check: OperandChecker,

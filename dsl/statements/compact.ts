@@ -1,21 +1,21 @@
 import type { NodeId } from '../../core/index.ts';
 import { faults } from '../../sim/index.ts';
-import { eachMember, refusal } from '../run/actions/members.ts';
+import { eachNodeUntilProblem, rejectionProblem } from '../run/actions/members.ts';
 import { nodesOf, numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
-import { after, count, made, node, optional, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { compactionEffect, ignoredKeep } from '../warnings/effects/on-storage.ts';
+import { after, count, mapPart, node, optional, statement } from '../syntax/index.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { compactionProbe, ignoredSnapshotKeepProbes } from '../warnings/effects/on-storage.ts';
 
 /** The value of `to` if it is omitted: compact all applied entries. The public type does not allow null. */
-const APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
-const isApplied = (index: Operand): boolean => index.kind === 'number' && index.text === '';
+const UP_TO_LAST_APPLIED: Operand = { kind: 'number', value: 0, text: '', span: NOWHERE };
+const isIndexOmitted = (index: Operand): boolean => index.kind === 'number' && index.text === '';
 
-const to = made(
+const to = mapPart(
   optional(after('to', count('the index', 1, Number.MAX_SAFE_INTEGER, 'INDEX'))),
-  (index) => index ?? APPLIED,
-  (index) => (isApplied(index) ? null : index),
+  (index) => index ?? UP_TO_LAST_APPLIED,
+  (index) => (isIndexOmitted(index) ? null : index),
 );
 
 export const compact = statement({
@@ -32,40 +32,40 @@ export const compact = statement({
       GROUP,
       NUMBER,
     }) =>
-      unclear('dropping the beginning of a log is called `compact`', {
+      rejectWithChoices('dropping the beginning of a log is called `compact`', {
         [`compact ${GROUP}${NUMBER && ` to ${NUMBER}`}`]: '',
       }),
   },
   needs: () => ['snapshots'],
   effect: ({ node, to }, run) => [
-    ...(isApplied(to) ? ignoredKeep(run) : []),
+    ...(isIndexOmitted(to) ? ignoredSnapshotKeepProbes(run) : []),
     ...nodesOf(node, run).map((id) =>
-      compactionEffect(id, lastCovered(id, to, run) - keptBy(to, run), run),
+      compactionProbe(id, compactionTargetIndex(id, to, run) - entriesKeptByCompact(to, run), run),
     ),
   ],
   act: ({ node, to }, run) =>
-    eachMember(node, run, (id) => {
+    eachNodeUntilProblem(node, run, (id) => {
       const { core, state } = run.world.node(id);
-      const index = lastCovered(id, to, run);
-      if (faults.compact(run.world, id, index, keptBy(to, run))) return undefined;
+      const index = compactionTargetIndex(id, to, run);
+      if (faults.compact(run.world, id, index, entriesKeptByCompact(to, run))) return undefined;
       const observed =
         core === null ? `it is ${state}` : `it has applied entries up to ${core.lastApplied}`;
-      return refusal(id, `to have applied entry ${index}`, observed);
+      return rejectionProblem(id, `to have applied entry ${index}`, observed);
     }),
 });
 
-function lastCovered(id: NodeId, to: Operand, scope: Scope): number {
+function compactionTargetIndex(id: NodeId, to: Operand, scope: Scope): number {
   const applied = scope.world.node(id).core?.lastApplied ?? 0;
-  return isApplied(to) ? Math.max(1, applied) : numberOf(to, scope);
+  return isIndexOmitted(to) ? Math.max(1, applied) : numberOf(to, scope);
 }
 
-function keptBy(to: Operand, { world }: Scope): number {
-  return isApplied(to) && world.edition.compactKeepsEntries === true
+function entriesKeptByCompact(to: Operand, { world }: Scope): number {
+  return isIndexOmitted(to) && world.edition.compactKeepsEntries === true
     ? world.settings.snapshotKeep
     : 0;
 }
 
 /** Whether a node's log is already compacted as far as a `compact` statement asks. */
 export function isCompacted(id: NodeId, to: Operand, scope: Scope): boolean {
-  return (scope.world.node(id).core?.log.baseIndex ?? 0) >= lastCovered(id, to, scope);
+  return (scope.world.node(id).core?.log.baseIndex ?? 0) >= compactionTargetIndex(id, to, scope);
 }

@@ -1,10 +1,10 @@
 import { faults, type Server } from '../../sim/index.ts';
-import { noMatch } from '../run/actions/each-node.ts';
+import { noMatchProblem } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import { nodesOf, numberOf } from '../run/scope.ts';
 import { after, count, node, oneOf, optional, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { startEffect } from '../warnings/effects/on-nodes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { nextStartProbes } from '../warnings/effects/on-nodes.ts';
 
 const how = optional(after('with', oneOf('zeros', 'stale data')));
 const KINDS = { zeros: 'zeroed', 'stale data': 'stale' } as const;
@@ -27,17 +27,17 @@ export const corruptEntry = statement({
   also: {
     'corrupt GROUP [[OF] log] [at] entry/index NUMBER [DAMAGE] | corrupt [log] entry NUMBER of/on/at GROUP [DAMAGE]':
       'corrupt GROUP entry NUMBER DAMAGE',
-    'corrupt GROUP [[OF] log/disk] | corrupt log/disk [of/on] GROUP': unclear(
+    'corrupt GROUP [[OF] log/disk] | corrupt log/disk [of/on] GROUP': rejectWithChoices(
       'name one record: an `entry`, the `snapshot`, the `term` or the `vote`',
       { 'corrupt GROUP entry 1': 'for the first entry' },
     ),
   },
   needs: ({ how }) => (how === null ? ['damaged-memory'] : ['writes']),
-  effect: ({ nodes, how }, run) => (how === null ? [] : startEffect([nodes], run)),
+  effect: ({ nodes, how }, run) => (how === null ? [] : nextStartProbes([nodes], run)),
   act: ({ nodes, index, how }, run) => {
     const { world } = run;
     const ids = nodesOf(nodes, run);
-    if (ids.length === 0) return noMatch(nodes, run);
+    if (ids.length === 0) return noMatchProblem(nodes, run);
     const entry = numberOf(index, run);
     const without = ids.find((id) =>
       how === null
@@ -64,10 +64,10 @@ export const corruptRecord = statement({
   also: {
     'corrupt GROUP WORD DAMAGE': 'corrupt GROUP WORD DAMAGE',
   },
-  effect: ({ nodes }, run) => startEffect([nodes], run),
+  effect: ({ nodes }, run) => nextStartProbes([nodes], run),
   act: ({ nodes, record, how }, run) => {
     const ids = nodesOf(nodes, run);
-    if (ids.length === 0) return noMatch(nodes, run);
+    if (ids.length === 0) return noMatchProblem(nodes, run);
     const kind = how === null ? 'changed' : KINDS[how];
     const without = ids.find((id) => !faults.corruptRecord(run.world, id, record, kind));
     if (without === undefined) return undefined;

@@ -1,4 +1,10 @@
-import { faults, partsOf, type Server, type World, type WriteParts } from '../../sim/index.ts';
+import {
+  faults,
+  pendingWriteParts,
+  type Server,
+  type World,
+  type WriteParts,
+} from '../../sim/index.ts';
 import { eachNode } from '../run/actions/each-node.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
@@ -7,18 +13,18 @@ import {
   count,
   duration,
   either,
-  laterValue,
+  valueAddedAfterRelease,
   list,
   nodes,
   oneOf,
   optional,
   statement,
 } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { ofNodes, downtime } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { nodeEffect, growth } from '../warnings/effects/on-nodes.ts';
-import { keptOutAfterStop } from '../warnings/substitutes/of-starts.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { undoOnNodes, undoCrash } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { nodeFaultProbes, counterIncreaseProbe } from '../warnings/effects/on-nodes.ts';
+import { blockedRestartProbes } from '../warnings/substitutes/of-starts.ts';
 
 const part = either({
   term: ['term'],
@@ -33,7 +39,7 @@ export const crash = statement({
     'crash',
     { nodes },
     { how: optional(oneOf('before next sync', 'with torn tail')) },
-    { kept: laterValue(after('keeping', list({ ...part, form: 'PART' }, ','))) },
+    { kept: valueAddedAfterRelease(after('keeping', list({ ...part, form: 'PART' }, ','))) },
     { duration },
   ],
   help: 'Stops nodes until `restart`. Their unsynced writes are lost.',
@@ -42,7 +48,7 @@ export const crash = statement({
     'with torn tail': 'tears the entry that is being written',
     'keeping PART, …':
       'persists only these parts of the oldest pending write: `term`, `vote`, `commit`, `N entries`',
-    ...FOR,
+    ...DURATION_HELP,
   },
   example: 'crash leader',
   needs: ({ how, kept }) => (how === 'with torn tail' || kept ? ['writes'] : []),
@@ -55,7 +61,7 @@ export const crash = statement({
     'crash/kill NODES (losing | and lose~ | and wipe~) [its] disk/data | crash NODES with data/disk loss':
       'wipe NODES',
     '[disk [of]] ID lose~ [its] unsynced/unflushed writes/data/entries | lose/drop unsynced/unflushed writes/data/entries on/of ID':
-      unclear('every crash loses what is not synced', {
+      rejectWithChoices('every crash loses what is not synced', {
         '# A crash loses what is not synced.': 'after a crash',
         'crash ID': '',
       }),
@@ -63,7 +69,7 @@ export const crash = statement({
     'crash/kill NODES (during [a/its] [next] [disk] write | mid-write | while writing)':
       'crash NODES before next sync',
   },
-  changes: ({ nodes }, run) => ofNodes(nodes, run, downtime),
+  changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoCrash),
   check: ({ how, kept }, by, { span }) => {
     if (how !== null && kept)
       by.accept(
@@ -78,24 +84,30 @@ export const crash = statement({
     if (how === 'with torn tail')
       return [
         {
-          ...growth(nodes, run, ({ disk }) => disk.lastIndex - disk.syncedIndex, NOT_TORN),
+          ...counterIncreaseProbe(
+            nodes,
+            run,
+            ({ disk }) => disk.lastIndex - disk.syncedIndex,
+            NOTHING_TORN_WARNING,
+          ),
           lasts: () => false,
         },
       ];
-    return nodeEffect(nodes, run, {
+    return nodeFaultProbes(nodes, run, {
       holds: ({ crashesBeforeSync }) => crashesBeforeSync,
       shownBy: { crashing: ({ disk }) => disk.pending.length > 0 },
       reason: 'no write followed',
       needsRunning: true,
     });
   },
-  substitutes: keptOutAfterStop,
+  substitutes: blockedRestartProbes,
   act: ({ nodes, how, kept }, run) => {
-    if (!kept) return eachNode(nodes, run, 'runs', (id) => CRASHES[how ?? 'now'](run.world, id));
+    if (!kept)
+      return eachNode(nodes, run, 'runs', (id) => CRASH_BY_MODE[how ?? 'now'](run.world, id));
     const keep = (id: number): boolean =>
       faults.crashKeeping(run.world, id, partsIn(kept, run)) ||
-      (run.state.test.suite !== undefined && crashInstead(run.world, id));
-    return eachNode(nodes, run, 'is writing these parts', keep, whyNoParts);
+      (run.state.test.suite !== undefined && fallBackToPlainCrash(run.world, id));
+    return eachNode(nodes, run, 'is writing these parts', keep, whyWriteLacksParts);
   },
 });
 
@@ -103,7 +115,7 @@ export const crash = statement({
  * Falls back to a plain crash, and notes that the case was not checked. Libraries batch their writes
  * differently, so a suite test cannot require a pending write with the parts that `keeping` names.
  */
-function crashInstead(world: World, id: number): boolean {
+function fallBackToPlainCrash(world: World, id: number): boolean {
   if (!faults.crash(world, id)) return false;
   const text = 'the crash met no write with the parts to keep';
   world.noteGap({ kind: 'unchecked', code: 'state/no-such-write', text });
@@ -116,21 +128,21 @@ function partsIn(kept: readonly { kind: string; count?: Operand }[], scope: Scop
   return { term: has('term'), vote: has('vote'), commit: has('commit'), entries };
 }
 
-function whyNoParts({ id, name, disk }: Server): readonly string[] {
+function whyWriteLacksParts({ id, name, disk }: Server): readonly string[] {
   if (disk.pending.length === 0)
     return [`${name} has no write under way; \`disk ${id} full\` holds writes back from then on`];
-  const count = partsOf(disk)?.entries;
+  const count = pendingWriteParts(disk)?.entries;
   if (count === undefined) return ['a write with a snapshot or a compaction has no parts'];
   return [`the oldest write of ${name} has ${count} ${count === 1 ? 'entry' : 'entries'}`];
 }
 
-const CRASHES = {
+const CRASH_BY_MODE = {
   now: faults.crash,
   'before next sync': faults.crashBeforeSync,
   'with torn tail': faults.crashTorn,
 };
 
-const NOT_TORN = {
+const NOTHING_TORN_WARNING = {
   kind: 'no-effect',
   message: 'tore no entry, and was a plain crash: no append was the oldest pending write',
   hint: 'hold one back with `disk NODE full` first, or add `# keep: REASON`',

@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
 import { eachLink } from '../run/actions/links.ts';
 import { duration, link, statement } from '../syntax/index.ts';
-import { cuts, coveredLinks } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { linksNamed, cutEffect } from '../warnings/effects/on-links.ts';
+import { undoCuts, coveredLinks } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { linksNamed, cutProbes } from '../warnings/effects/on-links.ts';
 
 export const cut = statement({
   family: 'network',
@@ -24,12 +24,12 @@ export const cut = statement({
     'disconnect/isolate/cut GROUP from GROUP2 [FOR]': 'cut GROUP <-> GROUP2 FOR',
     '(one-way | one way | asymmetric) partition/cut [from] END ->/to END2 [FOR] | cut/partition END ->/to END2 (one-way | one way | only) [FOR] | END cannot send to END2':
       'cut END -> END2 FOR',
-    'END cannot reach END2': unclear('a link can be cut one way or both ways', {
+    'END cannot reach END2': rejectWithChoices('a link can be cut one way or both ways', {
       'cut END -> END2': 'for one way',
       'cut END <-> END2': 'for both',
     }),
   },
-  changes: ({ link }, run) => cuts(coveredLinks(link, run), run),
-  effect: ({ link }, run) => cutEffect(linksNamed(link, run)),
+  changes: ({ link }, run) => undoCuts(coveredLinks(link, run), run),
+  effect: ({ link }, run) => cutProbes(linksNamed(link, run)),
   act: ({ link }, run) => eachLink(link, run, (connection) => faults.cut(run.world, connection)),
 });

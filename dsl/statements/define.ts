@@ -1,8 +1,20 @@
-import { list, orNone, block, ownName, statement, variable } from '../syntax/index.ts';
+import {
+  list,
+  optionalList,
+  block,
+  userDefinedName,
+  statement,
+  variable,
+} from '../syntax/index.ts';
 
 export const define = statement({
   family: 'files and tests',
-  syntax: ['define', { name: ownName }, { parameters: orNone(list(variable)) }, { body: block }],
+  syntax: [
+    'define',
+    { name: userDefinedName },
+    { parameters: optionalList(list(variable)) },
+    { body: block },
+  ],
   help: 'Defines a new statement, with optional parameters.',
   example: 'define hurry $node\n  set $node.leaderTimeout to 0\nend',
   also: {

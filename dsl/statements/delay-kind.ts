@@ -1,21 +1,21 @@
 import { faults } from '../../sim/index.ts';
-import { slowKind } from '../run/actions/changes.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
+import { undoMessageDelay } from '../run/actions/changes.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
 import { packetFilter } from '../run/actions/links.ts';
 import { rangeOf } from '../run/scope.ts';
 import { duration, filter, range, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { FOR, MESSAGES } from './shared-options.ts';
-import { slowKindEffect } from '../warnings/effects/on-links.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
+import { messageDelayProbes } from '../warnings/effects/on-links.ts';
 
 export const delayKind = statement({
   family: 'network',
   syntax: ['delay', { filter }, 'by', { ticks: range('the delay') }, 'ticks?', { duration }],
   help: 'Delays the messages that match filters before `by`, as in `delay vote-request to 2 by 40`. Others overtake them.',
-  options: { ...MESSAGES, ...FOR },
+  options: { ...MESSAGE_FILTER_HELP, ...DURATION_HELP },
   example: 'delay snapshot-request to 2 by 40',
   also: {
-    'delay/slow KIND [TRAFFIC] [TRAITS] [by] SPAN [FOR]': unclear(
+    'delay/slow KIND [TRAFFIC] [TRAITS] [by] SPAN [FOR]': rejectWithChoices(
       'a kind of message is delayed `by` some ticks',
       {
         'delay KIND TRAITS by SPAN FOR': '',
@@ -28,12 +28,12 @@ export const delayKind = statement({
       'name one, such as `snapshot-request`, or delay whole links: `delay A..B on 0 -> 2`';
     by.accept('wrong-kind', span, 'this names no kind of message', hint);
   },
-  effect: ({ filter }, run) => slowKindEffect(filter, run),
+  effect: ({ filter }, run) => messageDelayProbes(filter, run),
   act: ({ filter, ticks, duration }, run) => {
-    const problem = anyUnmatched([filter.from, filter.to], run);
+    const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;
     const packets = packetFilter(filter, run);
-    run.watcher.schedule.note(() => [slowKind(packets)], duration, run);
+    run.watcher.schedule.note(() => [undoMessageDelay(packets)], duration, run);
     return faults.delayKind(run.world, packets, rangeOf(ticks, run));
   },
 });

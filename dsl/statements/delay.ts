@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { onNetwork } from '../run/actions/links.ts';
+import { eachLinkOrWholeNetwork } from '../run/actions/links.ts';
 import { rangeOf } from '../run/scope.ts';
 import { duration, oneOf, onLink, optional, range, statement } from '../syntax/index.ts';
-import { FOR, ON_LINK } from './shared-options.ts';
-import { travel } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { linksNamed, delayEffect } from '../warnings/effects/on-links.ts';
+import { DURATION_HELP, ON_LINK_HELP } from './shared-options.ts';
+import { undoLinkSetting } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { linksNamed, delayProbes } from '../warnings/effects/on-links.ts';
 
 export const delay = statement({
   family: 'network',
@@ -20,8 +20,8 @@ export const delay = statement({
   options: {
     exponential: 'makes most delays short and a few long',
     bimodal: 'makes one delay in eight much longer than the others',
-    ...ON_LINK,
-    ...FOR,
+    ...ON_LINK_HELP,
+    ...DURATION_HELP,
   },
   example: 'delay 1..20 on 0 -> 2',
   also: {
@@ -35,26 +35,26 @@ export const delay = statement({
     'delay exponential SPAN': 'delay SPAN exponential',
     'delay bimodal SPAN': 'delay SPAN bimodal',
     'delay SPAN uniform/even/evenly [ON]': 'delay SPAN ON',
-    'delay SPAN gaussian/normal/lognormal/poisson/pareto [ON]': unclear(
+    'delay SPAN gaussian/normal/lognormal/poisson/pareto [ON]': rejectWithChoices(
       'a delay is drawn evenly unless it is `exponential` or `bimodal`',
       { 'delay SPAN ON': 'to draw it evenly' },
     ),
-    'slow [down] LINK | (slow | slow down | delay) [TRAFFIC] on LINK': unclear(
+    'slow [down] LINK | (slow | slow down | delay) [TRAFFIC] on LINK': rejectWithChoices(
       'say how many ticks a message takes',
       { 'delay 10..20 on LINK': '' },
     ),
     'slow [down] NODE [by SPAN]': ({ NODE, SPAN }) =>
-      unclear('a node can be slow in several ways', {
+      rejectWithChoices('a node can be slow in several ways', {
         [`delay ${SPAN || 10} on ${NODE} <-> all`]: 'for its links',
         [`disk ${NODE} slow ${SPAN || 10}`]: 'for its disk',
       }),
     'stop delaying [TRAFFIC] | (stop/no/end/clear/remove) delay~': 'delay 1',
   },
-  changes: ({ on }, run) => travel('delay', on, run),
-  effect: ({ ticks, on }, run) => delayEffect(linksNamed(on, run), rangeOf(ticks, run), run),
+  changes: ({ on }, run) => undoLinkSetting('delay', on, run),
+  effect: ({ ticks, on }, run) => delayProbes(linksNamed(on, run), rangeOf(ticks, run), run),
   act: ({ ticks, shape, on }, run) => {
     const latency = rangeOf(ticks, run);
     const shaped = shape === null ? latency : { min: latency.min, max: latency.max, shape };
-    return onNetwork(on, run, (link) => faults.delay(run.world, shaped, link));
+    return eachLinkOrWholeNetwork(on, run, (link) => faults.delay(run.world, shaped, link));
   },
 });

@@ -1,8 +1,8 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { howMany, packetFilter } from '../run/actions/links.ts';
+import { messageCountOf, packetFilter } from '../run/actions/links.ts';
 import { amount, filter, optional, statement } from '../syntax/index.ts';
-import { MESSAGES } from './shared-options.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { MESSAGE_FILTER_HELP } from './shared-options.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 /**
  * The most messages that one `deliver` delivers. Replies cause further messages, so `deliver all` might never
@@ -14,13 +14,17 @@ export const deliver = statement({
   family: 'network',
   syntax: ['deliver', { amount: optional(amount) }, { filter }],
   help: 'Delivers the next message now, held ones first.',
-  options: { 'next N': 'delivers N messages', all: 'delivers all messages', ...MESSAGES },
+  options: {
+    'next N': 'delivers N messages',
+    all: 'delivers all messages',
+    ...MESSAGE_FILTER_HELP,
+  },
   example: 'hold vote-request\ncampaign 1\ndeliver all vote-request',
   also: {
     'deliver all FILTER': 'deliver all FILTER',
     'deliver (next [NUMBER] | NUMBER) FILTER': 'deliver next NUMBER FILTER',
     'deliver FILTER': ({ FILTER }) =>
-      unclear('say how many messages to deliver', {
+      rejectWithChoices('say how many messages to deliver', {
         [`deliver all ${FILTER}`]: 'for every one',
         [`deliver next ${FILTER}`]: 'for just one',
       }),
@@ -29,7 +33,7 @@ export const deliver = statement({
   act: ({ amount, filter }, run) => {
     const { world } = run;
     const packets = packetFilter(filter, run);
-    const wanted = howMany(amount, run);
+    const wanted = messageCountOf(amount, run);
     const most = Math.min(wanted, DELIVERIES_MAX);
     let delivered = 0;
     while (delivered < most && !world.halted && faults.deliverByHand(world, packets))

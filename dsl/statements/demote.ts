@@ -1,12 +1,12 @@
 import { changeMembers } from '../run/actions/orders.ts';
-import { one, statement, through } from '../syntax/index.ts';
-import { THROUGH } from './shared-options.ts';
+import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { THROUGH_HELP } from './shared-options.ts';
 
 export const demote = statement({
   family: 'membership',
-  syntax: ['demote', { node: one }, { through }],
+  syntax: ['demote', { node: singleNodeOperand }, { through }],
   help: 'Makes a voter a learner.',
-  options: THROUGH,
+  options: THROUGH_HELP,
   example: 'demote 2',
   also: {
     'demote NODE to [a] learner': 'demote NODE',

@@ -1,52 +1,68 @@
 import { endpointName, faults, type Server, type StorageAccess } from '../../sim/index.ts';
-import { cover, eachNode, whyOfRole, yetToJoin } from '../run/actions/each-node.ts';
+import {
+  actOnPresentAndFutureNodes,
+  eachNode,
+  explainRole,
+  futureNodesOf,
+} from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import {
   count,
   duration,
-  laterFlag,
-  laterValue,
+  flagAddedAfterRelease,
+  valueAddedAfterRelease,
   node,
   oneOf,
   range,
   statement,
 } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { diskFailure, diskLatency, diskSpace, ofNodes } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { nodeEffect, startEffect } from '../warnings/effects/on-nodes.ts';
-import { errorEffect, failingDiskEffect, syncErrorEffect } from '../warnings/effects/on-storage.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import {
+  undoFailingDisk,
+  undoDiskLatency,
+  undoFullDisk,
+  undoOnNodes,
+} from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { nodeFaultProbes, nextStartProbes } from '../warnings/effects/on-nodes.ts';
+import {
+  storageErrorProbes,
+  failingDiskProbes,
+  syncErrorProbes,
+} from '../warnings/effects/on-storage.ts';
 
 export const diskSlow = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'slow', { ticks: range('the time of a write') }, { duration }],
   help: 'Sets how many ticks a write takes to become durable.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'disk 0 slow 5..10',
   also: {
     '(slow [down] disk [of/on] GROUP | disk [of/on] GROUP [is] slow) [by/to] SPAN [FOR]':
       'disk GROUP slow SPAN FOR',
-    'slow [down] disk [of/on] GROUP | disk [of/on] GROUP [is] slow': unclear(
+    'slow [down] disk [of/on] GROUP | disk [of/on] GROUP [is] slow': rejectWithChoices(
       'say how many ticks a write takes',
       { 'disk GROUP slow 10': '' },
     ),
     'set GROUP [OF] (disk [.] latency/delay | disklatency/diskdelay) to/= SPAN':
       'disk GROUP slow SPAN',
   },
-  changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency),
+  changes: ({ nodes }, run) => undoOnNodes([nodes], run, undoDiskLatency),
   effect: ({ nodes, ticks }, run) => {
     const { min, max } = rangeOf(ticks, run);
     if (max === 0) return [];
-    return nodeEffect([nodes], run, {
+    return nodeFaultProbes([nodes], run, {
       holds: ({ disk: { latency } }) => latency?.min === min && latency.max === max,
       shownBy: { writing: () => true },
       reason: 'it delayed no write',
     });
   },
   act: ({ nodes, ticks }, run) =>
-    cover([nodes], run, (id) => faults.slowDisk(run.world, id, rangeOf(ticks, run))),
+    actOnPresentAndFutureNodes([nodes], run, (id) =>
+      faults.slowDisk(run.world, id, rangeOf(ticks, run)),
+    ),
 });
 
 export const diskFails = statement({
@@ -55,7 +71,7 @@ export const diskFails = statement({
   help: 'Fails the next fsync, which crashes the node.',
   example: 'disk 0 fails next sync',
   also: {
-    'disk [of/on] GROUP fail~ | fail disk [of/on] GROUP | GROUP [OF] disk fail~': unclear(
+    'disk [of/on] GROUP fail~ | fail disk [of/on] GROUP | GROUP [OF] disk fail~': rejectWithChoices(
       'a disk can fail in several ways',
       {
         'disk GROUP fails next sync': 'for an error',
@@ -64,8 +80,9 @@ export const diskFails = statement({
       },
     ),
   },
-  effect: ({ nodes }, run) => syncErrorEffect(nodes, run),
-  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.failNextSync(run.world, id)),
+  effect: ({ nodes }, run) => syncErrorProbes(nodes, run),
+  act: ({ nodes }, run) =>
+    actOnPresentAndFutureNodes([nodes], run, (id) => faults.failNextSync(run.world, id)),
 });
 
 export const diskErrs = statement({
@@ -75,7 +92,7 @@ export const diskErrs = statement({
     { nodes: node },
     'fails next',
     { access: oneOf('write', 'read') },
-    { stored: laterValue(oneOf('after storing it')) },
+    { stored: valueAddedAfterRelease(oneOf('after storing it')) },
   ],
   help: 'Returns an error from the library’s next write or read. The library may continue or stop. Since edition 0.8, a failing write takes the disk’s time.',
   options: {
@@ -88,7 +105,7 @@ export const diskErrs = statement({
     if (stored && access === 'read')
       by.accept('duplicate', span, 'a read stores nothing', 'delete `after storing it`');
   },
-  effect: ({ nodes, access }, run) => errorEffect(nodes, access, run),
+  effect: ({ nodes, access }, run) => storageErrorProbes(nodes, access, run),
   act: ({ nodes, access, stored }, run) => injectError(nodes, run, access, !!stored),
 });
 
@@ -96,16 +113,17 @@ export const diskErrsOnWrites = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'fails all writes', { duration }],
   help: 'Returns an error from every write until the disk works again. A node that stops is restarted in the next tick.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'disk 0 fails all writes for 20',
   also: {
     '(disk [of/on] GROUP | GROUP [OF] disk) fail~ (all writes | every/each write) [FOR] | all writes fail on GROUP [FOR]':
       'disk GROUP fails all writes FOR',
   },
   needs: () => ['write-errors', 'start-errors'],
-  changes: ({ nodes }, run) => ofNodes([nodes], run, diskFailure),
-  effect: ({ nodes }, run) => failingDiskEffect(nodes, run),
-  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.failAllWrites(run.world, id)),
+  changes: ({ nodes }, run) => undoOnNodes([nodes], run, undoFailingDisk),
+  effect: ({ nodes }, run) => failingDiskProbes(nodes, run),
+  act: ({ nodes }, run) =>
+    actOnPresentAndFutureNodes([nodes], run, (id) => faults.failAllWrites(run.world, id)),
 });
 
 export const diskErrsOnSnapshot = statement({
@@ -114,7 +132,7 @@ export const diskErrsOnSnapshot = statement({
   help: 'Returns an error when the state machine next takes a snapshot, or loads one. The library may continue or stop.',
   example: 'disk 0 fails next snapshot save',
   also: {
-    'disk GROUP fail~ next snapshot load after storing it': unclear(
+    'disk GROUP fail~ next snapshot load after storing it': rejectWithChoices(
       'the library decides whether it stores a snapshot before it loads it',
       {
         'disk GROUP fails next snapshot load': 'to fail the load, in the library’s own order',
@@ -123,7 +141,7 @@ export const diskErrsOnSnapshot = statement({
     ),
   },
   needs: () => ['snapshot-errors'],
-  effect: ({ nodes, access }, run) => errorEffect(nodes, access, run),
+  effect: ({ nodes, access }, run) => storageErrorProbes(nodes, access, run),
   act: ({ nodes, access }, run) => injectError(nodes, run, access),
 });
 
@@ -131,20 +149,21 @@ export const diskFull = statement({
   family: 'disks and clocks',
   syntax: ['disk', { nodes: node }, 'full', { duration }],
   help: 'Blocks all writes until the disk works again.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'disk 0 full',
   also: {
     '(fill disk [of/on] GROUP | disk [of/on] GROUP [is] full | disk full [on] GROUP) [FOR]':
       'disk GROUP full FOR',
   },
-  changes: ({ nodes }, run) => ofNodes([nodes], run, diskSpace),
+  changes: ({ nodes }, run) => undoOnNodes([nodes], run, undoFullDisk),
   effect: ({ nodes }, run) =>
-    nodeEffect([nodes], run, {
+    nodeFaultProbes([nodes], run, {
       holds: ({ disk }) => disk.fullSince >= 0,
       shownBy: { writing: () => true, state: ({ disk }) => disk.pending.length > 0 },
       reason: 'it blocked no write',
     }),
-  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.fillDisk(run.world, id)),
+  act: ({ nodes }, run) =>
+    actOnPresentAndFutureNodes([nodes], run, (id) => faults.fillDisk(run.world, id)),
 });
 
 export const diskLoses = statement({
@@ -159,7 +178,7 @@ export const diskLoses = statement({
   help: 'Loses the last N entries, although they were reported durable.',
   example: 'disk 0 loses 3 entries',
   needs: () => ['writes'],
-  effect: ({ nodes }, run) => startEffect([nodes], run),
+  effect: ({ nodes }, run) => nextStartProbes([nodes], run),
   act: ({ nodes, count }, run) => {
     const lose = (id: number): boolean => faults.loseSynced(run.world, id, numberOf(count, run));
     return eachNode([nodes], run, 'has durable entries to lose', lose, whyNoEntries);
@@ -174,7 +193,7 @@ export const diskCompletes = statement({
     'completes',
     { count: count('the number of writes', 1, 10_000) },
     'writes/write',
-    { isOptional: laterFlag('if possible') },
+    { isOptional: flagAddedAfterRelease('if possible') },
   ],
   help: 'Makes the oldest N writes durable now, even on a slow or full disk.',
   options: { 'if possible': 'also passes if a running node has fewer writes' },
@@ -186,7 +205,9 @@ export const diskCompletes = statement({
       faults.completeWrites(run.world, id, writes) ||
       (isOptional === true && run.world.node(id).isLive);
     return eachNode([nodes], run, 'runs and has so many writes under way', complete, (server) =>
-      run.world.raft.about.unseenSyncs === undefined ? whyNoWrites(server) : whyNoneWaits(server),
+      run.world.raft.about.unseenSyncs === undefined
+        ? whyNoWrites(server)
+        : whyWritesNeverPend(server),
     );
   },
 });
@@ -196,9 +217,11 @@ export const diskWorks = statement({
   syntax: ['disk', { nodes: node }, 'works'],
   help: 'Ends all faults of a disk. Lost data stays lost.',
   example: 'disk 0 works',
-  changes: ({ nodes }, run) => ofNodes([nodes], run, diskLatency, diskSpace, diskFailure),
+  changes: ({ nodes }, run) =>
+    undoOnNodes([nodes], run, undoDiskLatency, undoFullDisk, undoFailingDisk),
   effect: 'no-fault',
-  act: ({ nodes }, run) => cover([nodes], run, (id) => faults.mendDisk(run.world, id)),
+  act: ({ nodes }, run) =>
+    actOnPresentAndFutureNodes([nodes], run, (id) => faults.mendDisk(run.world, id)),
 });
 
 function injectError(
@@ -212,13 +235,13 @@ function injectError(
   const problem = eachNode([nodes], scope, 'runs', inject, (server) =>
     server.core === null
       ? ['change the test to `edition 0.9`, where a stopped node gets the error as it starts']
-      : whyOfRole(world, server),
+      : explainRole(world, server),
   );
-  if (world.raft.about.can.has('start-errors')) yetToJoin([nodes], scope).forEach(inject);
+  if (world.raft.about.can.has('start-errors')) futureNodesOf([nodes], scope).forEach(inject);
   return problem;
 }
 
-function whyNoneWaits({ id }: Server): readonly string[] {
+function whyWritesNeverPend({ id }: Server): readonly string[] {
   return [
     `the adapter does not see syncs, so no write ever waits; use \`crash ${id} before next sync\`, or turn on power cuts in a server’s adapter`,
   ];

@@ -1,4 +1,4 @@
-import { writeInstead } from '../syntax/diagnostics.ts';
+import { replacementHint } from '../syntax/diagnostics.ts';
 import { statement } from '../syntax/index.ts';
 
 /** This statement has no `act`, because the watcher that runs `at event` drops the message itself. */
@@ -15,7 +15,7 @@ export const dropIt = statement({
       'drop-it',
       span,
       message,
-      writeInstead(span, 'drop next', ' to lose the next message that arrives'),
+      replacementHint(span, 'drop next', ' to lose the next message that arrives'),
     );
   },
 });

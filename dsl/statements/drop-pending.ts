@@ -1,18 +1,18 @@
 import { faults, filterText } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
 import { packetFilter } from '../run/actions/links.ts';
 import { filter, statement } from '../syntax/index.ts';
-import { MESSAGES } from './shared-options.ts';
+import { MESSAGE_FILTER_HELP } from './shared-options.ts';
 
 export const dropPending = statement({
   family: 'network',
   syntax: ['drop pending', { filter }],
   help: 'Drops the messages that are held or in flight now.',
-  options: MESSAGES,
+  options: MESSAGE_FILTER_HELP,
   example: 'campaign 0\ndrop pending from 0 to 1',
   effect: 'at-once',
   act: ({ filter }, run) => {
-    const problem = anyUnmatched([filter.from, filter.to], run);
+    const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;
     const packets = packetFilter(filter, run);
     if (faults.dropPending(run.world, packets)) return undefined;

@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
-import { howMany, packetFilter } from '../run/actions/links.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
+import { messageCountOf, packetFilter } from '../run/actions/links.ts';
 import { amount, duration, filter, statement } from '../syntax/index.ts';
-import { FOR, MESSAGES } from './shared-options.ts';
-import { rule } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { ruleEffect } from '../warnings/effects/on-links.ts';
+import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
+import { undoMessageRule } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { messageRuleProbes } from '../warnings/effects/on-links.ts';
 
 export const drop = statement({
   family: 'network',
@@ -15,8 +15,8 @@ export const drop = statement({
     next: 'only the next message',
     'next N': 'only the next N messages',
     all: 'every message until `calm`',
-    ...MESSAGES,
-    ...FOR,
+    ...MESSAGE_FILTER_HELP,
+    ...DURATION_HELP,
   },
   example: 'drop next 2 append-request from 0 to 1',
   also: {
@@ -28,17 +28,17 @@ export const drop = statement({
     'drop/block/lose [KIND] messages/packets/traffic [TRAITS] [FOR]': 'drop all KIND TRAITS FOR',
     'drop/block/lose heartbeats [TRAITS] [FOR]':
       'drop all append-request without entries TRAITS FOR',
-    'drop FILTER [FOR]': unclear('say how many messages to drop', {
+    'drop FILTER [FOR]': rejectWithChoices('say how many messages to drop', {
       'drop all FILTER FOR': 'for every one',
       'drop next FILTER FOR': 'for just one',
     }),
   },
-  effect: ({ filter }, run) => ruleEffect(filter, run),
+  effect: ({ filter }, run) => messageRuleProbes(filter, run),
   act: ({ amount, filter, duration }, run) => {
-    const problem = anyUnmatched([filter.from, filter.to], run);
+    const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;
     const packets = packetFilter(filter, run);
-    run.watcher.schedule.note(() => [rule(packets)], duration, run);
-    return faults.addRule(run.world, 'drop', packets, howMany(amount, run));
+    run.watcher.schedule.note(() => [undoMessageRule(packets)], duration, run);
+    return faults.addRule(run.world, 'drop', packets, messageCountOf(amount, run));
   },
 });

@@ -4,24 +4,24 @@ import {
   faults,
   grouped,
   hasMajority,
-  leavesOut,
+  excludesFault,
   mayVote,
   type Server,
   type World,
 } from '../../sim/index.ts';
-import { eachNode, whyOfRole } from '../run/actions/each-node.ts';
+import { eachNode, explainRole } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
-import { boundOf, nodesOf } from '../run/scope.ts';
+import { waitLimitOf, nodesOf } from '../run/scope.ts';
 import type { Wait } from '../run/actions/waits.ts';
-import { one, statement, within } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { singleNodeOperand, statement, within } from '../syntax/index.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 /** The default timeout of `elect`, in rounds of three election timeouts. */
-const ROUNDS = 15;
+const DEFAULT_ELECTION_ROUNDS = 15;
 
 export const elect = statement({
   family: 'nodes',
-  syntax: ['elect', { node: one }, { bound: within }],
+  syntax: ['elect', { node: singleNodeOperand }, { bound: within }],
   help: 'Advances time until a node is leader, keeps others from winning, and deposes a leader that rejects its votes. It works with any adapter that reports a status.',
   options: { 'within N': 'fails after N ticks instead of 45 maximum election timeouts' },
   example: 'elect 1',
@@ -32,7 +32,7 @@ export const elect = statement({
       ID,
       WITHIN,
     }) => `elect ${NODE || ID} ${WITHIN}`,
-    'ID (become~ | is elected [as]) leader': unclear('this can be an order or a wait', {
+    'ID (become~ | is elected [as]) leader': rejectWithChoices('this can be an order or a wait', {
       'elect ID': 'to make it so',
       'eventually ID.state is leader': 'to wait for it',
     }),
@@ -46,7 +46,10 @@ export const elect = statement({
     const [id] = nodesOf(node, run);
     if (hasWon(world, id)) return undefined;
     world.noteFault(id, 'elect', 'is to be elected: its rivals wait, and lose messages');
-    const most = bound === null ? ROUNDS * faults.electionRound(world) : boundOf(bound, run);
+    const most =
+      bound === null
+        ? DEFAULT_ELECTION_ROUNDS * faults.electionRound(world)
+        : waitLimitOf(bound, run);
     const isPlan = run.state.isPlan || run.place.isGenerated === true;
     const deposes = world.edition.deposesStickyLeaders === true;
     const hasOvertime = !deposes && bound === null && !isPlan;
@@ -55,7 +58,7 @@ export const elect = statement({
   },
 });
 
-interface Limits {
+interface ElectDeadlines {
   /** The ticks within which the node must win. */
   readonly most: number;
   readonly deposesFrom: number;
@@ -66,25 +69,26 @@ interface Limits {
   readonly hasOvertime: boolean;
 }
 
-function untilElected(id: NodeId, since: number, limits: Limits, isPlan: boolean): Wait {
+function untilElected(id: NodeId, since: number, limits: ElectDeadlines, isPlan: boolean): Wait {
   const { most, deposesFrom, hasOvertime } = limits;
   return (world) => {
     const ticks = world.now - since;
-    const isOvertime = hasOvertime && (ticks === most ? isBlocked(world, id) : ticks < 2 * most);
+    const isOvertime =
+      hasOvertime && (ticks === most ? isBlockedByLeader(world, id) : ticks < 2 * most);
     if ((ticks < most || isOvertime) && !hasWon(world, id)) {
       faults.favour(world, id, ticks, deposesFrom);
       return 'waiting';
     }
     faults.endFavour(world);
     if (world.leader()?.id === id) return 'over';
-    const problem = defeat(world, world.node(id), ticks, ticks > deposesFrom);
+    const problem = notElectedProblem(world, world.node(id), ticks, ticks > deposesFrom);
     if (!isPlan) return problem;
     world.remark('note', `skipped: ${problem.message}`);
     return 'over';
   };
 }
 
-function isBlocked(world: World, id: NodeId): boolean {
+function isBlockedByLeader(world: World, id: NodeId): boolean {
   return world.leader()?.id !== id && faults.blockingLeaders(world, id).length > 0;
 }
 
@@ -101,7 +105,7 @@ function hasWon(world: World, id: NodeId): boolean {
   );
 }
 
-function defeat(world: World, server: Server, ticks: number, deposes: boolean): Problem {
+function notElectedProblem(world: World, server: Server, ticks: number, deposes: boolean): Problem {
   const { id, name, core, state } = server;
   const facts = {
     expected: `${name} is the leader`,
@@ -130,8 +134,8 @@ function defeat(world: World, server: Server, ticks: number, deposes: boolean): 
     why: [
       ...why,
       ...(leader === undefined ? [] : [`${leader.name} still leads`]),
-      ...(isBlocked(world, id) ? whyNotDeposed(world, deposes) : []),
-      ...whyOfRole(world, server),
+      ...(isBlockedByLeader(world, id) ? whyNotDeposed(world, deposes) : []),
+      ...explainRole(world, server),
       ...whyNoCampaign(world, server, ticks),
     ],
   };
@@ -147,7 +151,7 @@ function whyNoCampaign(world: World, server: Server, ticks: number): readonly st
     !hasWaited ||
     wasRejected ||
     world.raft.library === undefined ||
-    ticks < ROUNDS * faults.electionRound(world)
+    ticks < DEFAULT_ELECTION_ROUNDS * faults.electionRound(world)
   )
     return [];
   return [
@@ -159,7 +163,7 @@ function whyNotDeposed({ raft: { about } }: World, deposes: boolean): readonly s
   const needed = 'the leader’s vote is needed';
   if (!deposes)
     return [`${needed}; before edition 0.9, \`elect\` deposes a leader only without \`within\``];
-  if (about.can.has('step-down') || !leavesOut(about, 'crashes')) return [needed];
+  if (about.can.has('step-down') || !excludesFault(about, 'crashes')) return [needed];
   return [`${needed}, and \`elect\` can neither make it step down nor restart it`];
 }
 

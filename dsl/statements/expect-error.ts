@@ -1,10 +1,10 @@
-import { nextAnswer } from '../run/actions/requests.ts';
+import { locateNextResponse } from '../run/actions/requests.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
-import { untilRefused } from '../run/actions/waits.ts';
+import { untilRejected } from '../run/actions/waits.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
-import { line, list, name, statement } from '../syntax/index.ts';
+import { statementAfterColon, list, name, statement } from '../syntax/index.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
 import { REQUEST_ERRORS } from '../syntax/vocabulary.ts';
 
@@ -12,7 +12,7 @@ const error = name('KIND', 'error', REQUEST_ERRORS);
 
 export const expectError = statement({
   family: 'clients',
-  syntax: ['expect error', { error }, ':', { statement: line }],
+  syntax: ['expect error', { error }, ':', { statement: statementAfterColon }],
   help: 'Waits for a request to be rejected with this error.',
   example: 'expect error not-leader: client 1 sends foo to 2 without redirects',
   also: {
@@ -20,18 +20,18 @@ export const expectError = statement({
   },
   check: ({ statement: { action, span } }, by) => {
     const isSeveral = action.kind === 'client' && action.commands.length > 1;
-    if (isSeveral || !isOperation(action)) needsOperation('expect', span, by);
+    if (isSeveral || !isOperation(action)) reportMissingRequest('expect', span, by);
   },
   act: ({ error, statement }, run) => expectAnswer(statement, error.text.toLowerCase(), run),
 });
 
 export const allowError = statement({
   family: 'clients',
-  syntax: ['allow error', { errors: list(error, ',') }, ':', { statement: line }],
+  syntax: ['allow error', { errors: list(error, ',') }, ':', { statement: statementAfterColon }],
   help: 'Lets a request succeed or end with one of these errors, and does not wait. `timed-out` allows no response.',
   example: 'allow error cas-mismatch: client 1 cas x from 5 to 6',
   check: ({ statement: { action, span } }, by) => {
-    if (!isOperation(action)) needsOperation('allow', span, by);
+    if (!isOperation(action)) reportMissingRequest('allow', span, by);
     if (action.kind !== 'clientReads' || action.expecting === null) return;
     const message = 'a read with `expecting` must succeed, so it cannot follow `allow error`';
     by.accept(
@@ -50,7 +50,7 @@ export const allowError = statement({
 });
 
 /** Statements that succeed or are rejected synchronously, so `expect error` has no response to wait for. */
-const IMMEDIATE = [
+const SYNCHRONOUS_OPERATIONS = [
   'campaign',
   'stepDown',
   'forgetLeader',
@@ -62,10 +62,10 @@ const IMMEDIATE = [
 
 function isOperation(action: Action): boolean {
   const isRequest = 'client' in action || 'through' in action || action.kind === 'client';
-  return isRequest || IMMEDIATE.includes(action.kind);
+  return isRequest || SYNCHRONOUS_OPERATIONS.includes(action.kind);
 }
 
-function needsOperation(verb: string, span: Statement['span'], by: OperandChecker): void {
+function reportMissingRequest(verb: string, span: Statement['span'], by: OperandChecker): void {
   const message = `\`${verb} error\` needs exactly one request after the colon`;
   const hint = `for example \`${verb} error not-leader: client 1 sends foo to 2 without redirects\``;
   by.accept('wrong-kind', span, message, hint);
@@ -73,7 +73,7 @@ function needsOperation(verb: string, span: Statement['span'], by: OperandChecke
 
 function expectAnswer(statement: Statement, error: string, run: Run): Problem | undefined {
   const { action } = statement;
-  if (IMMEDIATE.includes(action.kind)) {
+  if (SYNCHRONOUS_OPERATIONS.includes(action.kind)) {
     const problem = run.perform(statement, [error]);
     if (typeof problem === 'object') {
       if (problem.refusal === undefined) return problem;
@@ -87,11 +87,12 @@ function expectAnswer(statement: Statement, error: string, run: Run): Problem | 
     };
   }
   const client = 'client' in action ? numberOf(action.client, run) : 0;
-  const answer = nextAnswer(client, run.world, action.kind === 'clientRetries');
+  const answer = locateNextResponse(client, run.world, action.kind === 'clientRetries');
   // Allow every error here, because the wait below fails on any but the expected one.
   const asked = run.perform(statement, REQUEST_ERRORS);
   if (typeof asked === 'object') return asked;
-  const awaited = asked === undefined ? answer : { ...nextAnswer(asked, run.world), position: 0 };
-  run.wait(untilRefused(error, awaited));
+  const awaited =
+    asked === undefined ? answer : { ...locateNextResponse(asked, run.world), position: 0 };
+  run.wait(untilRejected(error, awaited));
   return undefined;
 }

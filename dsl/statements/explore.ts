@@ -1,28 +1,29 @@
 import {
   Exploration,
-  type Limit,
-  LIMITS,
-  type Refusal,
-  refusalOf,
+  type ScopeLimit,
+  SCOPE_LIMITS,
+  type ScopeRejection,
+  whyScopeRejected,
   type Scope,
 } from '../../sim/explore/index.ts';
-import { type Capability, checkGap, REPORTS } from '../../sim/index.ts';
+import { type Capability, notCheckedGap, ADAPTER_REPORTS } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
 import type { RandomStream } from '../run/random/random-port.ts';
 import type { Run } from '../run/run.ts';
 import { numberOf } from '../run/scope.ts';
 import type { Name } from '../syntax/ast.ts';
-import { count, list, valueOf, optional, sequence, statement } from '../syntax/index.ts';
+import { count, list, operandPart, optional, sequence, statement } from '../syntax/index.ts';
 
 /** Matches faults that `explore` cannot offer, because they need time to pass. */
-const TIMED = /clock|disk|slow|tick|time|delay|pause|lease/i;
+const FAULT_NEEDING_TIME = /clock|disk|slow|tick|time|delay|pause|lease/i;
 
-const limitName = valueOf(
+const limitName = operandPart(
   'LIMIT',
   'name',
   ({ text }) => text,
   (one, by) => {
-    if (!TIMED.test(one.text)) return by.oneOf(one, Object.entries(LIMITS).flat(), 'limit');
+    if (!FAULT_NEEDING_TIME.test(one.text))
+      return by.oneOf(one, Object.entries(SCOPE_LIMITS).flat(), 'limit');
     const message =
       '`explore` cannot handle clocks, delays or slow disks, because it lets no time pass';
     by.accept('wrong-kind', one.span, message, 'leave this out; random runs cover such faults');
@@ -35,13 +36,13 @@ const limit = sequence([
   { what: limitName },
 ]);
 
-const NEEDS: Partial<Record<Limit, Capability>> = {
+const CAPABILITY_BY_LIMIT: Partial<Record<ScopeLimit, Capability>> = {
   terms: 'campaign',
   campaigns: 'campaign',
   changes: 'changes',
   snapshots: 'snapshots',
 };
-const RULES: Refusal = {
+const PENDING_TRIGGER_REFUSAL: ScopeRejection = {
   message: '`explore` cannot handle a `when`, `whenever` or `at event` that is still waiting',
   hint: 'move that line below `explore`',
 };
@@ -59,8 +60,8 @@ export const explore = statement({
   isBetweenEvents: false,
   // `explore` needs every report of the adapter, because it tells states apart by them.
   needs: ({ limits }) => [
-    ...REPORTS,
-    ...limits.flatMap(({ what }) => NEEDS[limitNamed(what)] ?? []),
+    ...ADAPTER_REPORTS,
+    ...limits.flatMap(({ what }) => CAPABILITY_BY_LIMIT[limitNamed(what)] ?? []),
   ],
   check: ({ limits }, by) => {
     for (const [at, { most, what }] of limits.entries()) {
@@ -72,7 +73,7 @@ export const explore = statement({
           `this line limits ${limit} twice`,
           'name each limit once',
         );
-      } else if (most === null && limit !== 'partitions' && limit in LIMITS) {
+      } else if (most === null && limit !== 'partitions' && limit in SCOPE_LIMITS) {
         by.accept(
           'wrong-kind',
           what.span,
@@ -92,7 +93,9 @@ export const explore = statement({
         most === null ? Infinity : numberOf(most, run),
       ]),
     );
-    const refusal = watcher.hasRules ? RULES : refusalOf(world, scope, options.megabytes);
+    const refusal = watcher.hasRules
+      ? PENDING_TRIGGER_REFUSAL
+      : whyScopeRejected(world, scope, options.megabytes);
     if (refusal !== undefined) {
       options.onRefusal?.(refusal);
       return run.fail({
@@ -107,20 +110,23 @@ export const explore = statement({
       hasConditions: watcher.hasConditions,
     });
     options.onStart?.(search);
-    state.frames.push(randomFrame(streamOf(search, run, world.notes.push('') - 1), run.place));
+    state.frames.push(
+      randomFrame(explorationStream(search, run, world.notes.push('') - 1), run.place),
+    );
   },
 });
 
-function limitNamed({ text }: Name): Limit {
+function limitNamed({ text }: Name): ScopeLimit {
   const word = text.toLowerCase();
-  return (Object.entries(LIMITS).find(([, singular]) => singular === word)?.[0] ?? word) as Limit;
+  return (Object.entries(SCOPE_LIMITS).find(([, singular]) => singular === word)?.[0] ??
+    word) as ScopeLimit;
 }
 
 /**
  * A stream that advances the search, and then yields the statements of the failing scenario, if it found one.
  * It keeps a summary in `world.notes[note]`. `taken` counts the statements already yielded.
  */
-function streamOf(search: Exploration, run: Run, note: number, taken = 0): RandomStream {
+function explorationStream(search: Exploration, run: Run, note: number, taken = 0): RandomStream {
   return {
     next: (world) => {
       const hasEnded = search.advance();
@@ -133,7 +139,7 @@ function streamOf(search: Exploration, run: Run, note: number, taken = 0): Rando
           : '`explore` tries sequences of lines, not every order of messages.';
       const sentences = [summary, ...search.caveats, rest];
       world.notes[note] = sentences.join(' ');
-      if (search.abandoned > 0) world.noteGap(checkGap('explore', 'abandoned'));
+      if (search.abandoned > 0) world.noteGap(notCheckedGap('explore', 'abandoned'));
       // The REPL shows no notes, so print the summary as output.
       if (hasEnded && taken === 0 && run.state.options.open === true)
         run.outcome.show(sentences, [], run.place);
@@ -147,6 +153,6 @@ function streamOf(search: Exploration, run: Run, note: number, taken = 0): Rando
       if (!hasEnded) return 'busy';
       return taken < finding.length ? run.parse(finding[taken++]) : null;
     },
-    copy: () => streamOf(search, run, note, taken),
+    copy: () => explorationStream(search, run, note, taken),
   };
 }

@@ -1,11 +1,11 @@
 import { faults } from '../../sim/index.ts';
-import { instruct } from '../run/actions/each-node.ts';
-import { refusal } from '../run/actions/members.ts';
+import { requestOnNodes } from '../run/actions/each-node.ts';
+import { rejectionProblem } from '../run/actions/members.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
-const KEPT =
+const LEADER_KEPT_REASON =
   'the lease of its leader may count on it; turn `leaseReads` off, or use `campaign … by force`';
 
 export const forgetLeader = statement({
@@ -21,12 +21,13 @@ export const forgetLeader = statement({
       if (faults.forget(run.world, id)) return true;
       const { core, isLive } = run.world.node(id);
       if (!isLive || core?.role.kind !== 'follower' || core.leaderId < 0) return false;
-      const why = run.world.raft.library === undefined ? KEPT : 'the library rejects that';
-      if (isOnlyNoted(run)) run.world.note(`n${id} keeps its leader`, KEPT);
-      else refused ??= refusal(id, 'to forget its leader', why);
+      const why =
+        run.world.raft.library === undefined ? LEADER_KEPT_REASON : 'the library rejects that';
+      if (isRejectionOnlyNoted(run)) run.world.note(`n${id} keeps its leader`, LEADER_KEPT_REASON);
+      else refused ??= rejectionProblem(id, 'to forget its leader', why);
       return true;
     };
-    return instruct(nodes, run, 'follows a leader', forget, () => 'no-change') ?? refused;
+    return requestOnNodes(nodes, run, 'follows a leader', forget, () => 'no-change') ?? refused;
   },
 });
 
@@ -35,7 +36,7 @@ export const forgetLeader = statement({
  * built-in Raft never rejected it, and must still pass. They do see the rejection under `expect error` or
  * `allow error`, and random runs skip a rejected statement in every edition.
  */
-function isOnlyNoted({ world, state, place }: Run): boolean {
+function isRejectionOnlyNoted({ world, state, place }: Run): boolean {
   if (world.edition.failsOnKeptLeader || world.raft.library !== undefined) return false;
   return !state.isPlan && place.isGenerated !== true && (place.allowed ?? []).length === 0;
 }

@@ -1,13 +1,13 @@
-import { faults, LATER } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
-import { coveredByEach } from '../run/scope.ts';
-import { list, orNone, end, statement } from '../syntax/index.ts';
-import { cuts, linksAround } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { faults, FUTURE_NODES } from '../../sim/index.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
+import { faultTargetsOfEach } from '../run/scope.ts';
+import { list, optionalList, linkEndOperand, statement } from '../syntax/index.ts';
+import { undoCuts, linksAround } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const heal = statement({
   family: 'network',
-  syntax: ['heal', { nodes: orNone(list(end)) }],
+  syntax: ['heal', { nodes: optionalList(list(linkEndOperand)) }],
   help: 'Restores all links that were cut.',
   options: { 'NODE …': 'only the links of these nodes' },
   example: 'heal 0 1',
@@ -19,27 +19,27 @@ export const heal = statement({
     'heal/reconnect/unisolate/rejoin NODES [to/with OTHERS] | NODES reconnect~ | connect NODE':
       'heal NODES NODE',
     'heal/restore/reconnect/connect/uncut/unblock [link~] [between] NODE [->/<->/-/to/and] NODE2':
-      unclear('`heal` restores all links of a node, and not single ones', {
+      rejectWithChoices('`heal` restores all links of a node, and not single ones', {
         'heal NODE2': '',
         heal: 'for the whole network',
       }),
   },
   changes: ({ nodes }, run) => {
-    const ends = coveredByEach(nodes, run).flat();
+    const ends = faultTargetsOfEach(nodes, run).flat();
     const { network, edition } = run.world;
     const later =
       edition.coversLaterNodes === true
-        ? [...linksAround([LATER], run), ...network.cutLinks()]
+        ? [...linksAround([FUTURE_NODES], run), ...network.cutLinks()]
         : [];
     const links = [...network.everCut(), ...later].filter(
       ({ from, to }) => nodes.length === 0 || ends.includes(from) || ends.includes(to),
     );
-    return cuts(links, run);
+    return undoCuts(links, run);
   },
   effect: 'no-fault',
   act: ({ nodes }, run) => {
-    const ends = coveredByEach(nodes, run).flat();
+    const ends = faultTargetsOfEach(nodes, run).flat();
     faults.heal(run.world, nodes.length === 0 ? null : ends);
-    return anyUnmatched(nodes, run);
+    return unmatchedSelectorProblem(nodes, run);
   },
 });

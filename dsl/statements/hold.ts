@@ -1,26 +1,26 @@
 import { faults } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
 import { packetFilter } from '../run/actions/links.ts';
 import { duration, filter, statement } from '../syntax/index.ts';
-import { FOR, MESSAGES } from './shared-options.ts';
-import { rule } from '../run/actions/changes.ts';
-import { ruleEffect } from '../warnings/effects/on-links.ts';
+import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
+import { undoMessageRule } from '../run/actions/changes.ts';
+import { messageRuleProbes } from '../warnings/effects/on-links.ts';
 
 export const hold = statement({
   family: 'network',
   syntax: ['hold all?', { filter }, { duration }],
   help: 'Holds messages until `release` or `deliver`.',
-  options: { ...MESSAGES, ...FOR },
+  options: { ...MESSAGE_FILTER_HELP, ...DURATION_HELP },
   example: 'hold append-request from 0 to 1',
   also: {
     'hold [back] [all] FILTER [FOR]': 'hold FILTER FOR',
   },
-  effect: ({ filter }, run) => ruleEffect(filter, run),
+  effect: ({ filter }, run) => messageRuleProbes(filter, run),
   act: ({ filter, duration }, run) => {
-    const problem = anyUnmatched([filter.from, filter.to], run);
+    const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;
     const packets = packetFilter(filter, run);
-    run.watcher.schedule.note(() => [rule(packets)], duration, run);
+    run.watcher.schedule.note(() => [undoMessageRule(packets)], duration, run);
     return faults.addRule(run.world, 'hold', packets, Infinity);
   },
 });

@@ -1,9 +1,9 @@
 import { faults } from '../../sim/index.ts';
-import { noteEnd } from '../run/actions/changes.ts';
+import { noteFaultEnd } from '../run/actions/changes.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, statement } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { loadEffect } from '../warnings/effects/on-clients.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { clientLoadProbes } from '../warnings/effects/on-clients.ts';
 
 export const keepBusy = statement({
   family: 'clients',
@@ -15,11 +15,11 @@ export const keepBusy = statement({
     { duration },
   ],
   help: 'Lets clients from 901 on write and read the key `x`, one request after another, until `calm`.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'keep 3 clients busy for 20\ntick 30',
   changes: (_, { world: { busyClients } }) => [
-    { key: 'load', undo: (world) => (world.busyClients = busyClients), note: noteEnd },
+    { key: 'load', undo: (world) => (world.busyClients = busyClients), note: noteFaultEnd },
   ],
-  effect: ({ clients }, run) => loadEffect(numberOf(clients, run)),
+  effect: ({ clients }, run) => clientLoadProbes(numberOf(clients, run)),
   act: ({ clients }, run) => faults.keepClientsBusy(run.world, numberOf(clients, run)),
 });

@@ -1,9 +1,9 @@
 // The registry of statement kinds, and the `Action` type and help entries that are derived from it.
 
-import { formsOf } from '../syntax/forms.ts';
-import type { Leaf } from '../syntax/parts.ts';
+import { formsForHelp } from '../syntax/forms.ts';
+import type { SyntaxLeaf } from '../syntax/parts.ts';
 import type { Family, StatementKind } from '../syntax/statement-kind.ts';
-import { FAMILIES } from '../syntax/statement-kind.ts';
+import { STATEMENT_FAMILIES } from '../syntax/statement-kind.ts';
 import * as all from './index.ts';
 
 type FieldsOf<K> = K extends StatementKind<infer T> ? T : never;
@@ -14,14 +14,14 @@ export type Action = {
 }[keyof typeof all];
 
 /** Every kind of statement by its name. */
-export const kinds: ReadonlyMap<string, StatementKind<unknown>> = new Map(
+export const statementKinds: ReadonlyMap<string, StatementKind<unknown>> = new Map(
   Object.entries(all).sort(([one], [other]) => (one < other ? -1 : 1)),
 );
 
 /** The words and values of a statement, in the order of the text. */
-export function leavesOf(action: Action): readonly Leaf[] {
-  const found: Leaf[] = [];
-  kinds.get(action.kind)?.syntax.leaves(action, found);
+export function leavesOf(action: Action): readonly SyntaxLeaf[] {
+  const found: SyntaxLeaf[] = [];
+  statementKinds.get(action.kind)?.syntax.leaves(action, found);
   return found;
 }
 
@@ -42,7 +42,7 @@ export interface CommandHelp {
 }
 
 /** The help for `end`, which is parsed with its block and so has no declaration of its own. */
-const END: CommandHelp = {
+const END_HELP: CommandHelp = {
   name: 'end',
   forms: ['end'],
   help: 'Closes `repeat` and `define`.',
@@ -52,10 +52,10 @@ const END: CommandHelp = {
   family: 'files and tests',
 };
 
-const explained = [...kinds].flatMap(([kind, statement]): CommandHelp[] => {
+const declaredStatementHelp = [...statementKinds].flatMap(([kind, statement]): CommandHelp[] => {
   const { syntax, help, example, family, options = {} } = statement;
   const name = kind.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
-  const forms = formsOf(syntax.form);
+  const forms = formsForHelp(syntax.form);
   const usage = usageOf(forms, Object.keys(options));
   return kind === 'call' ? [] : [{ name, forms, help, usage, options, example, family }];
 });
@@ -69,8 +69,8 @@ function usageOf(forms: readonly string[], options: readonly string[]): readonly
 }
 
 /** The help entries of all statements, ordered by category. */
-export const commands: readonly CommandHelp[] = FAMILIES.flatMap((family) =>
-  [...explained, END].filter((each) => each.family === family),
+export const commands: readonly CommandHelp[] = STATEMENT_FAMILIES.flatMap((family) =>
+  [...declaredStatementHelp, END_HELP].filter((each) => each.family === family),
 );
 
 const byFirstWord = new Map<string, CommandHelp[]>();
@@ -83,12 +83,12 @@ for (const command of commands) {
 export const firstWords: readonly string[] = [...byFirstWord.keys()];
 
 /** The help entries of the statements that start with a lower-case word. */
-export function commandsAt(word: string): readonly CommandHelp[] {
+export function commandsStartingWith(word: string): readonly CommandHelp[] {
   return byFirstWord.get(word) ?? [];
 }
 
 /** Statement keywords added after 0.5.0. Older files may use them as names of definitions, which then win. */
-const LATER_WORDS = [
+const REDEFINABLE_KEYWORDS = [
   'apply',
   'leave',
   'report',
@@ -111,5 +111,5 @@ const LATER_WORDS = [
 
 /** Whether a word, in lower case, cannot be the name of a definition. */
 export function isReserved(word: string): boolean {
-  return byFirstWord.has(word) && !LATER_WORDS.includes(word);
+  return byFirstWord.has(word) && !REDEFINABLE_KEYWORDS.includes(word);
 }

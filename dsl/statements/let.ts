@@ -1,16 +1,23 @@
-import { isOwn } from '../conditions/own-values.ts';
+import { isAdapterValuePath } from '../conditions/own-values.ts';
 import { checkPath, describePath } from '../conditions/paths.ts';
-import { kindOf, readPath, valueWords } from '../conditions/readings.ts';
-import { noMatch } from '../run/actions/each-node.ts';
+import { kindOf, readPath, propertyValueText } from '../conditions/readings.ts';
+import { noMatchProblem } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import { editionOf, nodesOf, type Scope } from '../run/scope.ts';
 import type { Operand, Path } from '../syntax/ast.ts';
 import type { Span } from '../syntax/diagnostics.ts';
-import { made, optional, properties, statement, valueOf, variable } from '../syntax/index.ts';
+import {
+  mapPart,
+  optional,
+  properties,
+  statement,
+  operandPart,
+  variable,
+} from '../syntax/index.ts';
 import { operandText } from '../syntax/operands.ts';
 
 /** The declared variable, as a name. As an operand, a recorded run would replace it by its previous value. */
-const name = made(
+const name = mapPart(
   variable,
   ({ name, span }) => ({ text: name, span }),
   ({ text, span }) => ({ kind: 'variable', name: text, span }) as const,
@@ -20,7 +27,7 @@ const name = made(
  * The selector after `=`. It may be `stateMachine` instead of a node, so the statement's `check` validates
  * it.
  */
-const source = valueOf('NODE', 'node', operandText);
+const source = operandPart('NODE', 'node', operandText);
 
 /** The `let` statement. `TestValidator` declares its variable for the lines below. */
 const remember = statement({
@@ -52,14 +59,14 @@ const remember = statement({
 
 export { remember as let };
 
-function numberAt(value: number, span: Span): Operand {
+function numberOperandAt(value: number, span: Span): Operand {
   return { kind: 'number', value, text: String(value), span };
 }
 
 function nodesNow(selector: Operand, scope: Scope): Operand | Problem {
   const { span } = selector;
-  const items = nodesOf(selector, scope).map((id) => numberAt(id, span));
-  if (items.length === 0) return noMatch(selector, scope);
+  const items = nodesOf(selector, scope).map((id) => numberOperandAt(id, span));
+  if (items.length === 0) return noMatchProblem(selector, scope);
   return items.length === 1 ? items[0] : { kind: 'set', items, span };
 }
 
@@ -70,17 +77,23 @@ function valueNow(path: Path, span: Span, scope: Scope): Operand | Problem {
     editionOf(scope).keepsUnknowns === true && readings.some((one) => one.isUnknown);
   const [value] = values;
   const ownKind = typeof value === 'number' ? 'number' : 'text';
-  const kind = isOwn(path) ? ownKind : kindOf(path);
+  const kind = isAdapterValuePath(path) ? ownKind : kindOf(path);
   const isOne = new Set(values.map((one) => JSON.stringify(one))).size === 1;
   if (!isOne || isUnknown || (value === undefined && kind !== 'text')) {
     const observed = describePath(path, scope);
     return { message: `this needs one value, but ${observed}`, expected: 'one value', observed };
   }
-  if (typeof value === 'number' && kind === 'number') return numberAt(value, span);
+  if (typeof value === 'number' && kind === 'number') return numberOperandAt(value, span);
   if (typeof value === 'string' && kind === 'text') return { kind: 'string', text: value, span };
-  if (typeof value !== 'object') return { kind: 'word', text: valueWords(kind, value), span };
+  if (typeof value !== 'object')
+    return { kind: 'word', text: propertyValueText(kind, value), span };
   if ('min' in value)
-    return { kind: 'range', low: numberAt(value.min, span), high: numberAt(value.max, span), span };
-  const items = value.map((item) => numberAt(item, span));
+    return {
+      kind: 'range',
+      low: numberOperandAt(value.min, span),
+      high: numberOperandAt(value.max, span),
+      span,
+    };
+  const items = value.map((item) => numberOperandAt(item, span));
   return { kind: kind === 'terms' ? 'list' : 'set', items, span };
 }

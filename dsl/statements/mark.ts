@@ -1,14 +1,14 @@
 import { NODE_PROPERTIES } from '../conditions/properties.ts';
-import { always } from '../run/actions/each-node.ts';
-import { one, statement } from '../syntax/index.ts';
+import { actOnNodes } from '../run/actions/each-node.ts';
+import { singleNodeOperand, statement } from '../syntax/index.ts';
 
 export const mark = statement({
   family: 'conditions',
-  syntax: ['mark', { node: one }],
+  syntax: ['mark', { node: singleNodeOperand }],
   help: 'Remembers the properties of a node, for comparisons such as `leader.term > marked.term`.',
   example: 'mark 0',
   act: ({ node }, run) =>
-    always([node], run, (id) => {
+    actOnNodes([node], run, (id) => {
       const { world } = run;
       const shown = NODE_PROPERTIES.filter(
         ({ needs }) => needs === undefined || world.raft.about.can.has(needs),

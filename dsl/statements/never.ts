@@ -1,5 +1,5 @@
 import { condition, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const never = statement({
   family: 'conditions',
@@ -9,7 +9,7 @@ export const never = statement({
   also: {
     '[CHECK] never [that] CONDITION': 'never CONDITION',
     '[CHECK] never CONDITION for/within/during TIME | for/during TIME [,/:] never CONDITION':
-      unclear('`never` lasts until the end of the test', {
+      rejectWithChoices('`never` lasts until the end of the test', {
         'never CONDITION\ntick TIME': 'at the end of a test',
       }),
   },

@@ -1,12 +1,12 @@
 import { faults } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
 import { packetFilter } from '../run/actions/links.ts';
 import type { Problem } from '../run/results/result.ts';
 import { numberOf, type Scope, ticksOf } from '../run/scope.ts';
 import type { MessageFilter, Operand } from '../syntax/ast.ts';
 import { after, count, filter, optional, statement, time } from '../syntax/index.ts';
-import { detourEffect } from '../warnings/effects/on-links.ts';
-import { MESSAGES } from './shared-options.ts';
+import { filteredFaultProbes } from '../warnings/effects/on-links.ts';
+import { MESSAGE_FILTER_HELP } from './shared-options.ts';
 
 const messages = optional(count('the number of messages', 1));
 const ticks = time('the delay', 1);
@@ -15,10 +15,10 @@ export const delayNext = statement({
   family: 'network',
   syntax: ['delay next', { count: messages }, { filter }, 'by', { ticks }, 'ticks?'],
   help: 'Delays only the next message that is sent, as in `delay next vote-request by 40`. Later ones overtake it.',
-  options: { N: 'delays the next N messages', ...MESSAGES },
+  options: { N: 'delays the next N messages', ...MESSAGE_FILTER_HELP },
   example: 'delay next append-request to 2 by 2 timeouts',
-  effect: ({ filter }, run) => detourEffect(filter, run, 'it delayed no message'),
-  act: (fields, run) => addDetour('delay', fields, run),
+  effect: ({ filter }, run) => filteredFaultProbes(filter, run, 'it delayed no message'),
+  act: (fields, run) => delayOrDuplicateNext('delay', fields, run),
 });
 
 export const duplicateNext = statement({
@@ -32,26 +32,26 @@ export const duplicateNext = statement({
   help: 'Delivers the next message that is sent twice in a row.',
   options: {
     N: 'duplicates the next N messages',
-    ...MESSAGES,
+    ...MESSAGE_FILTER_HELP,
     'after N': 'delivers the copy N ticks after the message',
   },
   example: 'duplicate next append-request to 2 after 30',
-  effect: ({ filter }, run) => detourEffect(filter, run, 'it duplicated no message'),
-  act: (fields, run) => addDetour('duplicate', fields, run),
+  effect: ({ filter }, run) => filteredFaultProbes(filter, run, 'it duplicated no message'),
+  act: (fields, run) => delayOrDuplicateNext('duplicate', fields, run),
 });
 
-interface Fields {
+interface NextMessageFields {
   readonly count: Operand | null;
   readonly filter: MessageFilter;
   readonly ticks: Operand | null;
 }
 
-function addDetour(
+function delayOrDuplicateNext(
   action: 'delay' | 'duplicate',
-  { count, filter, ticks }: Fields,
+  { count, filter, ticks }: NextMessageFields,
   scope: Scope,
 ): Problem | undefined {
-  const problem = anyUnmatched([filter.from, filter.to], scope);
+  const problem = unmatchedSelectorProblem([filter.from, filter.to], scope);
   if (problem !== undefined) return problem;
   faults.addDetour(scope.world, {
     action,

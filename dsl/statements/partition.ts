@@ -1,30 +1,31 @@
-import { faults, LATER, type Server } from '../../sim/index.ts';
-import { noMatch } from '../run/actions/each-node.ts';
-import { coveredBy, namesAll, nodesOf } from '../run/scope.ts';
+import { faults, FUTURE_NODES, type Server } from '../../sim/index.ts';
+import { noMatchProblem } from '../run/actions/each-node.ts';
+import { faultTargetsOf, includesAllSelector, nodesOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { duration, list, nodes, statement } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { cuts, linksAround } from '../run/actions/changes.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { linksOfNodes, cutEffect } from '../warnings/effects/on-links.ts';
-import { otherGroup } from '../warnings/substitutes/of-peers.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { undoCuts, linksAround } from '../run/actions/changes.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { linksOfNodes, cutProbes } from '../warnings/effects/on-links.ts';
+import { overlappingGroupProbes } from '../warnings/substitutes/of-peers.ts';
 
 export const partition = statement({
   family: 'network',
   syntax: ['partition', { groups: list(nodes, '|') }, { duration }],
   help: 'Splits the cluster, replacing earlier cuts between nodes. Unnamed nodes form one more group, since edition 0.9 with those that join later.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'partition 0 1 | 2 3 4',
   also: {
-    'partition/split [network/cluster] [into] [a] PART and/from/vs [a] majority/minority': unclear(
-      'this does not say which nodes',
-      { 'partition PART': '' },
+    'partition/split [network/cluster] [into] [a] PART and/from/vs [a] majority/minority':
+      rejectWithChoices('this does not say which nodes', { 'partition PART': '' }),
+    'partition/split NODE into [a] minority': rejectWithChoices(
+      'this does not say which nodes are with it',
+      {
+        'partition NODE': 'for none',
+      },
     ),
-    'partition/split NODE into [a] minority': unclear('this does not say which nodes are with it', {
-      'partition NODE': 'for none',
-    }),
 
-    'partition/split ID from/and ID2 [FOR]': unclear(
+    'partition/split ID from/and ID2 [FOR]': rejectWithChoices(
       'this does not say where the other nodes are',
       {
         'cut ID <-> ID2 FOR': 'if they reach both',
@@ -55,26 +56,26 @@ export const partition = statement({
     // Resolve the groups first: that allocates any node that has not joined yet, so its links are included.
     const members = groups.map((group) => group.flatMap((one) => nodesOf(one, run)));
     if (members.some((group) => group.length === 0)) return [];
-    return cuts(linksAround(faults.everyNode(run.world), run), run);
+    return undoCuts(linksAround(faults.everyNode(run.world), run), run);
   },
   effect: ({ groups }, run) =>
-    cutEffect(
+    cutProbes(
       linksOfNodes(
-        groups.flat().filter((one) => !namesAll(one, run)),
+        groups.flat().filter((one) => !includesAllSelector(one, run)),
         run,
       ),
     ),
-  substitutes: ({ groups }, run) => otherGroup(groups, run),
+  substitutes: ({ groups }, run) => overlappingGroupProbes(groups, run),
   act: ({ groups }, run) => {
     const membersOf = (group: readonly Operand[]): number[] =>
-      group.flatMap((one) => coveredBy(one, run));
+      group.flatMap((one) => faultTargetsOf(one, run));
     const empty = groups.find((group) => membersOf(group).length === 0)?.[0];
-    if (empty !== undefined) return noMatch(empty, run);
+    if (empty !== undefined) return noMatchProblem(empty, run);
     const members = groups.map(membersOf);
     faults.partition(run.world, members);
     // Detect a partition that cuts nothing. A node named twice belongs to the later group, so look at the
     // last one.
-    const last = members.at(-1)?.filter((id) => id !== LATER) ?? [];
+    const last = members.at(-1)?.filter((id) => id !== FUTURE_NODES) ?? [];
     const isOutside = ({ id, condition }: Server): boolean =>
       !last.includes(id) && (condition !== 'absent' || members.length > 1);
     if (run.world.nodes.some(isOutside) || !run.world.edition.failsOnMissingLink) return undefined;

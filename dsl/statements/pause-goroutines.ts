@@ -1,17 +1,23 @@
-import { faults, functionOf, type Place, type Server, Unsupported } from '../../sim/index.ts';
-import { goroutinePause, ofNodes } from '../run/actions/changes.ts';
-import { cover } from '../run/actions/each-node.ts';
+import {
+  faults,
+  functionOfPausePoint,
+  type PausePoint,
+  type Server,
+  Unsupported,
+} from '../../sim/index.ts';
+import { undoGoroutinePause, undoOnNodes } from '../run/actions/changes.ts';
+import { actOnPresentAndFutureNodes } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { textOf } from '../run/scope.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { duration, nodes, oneOf, statement, text } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { growth, missedJoiners } from '../warnings/effects/on-nodes.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { counterIncreaseProbe, uncoveredJoinerProbes } from '../warnings/effects/on-nodes.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 
 /** Matches the comment on the `edition` line that marks a file as saved by Whitewater. */
-const SEAL = /^edition .*# saved by Whitewater /m;
+const SAVED_FILE_MARKER = /^edition .*# saved by Whitewater /m;
 const SUGGESTIONS_MAX = 8;
 
 export const pauseGoroutines = statement({
@@ -26,10 +32,10 @@ export const pauseGoroutines = statement({
     { duration },
   ],
   help: 'Makes goroutines wait at a place in the code until the fault ends, while their node goes on. Only the adapter of `lab` has places.',
-  options: { 'next goroutine': 'pauses only one, and again after each restart', ...FOR },
+  options: { 'next goroutine': 'pauses only one, and again after each restart', ...DURATION_HELP },
   example: 'pause goroutines at "Start/1" on 0 for 5',
   changes: ({ place, nodes }, run) =>
-    ofNodes(nodes, run, (server) => goroutinePause(server, textOf(place, run))),
+    undoOnNodes(nodes, run, (server) => undoGoroutinePause(server, textOf(place, run))),
   effect: ({ place, nodes }, run) => {
     const name = textOf(place, run);
     // A pause at a place that the library's code no longer has gets another note, so it needs no
@@ -37,10 +43,15 @@ export const pauseGoroutines = statement({
     if (run.world.raft.about.places?.some((known) => known.name === name) !== true) return [];
     const holds = ({ goroutines }: Server): boolean => goroutines.wanted.has(name);
     const caught = ({ goroutines }: Server): number => goroutines.caught?.get(name) ?? 0;
-    const effect = growth(nodes, run, caught, neverTookEffect('no goroutine waited there'));
+    const effect = counterIncreaseProbe(
+      nodes,
+      run,
+      caught,
+      neverTookEffect('no goroutine waited there'),
+    );
     return [
       { ...effect, lasts: (world) => world.nodes.some(holds) },
-      ...missedJoiners(nodes, run, holds),
+      ...uncoveredJoinerProbes(nodes, run, holds),
     ];
   },
   act: ({ which, place, nodes }, run) => {
@@ -48,9 +59,12 @@ export const pauseGoroutines = statement({
     const { places = [] } = world.raft.about;
     const name = textOf(place, run);
     if (places.length === 0) throw new Unsupported('it has no places at which to pause goroutines');
-    if (places.every((known) => known.name !== name)) return rejectPlace(name, places, run);
+    if (places.every((known) => known.name !== name))
+      return reportUnknownPausePoint(name, places, run);
     const goroutines = which === 'goroutines' ? 'all' : 'next';
-    return cover(nodes, run, (id) => faults.pauseGoroutines(world, id, name, goroutines));
+    return actOnPresentAndFutureNodes(nodes, run, (id) =>
+      faults.pauseGoroutines(world, id, name, goroutines),
+    );
   },
 });
 
@@ -58,10 +72,14 @@ export const pauseGoroutines = statement({
  * Fails the test for an unknown pause point. A saved failure only gets a note, as a fix often removes the
  * point.
  */
-function rejectPlace(name: string, places: readonly Place[], run: Run): Problem | undefined {
+function reportUnknownPausePoint(
+  name: string,
+  places: readonly PausePoint[],
+  run: Run,
+): Problem | undefined {
   const message = `the code has no place "${name}"`;
   const { test, isPlan } = run.state;
-  if (isPlan || SEAL.test(test.sources.get(test.file) ?? ''))
+  if (isPlan || SAVED_FILE_MARKER.test(test.sources.get(test.file) ?? ''))
     return void run.world.note(`"${name}" pauses nothing`, 'the code no longer has that place');
   const near = nearestPlaces(name, places).map((one) => `"${one.name}" (${one.where})`);
   const problem = {
@@ -77,14 +95,14 @@ function rejectPlace(name: string, places: readonly Place[], run: Run): Problem 
  * Pause points to suggest: the closest by line for `raft.go:76`, or else those of the most similar function
  * name.
  */
-function nearestPlaces(name: string, places: readonly Place[]): readonly Place[] {
+function nearestPlaces(name: string, places: readonly PausePoint[]): readonly PausePoint[] {
   const [file, line] = name.split(':');
-  const distance = ({ where }: Place): number =>
+  const distance = ({ where }: PausePoint): number =>
     Math.abs(Number(where.split(':')[1]) - Number(line));
   const inFile = places.filter(({ where }) => where.startsWith(`${file}:`));
   if (inFile.length > 0)
     return inFile.toSorted((one, other) => distance(one) - distance(other)).slice(0, 3);
-  const functions = places.map((place) => functionOf(place.name));
-  const meant = nearest(functionOf(name), functions, Infinity);
+  const functions = places.map((place) => functionOfPausePoint(place.name));
+  const meant = nearest(functionOfPausePoint(name), functions, Infinity);
   return places.filter((_, at) => functions[at] === meant).slice(0, SUGGESTIONS_MAX);
 }

@@ -1,22 +1,22 @@
 import { faults } from '../../sim/index.ts';
 import { eachNode } from '../run/actions/each-node.ts';
 import { duration, nodes, statement } from '../syntax/index.ts';
-import { FOR } from './shared-options.ts';
-import { ofNodes, pausing } from '../run/actions/changes.ts';
-import { nodeEffect } from '../warnings/effects/on-nodes.ts';
+import { DURATION_HELP } from './shared-options.ts';
+import { undoOnNodes, undoPause } from '../run/actions/changes.ts';
+import { nodeFaultProbes } from '../warnings/effects/on-nodes.ts';
 
 export const pause = statement({
   family: 'nodes',
   syntax: ['pause', { nodes }, { duration }],
   help: 'Freezes nodes: their clocks stop, and messages wait for them.',
-  options: FOR,
+  options: DURATION_HELP,
   example: 'pause 1',
   also: {
     'pause/suspend/freeze NODES [FOR] | NODES pause~/freeze~ [FOR]': 'pause NODES FOR',
   },
-  changes: ({ nodes }, run) => ofNodes(nodes, run, pausing),
+  changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoPause),
   effect: ({ nodes }, run) =>
-    nodeEffect(nodes, run, {
+    nodeFaultProbes(nodes, run, {
       holds: ({ pausedSince }) => pausedSince >= 0,
       shownBy: { tick: () => true, held: () => true, state: ({ disk }) => disk.pending.length > 0 },
       reason: 'it held up no tick, message or write',

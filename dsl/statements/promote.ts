@@ -1,12 +1,12 @@
 import { changeMembers } from '../run/actions/orders.ts';
-import { one, statement, through } from '../syntax/index.ts';
-import { THROUGH } from './shared-options.ts';
+import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { THROUGH_HELP } from './shared-options.ts';
 
 export const promote = statement({
   family: 'membership',
-  syntax: ['promote', { node: one }, { through }],
+  syntax: ['promote', { node: singleNodeOperand }, { through }],
   help: 'Makes a learner a voter.',
-  options: THROUGH,
+  options: THROUGH_HELP,
   example: 'promote 3',
   also: {
     'promote NODE to [a] voter': 'promote NODE',

@@ -1,22 +1,29 @@
-import { namedNodes, refusal } from '../run/actions/members.ts';
-import { order } from '../run/actions/orders.ts';
-import { after, laterFlag, laterValue, set, statement, through } from '../syntax/index.ts';
-import { THROUGH } from './shared-options.ts';
+import { namedNodes, rejectionProblem } from '../run/actions/members.ts';
+import { submitOperatorRequest } from '../run/actions/orders.ts';
+import {
+  after,
+  flagAddedAfterRelease,
+  valueAddedAfterRelease,
+  set,
+  statement,
+  through,
+} from '../syntax/index.ts';
+import { THROUGH_HELP } from './shared-options.ts';
 
 export const reconfigure = statement({
   family: 'membership',
   syntax: [
     'reconfigure to',
     { members: set },
-    { learners: laterValue(after('with learners/learner', set)) },
-    { staysJoint: laterFlag('staying joint') },
+    { learners: valueAddedAfterRelease(after('with learners/learner', set)) },
+    { staysJoint: flagAddedAfterRelease('staying joint') },
     { through },
   ],
   help: 'Changes any number of voters at once.',
   options: {
     'with learners {NODE …}': 'also replaces the learners',
     'staying joint': 'keeps the joint configuration until `leave joint`',
-    ...THROUGH,
+    ...THROUGH_HELP,
   },
   example: 'reconfigure to {1 2 3}',
   also: {
@@ -34,9 +41,10 @@ export const reconfigure = statement({
     const voters = namedNodes(members, run);
     const others = learners ? { learners: namedNodes(learners, run) } : {};
     const both = others.learners?.find((id) => voters.includes(id));
-    if (both !== undefined) return refusal(both, 'in one of the two sets', 'a voter is no learner');
+    if (both !== undefined)
+      return rejectionProblem(both, 'in one of the two sets', 'a voter is no learner');
     const joint = staysJoint && ({ joint: 'stay' } as const);
-    return order(
+    return submitOperatorRequest(
       { kind: 'change', change: { kind: 'set', voters, ...others, ...joint } },
       through,
       run,

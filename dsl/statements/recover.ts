@@ -1,14 +1,21 @@
 import { endpointNames, recover as recoverCluster, recoverEach } from '../../sim/index.ts';
-import { noMatch } from '../run/actions/each-node.ts';
-import { namedNodes, refusal } from '../run/actions/members.ts';
+import { noMatchProblem } from '../run/actions/each-node.ts';
+import { namedNodes, rejectionProblem } from '../run/actions/members.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
-import { after, laterFlag, nodes, oneOf, orNone, statement } from '../syntax/index.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
-import { writeInstead } from '../syntax/diagnostics.ts';
+import {
+  after,
+  flagAddedAfterRelease,
+  nodes,
+  oneOf,
+  optionalList,
+  statement,
+} from '../syntax/index.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
+import { replacementHint } from '../syntax/diagnostics.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
-import { cannot } from '../syntax/wordings/wording.ts';
+import { rejectAsInexpressible } from '../syntax/wordings/wording.ts';
 
 /** The clause `, fencing NODE …`. Its comma is optional in the input, but always printed. */
 const fencing: typeof nodes = {
@@ -20,9 +27,9 @@ const fencing: typeof nodes = {
  * The flag `, each from its own disk`. It also consumes the comma before `fencing`, as lookahead is one
  * token.
  */
-const isEach: ReturnType<typeof laterFlag> = {
-  ...laterFlag(', each from its own disk'),
-  compile: (by) => after(',?', laterFlag('each from its own disk')).compile(by),
+const isEach: ReturnType<typeof flagAddedAfterRelease> = {
+  ...flagAddedAfterRelease(', each from its own disk'),
+  compile: (by) => after(',?', flagAddedAfterRelease('each from its own disk')).compile(by),
 };
 
 export const recover = statement({
@@ -33,7 +40,7 @@ export const recover = statement({
     'as',
     { role: oneOf('sole voter', 'voters') },
     { isEach },
-    { fencing: orNone(fencing) },
+    { fencing: optionalList(fencing) },
   ],
   help: 'Restarts survivors as a new cluster. Writes may be lost, and old members keep running unless they are fenced.',
   options: {
@@ -45,7 +52,7 @@ export const recover = statement({
   also: {
     'recover NODES as sole voter [,] fencing NODES2': 'recover NODES as sole voter, fencing NODES2',
     '(start/restart/create/init/add | bootstrap) [new] ID as [a] [new/second/separate/own/single-node] cluster [of its own] | ID (bootstrap~/start~/form~) (itself | [a] [its] [own/new/second/separate] cluster [of its own]) | bootstrap ID [alone/again]':
-      cannot(
+      rejectAsInexpressible(
         'Whitewater cannot simulate a node that bootstraps a cluster of its own',
         'a test has one cluster; the nearest is `recover NODE as sole voter`, which splits a member off with its data',
         'add ID',
@@ -56,7 +63,7 @@ export const recover = statement({
     const survivors = nodes.flatMap(itemsOf);
     if (role === 'sole voter' && survivors.length > 1) {
       const rest = fencing.length === 0 ? '' : `, fencing ${fencing.map(operandText).join(' ')}`;
-      const hint = writeInstead(
+      const hint = replacementHint(
         span,
         `recover {${survivors.map(operandText).join(' ')}} as voters${rest}`,
       );
@@ -66,7 +73,7 @@ export const recover = statement({
     for (const node of fencing.flatMap(itemsOf)) {
       const id = nodeIndex(operandText(node));
       if (id === undefined || !ids.includes(id)) continue;
-      const hint = writeInstead(
+      const hint = replacementHint(
         span,
         `recover ${nodes.map(operandText).join(' ')} as ${role}, fencing all`,
         ' to stop all other nodes',
@@ -77,16 +84,18 @@ export const recover = statement({
   act: ({ nodes, role, isEach = false, fencing }, run) => {
     const { world, variables } = run;
     const unmatched = [...nodes, ...fencing].find((node) => namedNodes(node, run).length === 0);
-    if (unmatched !== undefined) return noMatch(unmatched, run);
+    if (unmatched !== undefined) return noMatchProblem(unmatched, run);
     const voters = idsOf(nodes, run);
-    if (role === 'sole voter' && voters.length > 1) return tooMany(voters);
-    const isAll = fencing.some((node) => /^all$/i.test(operandText(resolved(node, variables))));
+    if (role === 'sole voter' && voters.length > 1) return tooManySoleVotersProblem(voters);
+    const isAll = fencing.some((node) =>
+      /^all$/i.test(operandText(withVariablesResolved(node, variables))),
+    );
     const fenced = idsOf(fencing, run).filter((id) => !isAll || !voters.includes(id));
     const absent = [...voters, ...fenced].find((id) => id >= world.nodes.length);
-    if (absent !== undefined) return refusal(absent, 'to exist', 'it was never started');
+    if (absent !== undefined) return rejectionProblem(absent, 'to exist', 'it was never started');
     const both = fenced.find((id) => voters.includes(id));
     if (both !== undefined)
-      return refusal(
+      return rejectionProblem(
         both,
         'to be either recovered or fenced',
         'it would be both recovered and fenced',
@@ -94,11 +103,15 @@ export const recover = statement({
     if (isEach) {
       const damaged = voters.find((id) => world.node(id).disk.damagedRecord !== undefined);
       if (damaged !== undefined)
-        return refusal(damaged, 'to have an intact disk', 'its disk is damaged; `wipe` it first');
+        return rejectionProblem(
+          damaged,
+          'to have an intact disk',
+          'its disk is damaged; `wipe` it first',
+        );
       return recoverEach(world, voters, fenced);
     }
     if (recoverCluster(world, voters, fenced)) return undefined;
-    return refusal(
+    return rejectionProblem(
       voters[0],
       'to have an intact disk',
       'its disk is damaged, and no other survivor has an intact one',
@@ -114,7 +127,7 @@ function idsOf(operands: readonly Operand[], scope: Scope): readonly number[] {
   return [...new Set(operands.flatMap((node) => namedNodes(node, scope)))].sort((a, b) => a - b);
 }
 
-function tooMany(ids: readonly number[]): Problem {
+function tooManySoleVotersProblem(ids: readonly number[]): Problem {
   const observed = `${endpointNames(ids)} match`;
   return {
     message: `only one node can be the sole voter, but ${observed}`,

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
 import { statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const release = statement({
   family: 'network',
@@ -9,9 +9,12 @@ export const release = statement({
   example: 'release',
   also: {
     'release/unhold [all] [held] [TRAFFIC]': 'release',
-    'release [all] FILTER': unclear('`release` ends every `hold`, so it selects no messages', {
-      'deliver all FILTER': 'to deliver only these, while later ones are still held',
-    }),
+    'release [all] FILTER': rejectWithChoices(
+      '`release` ends every `hold`, so it selects no messages',
+      {
+        'deliver all FILTER': 'to deliver only these, while later ones are still held',
+      },
+    ),
   },
   effect: 'no-fault',
   act: (_, run) => faults.release(run.world),

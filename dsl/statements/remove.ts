@@ -1,16 +1,16 @@
 import { changeMembers } from '../run/actions/orders.ts';
-import { one, statement, through } from '../syntax/index.ts';
-import { THROUGH } from './shared-options.ts';
-import { forEachNode } from '../syntax/wordings/wording.ts';
+import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { THROUGH_HELP } from './shared-options.ts';
+import { oneChangePerNode } from '../syntax/wordings/wording.ts';
 
 export const remove = statement({
   family: 'membership',
-  syntax: ['remove', { node: one }, { through }],
+  syntax: ['remove', { node: singleNodeOperand }, { through }],
   help: 'Removes a node from the cluster.',
-  options: THROUGH,
+  options: THROUGH_HELP,
   example: 'remove 0',
   also: {
-    'remove NODES [from cluster/config/configuration] | NODES leave~ [cluster]': forEachNode(
+    'remove NODES [from cluster/config/configuration] | NODES leave~ [cluster]': oneChangePerNode(
       'remove',
       'not in leader.config and leader.settledConfig is leader.config',
     ),

@@ -1,7 +1,7 @@
 import { frameOf } from '../run/frames.ts';
 import { numberOf } from '../run/scope.ts';
 import { block, count, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const repeat = statement({
   family: 'files and tests',
@@ -16,7 +16,7 @@ export const repeat = statement({
   also: {
     'repeat NUMBER [times/x] [:/{/do]': 'repeat NUMBER times',
     'repeat NUMBER [times] : STATEMENT': 'repeat NUMBER times\nSTATEMENT\nend',
-    'repeat NUMBER times STATEMENT | repeat STATEMENT NUMBER times': unclear(
+    'repeat NUMBER times STATEMENT | repeat STATEMENT NUMBER times': rejectWithChoices(
       'a block starts on the next line and ends with `end`',
       { 'repeat NUMBER times\nSTATEMENT\nend': '' },
     ),

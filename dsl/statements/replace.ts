@@ -1,13 +1,13 @@
 import { oneNode } from '../run/actions/members.ts';
 import { changeMembers } from '../run/actions/orders.ts';
-import { one, statement, through } from '../syntax/index.ts';
-import { THROUGH } from './shared-options.ts';
+import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { THROUGH_HELP } from './shared-options.ts';
 
 export const replace = statement({
   family: 'membership',
-  syntax: ['replace', { node: one }, 'with', { by: one }, { through }],
+  syntax: ['replace', { node: singleNodeOperand }, 'with', { by: singleNodeOperand }, { through }],
   help: 'Replaces one node by another.',
-  options: THROUGH,
+  options: THROUGH_HELP,
   example: 'replace 0 with 5',
   needs: () => ['changes', 'joint-consensus'],
   brings: ({ by }) => [by],

@@ -1,6 +1,6 @@
 import { faults } from '../../sim/index.ts';
 import { eachNode } from '../run/actions/each-node.ts';
-import { eachMember } from '../run/actions/members.ts';
+import { eachNodeUntilProblem } from '../run/actions/members.ts';
 import { node, statement } from '../syntax/index.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
 import { nodesOf } from '../run/scope.ts';
@@ -16,7 +16,7 @@ export const reportUnreachable = statement({
       ? []
       : [{ on: {}, otherwise: () => neverTookEffect('a node is not its own peer') }],
   act: ({ peers, nodes }, run) =>
-    eachMember(peers, run, (peer) =>
+    eachNodeUntilProblem(peers, run, (peer) =>
       eachNode(
         [nodes],
         run,

@@ -1,16 +1,23 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
 import { eachNode } from '../run/actions/each-node.ts';
 import { numberOf } from '../run/scope.ts';
-import { after, count, laterFlag, nodes, optional, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { keptOut } from '../warnings/substitutes/of-starts.ts';
+import {
+  after,
+  count,
+  flagAddedAfterRelease,
+  nodes,
+  optional,
+  statement,
+} from '../syntax/index.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { blockedStartProbes } from '../warnings/substitutes/of-starts.ts';
 
 export const restart = statement({
   family: 'nodes',
   syntax: [
     'restart',
     { nodes },
-    { isShorter: laterFlag('with shorter log') },
+    { isShorter: flagAddedAfterRelease('with shorter log') },
     { after: optional(after('after', count('the delay'))) },
   ],
   help: 'Starts crashed nodes from their disks.',
@@ -20,11 +27,11 @@ export const restart = statement({
   },
   example: 'crash 0\nrestart 0 after 30',
   also: {
-    'restart/revive/start/recover (follower | it/them)': unclear(
+    'restart/revive/start/recover (follower | it/them)': rejectWithChoices(
       'only a node that is up has a role',
       { 'restart crashed': 'for all that are down' },
     ),
-    'recover NODES': unclear(
+    'recover NODES': rejectWithChoices(
       '`recover` makes survivors a new cluster, and `restart` starts a node that has crashed',
       { 'restart NODES': '', 'recover NODES as voters': 'if a majority is lost for good' },
     ),
@@ -39,7 +46,7 @@ export const restart = statement({
     'restart NODES from/with [its/their] disk~/snapshot~/log~/storage/data': 'restart NODES',
   },
   effect: 'no-fault',
-  substitutes: ({ nodes, after }, run) => keptOut(nodes, after, run),
+  substitutes: ({ nodes, after }, run) => blockedStartProbes(nodes, after, run),
   act: ({ nodes, isShorter, after }, run) => {
     const delay = after === null ? 0 : numberOf(after, run);
     const start = (id: number): boolean => faults.restart(run.world, id, delay);

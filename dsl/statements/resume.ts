@@ -1,5 +1,5 @@
 import { endpointName, faults, type Server } from '../../sim/index.ts';
-import { eachNode, whyOfRole } from '../run/actions/each-node.ts';
+import { eachNode, explainRole } from '../run/actions/each-node.ts';
 import type { Why } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { nodes, oneOf, optional, statement } from '../syntax/index.ts';
@@ -27,6 +27,6 @@ export const resume = statement({
 });
 
 function whyNotPaused(server: Server, { world }: Run): Why {
-  if (server.core === null) return whyOfRole(world, server);
+  if (server.core === null) return explainRole(world, server);
   return [`${endpointName(server.id)} was not paused; pause it first: \`pause ${server.id}\``];
 }

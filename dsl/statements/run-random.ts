@@ -4,12 +4,20 @@ import { RANDOM_FAULTS } from '../run/random/random-faults.ts';
 import { RANDOM_PROFILES } from '../run/random/random-port.ts';
 import { numberOf } from '../run/scope.ts';
 import { didYouMean, type Hint } from '../syntax/diagnostics.ts';
-import { after, count, either, list, orNone, statement, valueOf } from '../syntax/index.ts';
+import {
+  after,
+  count,
+  either,
+  list,
+  optionalList,
+  statement,
+  operandPart,
+} from '../syntax/index.ts';
 
 const NAMES: readonly string[] = [...RANDOM_PROFILES, ...RANDOM_FAULTS];
 
 /** Maps the names that other tools and papers use for faults to Whitewater's, for hints. */
-const OTHER_WORDS: readonly (readonly [RegExp, string])[] = [
+const FAULT_SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/member|conf/i, 'reconfiguration'],
   [/kill|restart|reboot/i, 'crashes'],
   [/split/i, 'partitions'],
@@ -20,12 +28,12 @@ const OTHER_WORDS: readonly (readonly [RegExp, string])[] = [
 ];
 
 function hintFor(word: string): string | Hint {
-  const meant = OTHER_WORDS.find(([words]) => words.test(word))?.[1];
+  const meant = FAULT_SYNONYMS.find(([words]) => words.test(word))?.[1];
   if (meant !== undefined) return didYouMean(meant);
   return `the profiles are ${RANDOM_PROFILES.join(', ')}; \`docs/reference/language.md\` lists the faults`;
 }
 
-const fault = valueOf(
+const fault = operandPart(
   'FAULT',
   'name',
   ({ text }) => text,
@@ -45,7 +53,7 @@ export const runRandom = statement({
         covered: ['until covered'],
       }),
     },
-    { faults: orNone(after('with', list(fault, ','))) },
+    { faults: optionalList(after('with', list(fault, ','))) },
   ],
   help: 'Injects random faults and client requests.',
   options: {

@@ -6,16 +6,16 @@ import {
   WORLD_PROPERTIES,
   worldProperty,
 } from '../conditions/properties.ts';
-import { isOfCluster } from '../conditions/readings.ts';
-import { eachNode, noMatch } from '../run/actions/each-node.ts';
+import { isClusterWidePath } from '../conditions/readings.ts';
+import { eachNode, noMatchProblem } from '../run/actions/each-node.ts';
 import type { Problem } from '../run/results/result.ts';
 import { nodesOf, numberOf, rangeOf, type Scope } from '../run/scope.ts';
 import { optionsOf } from '../run/setup.ts';
 import type { Operand, Path, PathOperand } from '../syntax/ast.ts';
-import { nearestHint } from '../syntax/diagnostics.ts';
+import { spellingHint } from '../syntax/diagnostics.ts';
 import { path, setting, statement } from '../syntax/index.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 export const set = statement({
   family: 'time',
@@ -27,10 +27,12 @@ export const set = statement({
       'set SUBJECT.PROPERTY to SETTING',
     'set WORLD [to/=/:=] SETTING': 'set WORLD to SETTING',
     'set PROPERTY [to/=/:=] SETTING': 'set all.PROPERTY to SETTING',
-    'set ID . state/role to/= leader': unclear('a state cannot be set', { 'elect ID': '' }),
+    'set ID . state/role to/= leader': rejectWithChoices('a state cannot be set', {
+      'elect ID': '',
+    }),
     'enable PROPERTY': 'set all.PROPERTY to on',
     'disable PROPERTY': 'set all.PROPERTY to off',
-    'set timeout [to/=] SETTING': unclear(
+    'set timeout [to/=] SETTING': rejectWithChoices(
       'nodes have an `electionTimeout`, and clients have a `timeout`',
       {
         'set client.timeout to SETTING': 'for clients',
@@ -79,7 +81,7 @@ function setNodeProperty(
     return eachNode([selector], scope, 'runs', (id) => faults.setLeaderTimeout(world, id, ticks));
   }
   const ids = nodesOf(selector, scope);
-  if (ids.length === 0) return noMatch(selector, scope);
+  if (ids.length === 0) return noMatchProblem(selector, scope);
   const options = optionsOf(property.name, value, scope.variables);
   for (const id of ids) {
     const [problem] = faults.setOptions(world, id, options);
@@ -109,24 +111,34 @@ function checkSet(target: PathOperand, value: Operand, check: OperandChecker): v
     worldNames.some((entry) => entry.startsWith(`${selector.text.toLowerCase()}.`))
   ) {
     const message = `there is nothing to set called \`${written}\``;
-    return check.accept('unknown-property', target.span, message, nearestHint(written, worldNames));
+    return check.accept(
+      'unknown-property',
+      target.span,
+      message,
+      spellingHint(written, worldNames),
+    );
   }
   const property = nodeProperty(name.text);
-  if (isOfCluster(target) || second !== undefined || property?.sets === undefined) {
-    return refuseSet(target, property, check);
+  if (isClusterWidePath(target) || second !== undefined || property?.sets === undefined) {
+    return reportUnsettableProperty(target, property, check);
   }
   check.nodesIn(selector);
   check.setting(value, property.name, property.sets);
 }
 
-function refuseSet(target: Path, property: Property | undefined, check: OperandChecker): void {
+function reportUnsettableProperty(
+  target: Path,
+  property: Property | undefined,
+  check: OperandChecker,
+): void {
   const name = target.names.at(-1);
   if (name === undefined) return;
   const settable: readonly Property[] = NODE_PROPERTIES;
   const names = settable.filter((entry) => entry.sets !== undefined).map((entry) => entry.name);
-  const readable = property !== undefined && !isOfCluster(target) && target.names.length === 1;
+  const readable =
+    property !== undefined && !isClusterWidePath(target) && target.names.length === 1;
   const message = readable
     ? `\`${property.name}\` can be read, but not set`
     : `there is nothing to set called \`${name.text}\``;
-  check.accept('unknown-property', name.span, message, nearestHint(name.text, names));
+  check.accept('unknown-property', name.span, message, spellingHint(name.text, names));
 }

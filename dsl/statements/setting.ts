@@ -1,32 +1,39 @@
-import { faults, lackOfSetting } from '../../sim/index.ts';
-import { always } from '../run/actions/each-node.ts';
-import { ownValueOf } from '../run/setup.ts';
-import { laterFlag, nodes, ownName, ownValue, statement } from '../syntax/index.ts';
-import { startEffect } from '../warnings/effects/on-nodes.ts';
+import { faults, whySettingUnsupported } from '../../sim/index.ts';
+import { actOnNodes } from '../run/actions/each-node.ts';
+import { librarySettingValueOf } from '../run/setup.ts';
+import {
+  flagAddedAfterRelease,
+  nodes,
+  userDefinedName,
+  librarySettingValue,
+  statement,
+} from '../syntax/index.ts';
+import { nextStartProbes } from '../warnings/effects/on-nodes.ts';
 
 export const setting = statement({
   family: 'nodes',
   syntax: [
     'setting',
-    { name: ownName },
+    { name: userDefinedName },
     'is',
-    { value: ownValue },
+    { value: librarySettingValue },
     'on',
     { nodes },
-    { isOptional: laterFlag('if possible') },
+    { isOptional: flagAddedAfterRelease('if possible') },
   ],
   help: 'Changes a library’s own setting at the next start of these nodes.',
   options: { 'if possible': 'does nothing if the implementation has no such setting or value' },
   example: 'setting asyncWrites is 1 on 2',
   effect: ({ name, value, nodes }, run) =>
     name.text.toLowerCase() === 'refusesconnections' ||
-    lackOfSetting(run.world.raft.about, name.text, ownValueOf(value, run))
+    whySettingUnsupported(run.world.raft.about, name.text, librarySettingValueOf(value, run))
       ? []
-      : startEffect(nodes, run),
+      : nextStartProbes(nodes, run),
   act: ({ name, value, nodes, isOptional }, run) => {
-    const chosen = ownValueOf(value, run);
-    if (isOptional === true && lackOfSetting(run.world.raft.about, name.text, chosen)) return;
-    const problem = always(nodes, run, (id) =>
+    const chosen = librarySettingValueOf(value, run);
+    if (isOptional === true && whySettingUnsupported(run.world.raft.about, name.text, chosen))
+      return;
+    const problem = actOnNodes(nodes, run, (id) =>
       faults.chooseSetting(run.world, id, name.text, chosen),
     );
     faults.noteMixedOptions(run.world);

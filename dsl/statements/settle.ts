@@ -1,29 +1,36 @@
 import { grouped, reportOverrun, catchUpDeliveries } from '../../sim/index.ts';
-import { anyUnmatched } from '../run/actions/each-node.ts';
+import { unmatchedSelectorProblem } from '../run/actions/each-node.ts';
 import { nodesOf } from '../run/scope.ts';
-import { orNone, nodes, statement } from '../syntax/index.ts';
+import { optionalList, nodes, statement } from '../syntax/index.ts';
 
 /** The deliveries after which `settle` gives up, unless a snapshot or a long log needs more. */
-const SETTLE_MAX = 10_000;
+const SETTLE_DELIVERIES_MAX = 10_000;
 /** A lower limit on deliveries while shrinking, where it is enough to suspect a livelock. */
-const IMPATIENT_MAX = 1_200;
+const SHRINKING_DELIVERIES_MAX = 1_200;
 
 export const settle = statement({
   family: 'time',
-  syntax: ['settle', { nodes: orNone(nodes) }],
+  syntax: ['settle', { nodes: optionalList(nodes) }],
   help: 'Delivers messages and completes writes until none are left, or nodes only poll for a leader. No time passes.',
   options: { 'NODE …': 'only for these nodes' },
   example: 'settle 0 2',
   isBetweenEvents: false,
   act: ({ nodes }, run) => {
     const { world } = run;
-    const unmatched = anyUnmatched(nodes, run);
+    const unmatched = unmatchedSelectorProblem(nodes, run);
     const ids = nodes.flatMap((one) => nodesOf(one, run));
     const among = nodes.length === 0 ? null : ids;
-    let end = world.trySettling(among, world.setup.impatient === true ? IMPATIENT_MAX : SETTLE_MAX);
-    const deliveries = Math.max(SETTLE_MAX, end === 'endless' ? catchUpDeliveries(world) : 0);
-    if (deliveries > SETTLE_MAX) end = world.trySettling(among, deliveries - SETTLE_MAX);
-    if (deliveries > SETTLE_MAX && end === 'settled' && !world.halted)
+    let end = world.trySettling(
+      among,
+      world.setup.impatient === true ? SHRINKING_DELIVERIES_MAX : SETTLE_DELIVERIES_MAX,
+    );
+    const deliveries = Math.max(
+      SETTLE_DELIVERIES_MAX,
+      end === 'endless' ? catchUpDeliveries(world) : 0,
+    );
+    if (deliveries > SETTLE_DELIVERIES_MAX)
+      end = world.trySettling(among, deliveries - SETTLE_DELIVERIES_MAX);
+    if (deliveries > SETTLE_DELIVERIES_MAX && end === 'settled' && !world.halted)
       world.checks.rules.exempt('endless-exchange/catching-up');
     if (end === 'polling') {
       world.checks.rules.exempt('endless-exchange/polling');

@@ -1,16 +1,16 @@
 // Help texts for the options that several statements share.
 
-export const ON_LINK = {
+export const ON_LINK_HELP = {
   'on NODE -> NODE': 'only on this link, one way',
   'on NODE <-> NODE': 'only on this link, both ways',
 };
 
-export const THROUGH = { 'through NODE': 'asks this node instead of the leader' };
+export const THROUGH_HELP = { 'through NODE': 'asks this node instead of the leader' };
 
-export const REDIRECTS = { 'without redirects': 'does not follow redirects' };
-export const TO_NODE = { 'to NODE': 'asks this node first', ...REDIRECTS };
+export const REDIRECTS_HELP = { 'without redirects': 'does not follow redirects' };
+export const TO_NODE_HELP = { 'to NODE': 'asks this node first', ...REDIRECTS_HELP };
 
-export const MESSAGES = {
+export const MESSAGE_FILTER_HELP = {
   KIND: 'only this kind of message, such as `append-request`',
   'from NODE': 'only messages from this node',
   'to NODE': 'only messages to this node',
@@ -21,4 +21,4 @@ export const MESSAGES = {
   'smaller than N entries': 'only messages with fewer than N entries',
 };
 
-export const FOR = { 'for N': 'ends after N ticks, while the test continues' };
+export const DURATION_HELP = { 'for N': 'ends after N ticks, while the test continues' };

@@ -14,19 +14,19 @@ import {
   type Server,
   type World,
 } from '../../sim/index.ts';
-import type { Operand, Shown } from '../syntax/ast.ts';
+import type { Operand, ShowTarget } from '../syntax/ast.ts';
 import { clientName, count, either, golden, node, optional, statement } from '../syntax/index.ts';
-import { laterFlag } from '../syntax/parts.ts';
+import { flagAddedAfterRelease } from '../syntax/parts.ts';
 import { entriesOf } from '../conditions/properties.ts';
 import { nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
-import { cutLines } from '../conditions/link.ts';
+import { describeLinkCuts } from '../conditions/link.ts';
 
 /** The number of events that `show trace` prints by default. */
 const TRACE_DEFAULT = 10;
 
 /** The arguments of `show` that need the adapter to report its log writes. */
-const OF_LOG: readonly string[] = ['log', 'config'];
+const TARGETS_NEEDING_LOG: readonly string[] = ['log', 'config'];
 
 const NOT_COMPARED = {
   kind: 'skipped',
@@ -54,7 +54,7 @@ export const show = statement({
         ],
       }),
     },
-    { isForCore: laterFlag('for core') },
+    { isForCore: flagAddedAfterRelease('for core') },
     { golden },
   ],
   help: 'Prints part of the state. Following lines that start with `>` are the expected output.',
@@ -71,7 +71,8 @@ export const show = statement({
     'for core': 'as the last words: compares the output only on the built-in Raft',
   },
   example: 'show state',
-  needs: ({ shown, isForCore }) => (OF_LOG.includes(shown.kind) && !isForCore ? ['writes'] : []),
+  needs: ({ shown, isForCore }) =>
+    TARGETS_NEEDING_LOG.includes(shown.kind) && !isForCore ? ['writes'] : [],
   also: {
     'show/print/dump [cluster/nodes] [state~/status]': 'show state',
     status: 'show state',
@@ -86,9 +87,9 @@ export const show = statement({
 });
 
 /** The lines that a `show` prints. */
-export function shownLines(shown: Shown, scope: Scope): readonly string[] {
+export function shownLines(shown: ShowTarget, scope: Scope): readonly string[] {
   const { world } = scope;
-  if (OF_LOG.includes(shown.kind) && !isReported(world.raft.about, 'writes'))
+  if (TARGETS_NEEDING_LOG.includes(shown.kind) && !isReported(world.raft.about, 'writes'))
     return [`the ${shown.kind} is not reported`];
   switch (shown.kind) {
     case 'state':
@@ -100,7 +101,7 @@ export function shownLines(shown: Shown, scope: Scope): readonly string[] {
     case 'messages':
       return messageLines(world);
     case 'links':
-      return cutLines(world.network.everCut(), world);
+      return describeLinkCuts(world.network.everCut(), world);
     case 'trace': {
       const count = shown.count === null ? TRACE_DEFAULT : numberOf(shown.count, scope);
       // Leave out the library's own log lines, whose wall-clock times could never match expected output.
@@ -141,7 +142,7 @@ function stateLines(world: World): readonly string[] {
   const rows = stateRows(world).map((row) =>
     world.edition.showsLearners ? { ...row, state: roleText(row) } : row,
   );
-  if (!isReported(world.raft.about, 'writes')) return rows.map(opaqueLine);
+  if (!isReported(world.raft.about, 'writes')) return rows.map(stateLineWithoutLog);
   const heads = rows.map((row) => `${row.node}@${row.term}`);
   const head = widest(heads);
   const state = widest(rows.map((row) => row.state));
@@ -160,7 +161,7 @@ function stateLines(world: World): readonly string[] {
 }
 
 /** A line of `show state` for an implementation that reports no log: `n0@1 leader  applied 3`. */
-function opaqueLine({ node, term, state, applied, remark }: StateRow): string {
+function stateLineWithoutLog({ node, term, state, applied, remark }: StateRow): string {
   const head = term === '' || term === '-' ? node : `${node}@${term}`;
   return `${head} ${state}  applied ${applied}  ${remark}`.trimEnd();
 }

@@ -1,24 +1,24 @@
 import { faults } from '../../sim/index.ts';
-import { downtime, ofNodes } from '../run/actions/changes.ts';
+import { undoCrash, undoOnNodes } from '../run/actions/changes.ts';
 import { eachNode } from '../run/actions/each-node.ts';
 import { duration, nodes, oneOf, optional, statement } from '../syntax/index.ts';
-import { keptOutAfterStop } from '../warnings/substitutes/of-starts.ts';
-import { FOR } from './shared-options.ts';
+import { blockedRestartProbes } from '../warnings/substitutes/of-starts.ts';
+import { DURATION_HELP } from './shared-options.ts';
 
 export const shutDown = statement({
   family: 'nodes',
   syntax: ['shut down', { nodes }, { how: optional(oneOf('cleanly')) }, { duration }],
   help: 'Calls the library’s own shutdown, and advances time until it has ended. Pending writes are kept. Before edition 0.8, it means `crash`.',
-  options: { cleanly: 'is a clean shutdown in every edition', ...FOR },
+  options: { cleanly: 'is a clean shutdown in every edition', ...DURATION_HELP },
   example: 'shut down 2 cleanly',
   also: {
     'shutdown NODES [FOR]': 'shut down NODES FOR',
     '(stop/shutdown | shut down) NODES cleanly/gracefully [FOR]': 'shut down NODES cleanly FOR',
   },
   needs: ({ how }) => (how === null ? [] : ['shutdown']),
-  changes: ({ nodes }, run) => ofNodes(nodes, run, downtime),
+  changes: ({ nodes }, run) => undoOnNodes(nodes, run, undoCrash),
   effect: 'at-once',
-  substitutes: keptOutAfterStop,
+  substitutes: blockedRestartProbes,
   act: ({ nodes, how }, run) => {
     const { world, place } = run;
     if (how === null && world.edition.shutsDownCleanly !== true) {

@@ -1,8 +1,8 @@
 import { faults } from '../../sim/index.ts';
-import { eachMember, refusal } from '../run/actions/members.ts';
+import { eachNodeUntilProblem, rejectionProblem } from '../run/actions/members.ts';
 import { node, statement } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
-import { snapshotEffect } from '../warnings/effects/on-storage.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { snapshotProbe } from '../warnings/effects/on-storage.ts';
 import { nodesOf } from '../run/scope.ts';
 
 export const snapshot = statement({
@@ -13,23 +13,24 @@ export const snapshot = statement({
   also: {
     '[take/create/trigger/force] [a] snapshot [of/on/at] GROUP | GROUP (snapshots | take~ [a] snapshot)':
       'snapshot GROUP',
-    '[take/create/trigger/force] [a] snapshot': unclear('this does not say which node', {
+    '[take/create/trigger/force] [a] snapshot': rejectWithChoices('this does not say which node', {
       'snapshot leader': '',
       'snapshot all': '',
     }),
-    'snapshot~ [of/on/at] GROUP take~ TIME': unclear(
+    'snapshot~ [of/on/at] GROUP take~ TIME': rejectWithChoices(
       'a snapshot has no duration of its own, but its write has',
       { 'disk GROUP slow TIME': 'for all writes of that node, including snapshots' },
     ),
   },
   needs: () => ['snapshots'],
-  effect: ({ node }, run) => nodesOf(node, run).map((id) => snapshotEffect(id, run)),
+  effect: ({ node }, run) => nodesOf(node, run).map((id) => snapshotProbe(id, run)),
   act: ({ node }, run) =>
-    eachMember(node, run, (id) => {
+    eachNodeUntilProblem(node, run, (id) => {
       if (faults.snapshot(run.world, id)) return undefined;
       const { isLive, core, state } = run.world.node(id);
-      if (!isLive) return refusal(id, 'to run', `it is ${core === null ? state : 'paused'}`);
+      if (!isLive)
+        return rejectionProblem(id, 'to run', `it is ${core === null ? state : 'paused'}`);
       const wanted = 'to have applied something since its last snapshot';
-      return refusal(id, wanted, 'it has nothing new', 'no-change');
+      return rejectionProblem(id, wanted, 'it has nothing new', 'no-change');
     }),
 });

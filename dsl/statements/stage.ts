@@ -1,5 +1,5 @@
 import { isStage, STAGES } from '../../sim/index.ts';
-import { nearestHint } from '../syntax/diagnostics.ts';
+import { spellingHint } from '../syntax/diagnostics.ts';
 import { name, statement } from '../syntax/index.ts';
 
 export const stage = statement({
@@ -10,7 +10,7 @@ export const stage = statement({
   describe: ({ name: { text, span: at } }, tests, span) => {
     const named = text.toLowerCase();
     if (!isStage(named)) {
-      const hint = nearestHint(named, [...STAGES]) ?? `the stages are ${STAGES.join(', ')}`;
+      const hint = spellingHint(named, [...STAGES]) ?? `the stages are ${STAGES.join(', ')}`;
       tests.accept('unknown-name', at, `there is no stage \`${text}\``, hint);
     } else if (tests.isFirst('stage', span)) tests.header.stage = named;
   },

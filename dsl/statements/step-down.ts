@@ -1,5 +1,5 @@
 import { faults } from '../../sim/index.ts';
-import { instruct } from '../run/actions/each-node.ts';
+import { requestOnNodes } from '../run/actions/each-node.ts';
 import { nodes, statement } from '../syntax/index.ts';
 
 export const stepDown = statement({
@@ -14,7 +14,7 @@ export const stepDown = statement({
   needs: () => ['step-down'],
   effect: 'at-once',
   act: ({ nodes }, run) =>
-    instruct(
+    requestOnNodes(
       nodes,
       run,
       'leads',

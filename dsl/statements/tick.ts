@@ -1,8 +1,8 @@
-import { noMatch } from '../run/actions/each-node.ts';
+import { noMatchProblem } from '../run/actions/each-node.ts';
 import { nodesOf, numberOf, ticksOf } from '../run/scope.ts';
 import { untilTick, untilTrue } from '../run/actions/waits.ts';
 import { condition, count, node, optional, statement, time, within } from '../syntax/index.ts';
-import { unclear } from '../syntax/wordings/wording.ts';
+import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 const ticks = count('the number of ticks');
 
@@ -16,7 +16,7 @@ export const tick = statement({
     '(WAIT | step) [for/by] TIME | tick NUMBER times | [let] TIME pass~/elapse~':
       'tick TIME NUMBER',
     step: 'tick',
-    wait: unclear('say how long', { 'tick 100': '' }),
+    wait: rejectWithChoices('say how long', { 'tick 100': '' }),
   },
   isBetweenEvents: false,
   act: ({ count }, run) => {
@@ -59,7 +59,7 @@ export const tickUntil = statement({
       `tick until ${REQUEST || `client ${LATEST}`} is answered`,
     '(wait for | await) CLIENTS': ({ CLIENTS }) =>
       `tick until ${CLIENTS.replace(/\d+/g, 'and client $& is answered').slice('and '.length)}`,
-    'wait for node/server IDS': unclear('this does not say what to wait for', {
+    'wait for node/server IDS': rejectWithChoices('this does not say what to wait for', {
       'tick until {IDS} follow leader': 'until it has caught up',
     }),
   },
@@ -83,6 +83,6 @@ export const tickNode = statement({
     for (let round = 0; round < times && !run.world.halted; round += 1) {
       for (const id of ids) run.world.tickNode(id, times - round);
     }
-    return ids.length === 0 ? noMatch(nodes, run) : undefined;
+    return ids.length === 0 ? noMatchProblem(nodes, run) : undefined;
   },
 });

@@ -21,7 +21,7 @@ export const timeOut = statement({
   },
   isBetweenEvents: false,
   effect: 'at-once',
-  act: ({ nodes }, run) => expire(nodes, run),
+  act: ({ nodes }, run) => expireElectionTimers(nodes, run),
 });
 
 export const nominate = statement({
@@ -35,7 +35,7 @@ export const nominate = statement({
   act: ({ nodes }, run) => {
     const { world } = run;
     const ids = nodes.flatMap((selector) => nodesOf(selector, run));
-    const problem = expire(nodes, run);
+    const problem = expireElectionTimers(nodes, run);
     const steps = [
       { kind: 'pre-vote-request', from: ids },
       { kind: 'pre-vote-response', to: ids },
@@ -45,14 +45,14 @@ export const nominate = statement({
   },
 });
 
-function expire(selectors: readonly Operand[], scope: Scope): Problem | undefined {
+function expireElectionTimers(selectors: readonly Operand[], scope: Scope): Problem | undefined {
   const { world } = scope;
   let idle: Problem | undefined;
   const problem = eachNode(selectors, scope, 'runs and does not lead', (id) => {
     const server = world.node(id);
     requireElection(world, id);
     if (!server.isLive || server.state === 'leader') return false;
-    const observed = runAhead(world, server);
+    const observed = advanceClockUntilCampaign(world, server);
     const { core, name } = server;
     // A node that is down or is no voter is right not to campaign.
     if (observed === undefined || core === null || !mayVote(core.configuration, id)) return true;
@@ -67,7 +67,7 @@ function expire(selectors: readonly Operand[], scope: Scope): Problem | undefine
 }
 
 /** Advances a node's clock until it starts an election. Returns undefined on success, or else what happened. */
-function runAhead(world: World, server: Server): string | undefined {
+function advanceClockUntilCampaign(world: World, server: Server): string | undefined {
   const { about } = world.raft;
   const { disk, core, id } = server;
   const isCampaigning = (): boolean =>

@@ -1,13 +1,13 @@
 import { oneNode } from '../run/actions/members.ts';
-import { order } from '../run/actions/orders.ts';
-import { one, statement, through } from '../syntax/index.ts';
-import { THROUGH } from './shared-options.ts';
+import { submitOperatorRequest } from '../run/actions/orders.ts';
+import { singleNodeOperand, statement, through } from '../syntax/index.ts';
+import { THROUGH_HELP } from './shared-options.ts';
 
 export const transfer = statement({
   family: 'transfer',
-  syntax: ['transfer leadership to', { to: one }, { through }],
+  syntax: ['transfer leadership to', { to: singleNodeOperand }, { through }],
   help: 'Starts a leadership transfer.',
-  options: THROUGH,
+  options: THROUGH_HELP,
   example: 'transfer leadership to 2',
   also: {
     '(transfer | hand over) [leadership/leader/lead] [to] NODE': 'transfer leadership to NODE',
@@ -20,6 +20,6 @@ export const transfer = statement({
   ask: ({ to, through }, run) => {
     const target = oneNode(to, run);
     if (typeof target !== 'number') return target;
-    return order({ kind: 'transfer', target }, through, run);
+    return submitOperatorRequest({ kind: 'transfer', target }, through, run);
   },
 });

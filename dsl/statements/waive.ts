@@ -1,9 +1,9 @@
 import { waiverMistake } from '../run/results/strictness.ts';
-import { statement, valueOf } from '../syntax/index.ts';
+import { statement, operandPart } from '../syntax/index.ts';
 
 export const waive = statement({
   family: 'files and tests',
-  syntax: ['waive', { rule: valueOf('RULE', 'name', ({ text }) => text) }],
+  syntax: ['waive', { rule: operandPart('RULE', 'name', ({ text }) => text) }],
   help: 'Turns off a rule for the next test, like `--waive`.',
   example: 'waive candidate-stays\ncluster of 5',
   describe: ({ rule }, { header, accept }, span) => {

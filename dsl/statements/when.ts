@@ -1,8 +1,8 @@
-import { condition, line, statement } from '../syntax/index.ts';
+import { condition, statementAfterColon, statement } from '../syntax/index.ts';
 
 export const when = statement({
   family: 'conditions',
-  syntax: ['when', { condition }, ':', { statement: line }],
+  syntax: ['when', { condition }, ':', { statement: statementAfterColon }],
   help: 'Runs a statement once, right after the event that makes a condition true.',
   example: 'when 2.state is candidate: crash 2',
   also: {
@@ -13,7 +13,7 @@ export const when = statement({
 
 export const whenever = statement({
   family: 'conditions',
-  syntax: ['whenever', { condition }, ':', { statement: line }],
+  syntax: ['whenever', { condition }, ':', { statement: statementAfterColon }],
   help: 'Runs a statement each time a condition becomes true.',
   example: 'whenever 2.state is candidate: crash 2 for 10',
   also: {

@@ -14,10 +14,10 @@ import {
   makeDiagnostic,
   type Span,
 } from './diagnostics.ts';
-import { reachable } from './each-statement.ts';
-import { COUNT } from './node-words.ts';
-import { AMBIGUOUS, SINGULAR } from './operand-checker.ts';
-import type { LaterRejection } from './review/suspicion.ts';
+import { reachableStatements } from './each-statement.ts';
+import { NODE_OR_COUNT_CODE } from './node-words.ts';
+import { AMBIGUOUS_LINE_CODE, SINGULAR_ROLE_CODE } from './operand-checker.ts';
+import type { RejectingEditionFlag } from './review/suspicion.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
 
 /** An ambiguous line. The edition of its test later decides whether it is an error or a warning. */
@@ -31,22 +31,28 @@ export interface Ambiguity {
   readonly readAs?: string;
   /** Whether the line uses an alternative wording. Recorded runs never do, so a person wrote such a line. */
   readonly isReworded?: boolean;
-  readonly rejectedBy?: LaterRejection | undefined;
+  readonly rejectedBy?: RejectingEditionFlag | undefined;
 }
 
 /** Whether a diagnostic reports an ambiguous line, which older editions still run. */
 export function isAmbiguity({ code }: Diagnostic): boolean {
-  return [AMBIGUOUS, SINGULAR, COUNT, 'client-name', 'has-stage'].includes(code);
+  return [
+    AMBIGUOUS_LINE_CODE,
+    SINGULAR_ROLE_CODE,
+    NODE_OR_COUNT_CODE,
+    'client-name',
+    'has-stage',
+  ].includes(code);
 }
 
 /** The ambiguous lines and the definitions of a file and of the files that it imports with `use`. */
-interface Loaded {
+interface LoadedSources {
   readonly ambiguities: readonly Ambiguity[];
   definitions(): readonly Definition[];
 }
 
 /** Reports each ambiguous line as an error or a warning, by the edition of the tests that reach the line. */
-export class AmbiguousLines {
+export class AmbiguityReporter {
   private readonly grouper: TestGrouper;
   private readonly sink: DiagnosticSink;
   /** The ambiguous lines of each definition and test. A line also stays in `unreached` until it is reported. */
@@ -55,7 +61,7 @@ export class AmbiguousLines {
   /** The warnings of each test, keyed by the line number of its `cluster of`. */
   private readonly warnings = new Map<number, readonly Diagnostic[]>();
 
-  constructor(loaded: Loaded, grouper: TestGrouper, sink: DiagnosticSink) {
+  constructor(loaded: LoadedSources, grouper: TestGrouper, sink: DiagnosticSink) {
     this.grouper = grouper;
     this.sink = sink;
     const { path } = grouper.source;
@@ -64,7 +70,7 @@ export class AmbiguousLines {
     for (const ambiguity of loaded.ambiguities) {
       const { file, span } = ambiguity;
       const owner =
-        definitions.find((definition) => contains(definition, ambiguity))?.body ??
+        definitions.find((definition) => isInsideDefinition(definition, ambiguity))?.body ??
         grouper.templates.findLast((test) => file === path && test.clusterSpan.line <= span.line);
       if (!this.byOwner.has(owner)) this.byOwner.set(owner, []);
       this.byOwner.get(owner)?.push(ambiguity);
@@ -112,7 +118,7 @@ export class AmbiguousLines {
     const isRecorded = isPlan && !isReworded;
     const isRejected = EDITIONS[edition][ambiguity.rejectedBy ?? 'rejectsAmbiguity'] === true;
     const severity = isRejected && !isRecorded ? 'error' : 'warning';
-    const read = readAs === undefined || severity === 'error' ? '' : `; ${readingOf(readAs)}`;
+    const read = readAs === undefined || severity === 'error' ? '' : `; ${readAsText(readAs)}`;
     const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);
     this.sink.add(diagnostic);
     this.unreached.delete(ambiguity);
@@ -120,12 +126,15 @@ export class AmbiguousLines {
   }
 }
 
-function readingOf(standard: string): string {
+function readAsText(standard: string): string {
   if (standard.startsWith('#')) return 'this line is read as a comment';
   return `this line is read as \`${standard.replaceAll('\n', '`, then `')}\``;
 }
 
-function contains({ file, name, body }: Definition, { file: other, span }: Ambiguity): boolean {
+function isInsideDefinition(
+  { file, name, body }: Definition,
+  { file: other, span }: Ambiguity,
+): boolean {
   if (file !== other || span.line <= name.span.line) return false;
-  return span.line <= (reachable(body).at(-1)?.span.line ?? 0);
+  return span.line <= (reachableStatements(body).at(-1)?.span.line ?? 0);
 }

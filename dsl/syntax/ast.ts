@@ -4,7 +4,7 @@
 import type { predicates } from '../conditions/condition.ts';
 import type { Action } from '../statements/kinds.ts';
 import type { Span } from './diagnostics.ts';
-import type { Part } from './parts.ts';
+import type { SyntaxPart } from './parts.ts';
 import type { filter } from './filter.ts';
 import type { amount, link } from './values.ts';
 
@@ -13,10 +13,10 @@ export type Operand =
   NumberOperand | WordOperand | StringOperand | ListOperand | RangeOperand | VariableOperand;
 
 /** A duration counts ticks by default, and election timeouts if `unit` is set, as in `tick 3 timeouts`. */
-interface WithUnit {
+interface WithTimeUnit {
   readonly unit?: 'timeouts';
 }
-export interface NumberOperand extends WithUnit {
+export interface NumberOperand extends WithTimeUnit {
   readonly kind: 'number';
   /** The number; not exact, or infinite, when `text` has too many digits. */
   readonly value: number;
@@ -48,7 +48,7 @@ export interface RangeOperand {
   readonly span: Span;
 }
 /** `$name`: a parameter of a definition or a variable of a `for` line. */
-export interface VariableOperand extends WithUnit {
+export interface VariableOperand extends WithTimeUnit {
   readonly kind: 'variable';
   readonly name: string;
   readonly span: Span;
@@ -83,7 +83,7 @@ export type Predicate = ValueOf<typeof predicates> & { readonly span: Span };
 
 export type { Action };
 
-type ValueOf<P> = P extends Part<infer T> ? T : never;
+type ValueOf<P> = P extends SyntaxPart<infer T> ? T : never;
 
 /** A network link as written: `0 -> 1` for one direction, or `0 <-> 1` for both. */
 export type Link = ValueOf<typeof link>;
@@ -95,7 +95,7 @@ export type MessageFilter = ValueOf<typeof filter>;
 export type Amount = ValueOf<typeof amount>;
 
 /** The argument of a `show` statement, such as `state` or `log 0`. */
-export type Shown = Extract<Action, { kind: 'show' }>['shown'];
+export type ShowTarget = Extract<Action, { kind: 'show' }>['shown'];
 
 /** `cluster of`, which begins a test. */
 export type ClusterAction = Extract<Action, { kind: 'cluster' }>;

@@ -2,8 +2,8 @@
 // their `show`. Open blocks are kept on an explicit stack, so deep nesting cannot overflow the call stack.
 
 import type { GoldenLine, Statement } from './ast.ts';
-import { kinds } from '../statements/kinds.ts';
-import type { Accept, Hint, Span } from './diagnostics.ts';
+import { statementKinds } from '../statements/kinds.ts';
+import type { ReportDiagnostic, Hint, Span } from './diagnostics.ts';
 import { grouped } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import type { ParsedLine } from './parser.ts';
@@ -21,7 +21,7 @@ interface OpenBlock {
 export function nestBlocks(
   lines: readonly ParsedLine[],
   limits: Limits,
-  accept: Accept,
+  accept: ReportDiagnostic,
 ): Statement[] {
   const top: Statement[] = [];
   const open: OpenBlock[] = [];
@@ -32,24 +32,24 @@ export function nestBlocks(
   };
   const close = (): void => {
     const block = open.pop();
-    if (block !== undefined && !block.flat) place(closed(block));
+    if (block !== undefined && !block.flat) place(closedBlockStatement(block));
   };
   for (const line of lines) {
     if (line.kind === 'golden') {
       const span = spanOf(line.token);
-      if (golden === undefined) refuseGolden(span, accept);
+      if (golden === undefined) reportStrayExpectedOutput(span, accept);
       else golden.push({ line: span.line, text: line.token.image.replace(/^> ?/, '').trimEnd() });
       continue;
     }
     golden = undefined;
     if (line.kind === 'end') {
-      if (open.length === 0) refuseEnd(spanOf(line.token), accept);
+      if (open.length === 0) reportStrayEnd(spanOf(line.token), accept);
       close();
       continue;
     }
     const { statement } = line;
     const { action, span } = statement;
-    if (open.length > 0 && kinds.get(action.kind)?.describe !== undefined) {
+    if (open.length > 0 && statementKinds.get(action.kind)?.describe !== undefined) {
       for (const block of open) reportUnclosed(block, accept, statement);
       while (open.length > 0) close();
     }
@@ -73,20 +73,20 @@ export function nestBlocks(
   return top;
 }
 
-function closed({ opening, body }: OpenBlock): Statement {
+function closedBlockStatement({ opening, body }: OpenBlock): Statement {
   const { action, span } = opening;
   return 'body' in action ? { span, action: { ...action, body } } : opening;
 }
 
-function reportUnclosed(block: OpenBlock, accept: Accept, met?: Statement): void {
+function reportUnclosed(block: OpenBlock, accept: ReportDiagnostic, met?: Statement): void {
   const missing =
     met === undefined ? 'has no `end`' : `needs an \`end\` above line ${met.span.line}`;
   const message = `this \`${block.word}\` ${missing}`;
-  accept('missing-end', block.opening.span, message, hintOfEnd(block));
+  accept('missing-end', block.opening.span, message, missingEndHint(block));
 }
 
 /** The hint for a missing `end`. If the body is indented, a fix inserts `end` where the indentation stops. */
-function hintOfEnd({ opening, body }: OpenBlock): string | Hint {
+function missingEndHint({ opening, body }: OpenBlock): string | Hint {
   const text = 'close the block with a line `end`';
   const { column } = opening.span;
   const outside = body.findIndex(({ span }) => span.column <= column);
@@ -97,7 +97,7 @@ function hintOfEnd({ opening, body }: OpenBlock): string | Hint {
   return { text, span, replacements: [`\n${' '.repeat(column - 1)}end`] };
 }
 
-function refuseEnd(span: Span, accept: Accept): void {
+function reportStrayEnd(span: Span, accept: ReportDiagnostic): void {
   const message = 'this `end` closes nothing: no `repeat` or `define` is open here';
   accept('stray-end', span, message, {
     text: 'delete it, or find the `end` above that closes a block too early',
@@ -105,7 +105,7 @@ function refuseEnd(span: Span, accept: Accept): void {
   });
 }
 
-function refuseGolden(span: Span, accept: Accept): void {
+function reportStrayExpectedOutput(span: Span, accept: ReportDiagnostic): void {
   const message = 'a golden line (`> …`) must be directly below a `show`';
   accept('stray-golden', span, message, 'put `show state` or another `show` on the line above');
 }

@@ -1,6 +1,6 @@
 // Static validation of one statement.
 
-import { kinds, leavesOf } from '../statements/kinds.ts';
+import { statementKinds, leavesOf } from '../statements/kinds.ts';
 import type { Statement } from './ast.ts';
 import type { OperandChecker } from './operand-checker.ts';
 
@@ -13,7 +13,7 @@ export function checkStatement(
   check: OperandChecker,
   after: string | null = null,
 ): void {
-  const kind = kinds.get(action.kind);
+  const kind = statementKinds.get(action.kind);
   for (const leaf of leavesOf(action)) {
     if ('write' in leaf) leaf.check?.(leaf.value, check);
     else if ('statement' in leaf) checkStatement(leaf.statement, check, action.kind);

@@ -3,7 +3,7 @@
 
 import { CAPABILITIES, PROPERTIES, RULES, STAGES, waiverProblem } from '../../sim/index.ts';
 import { predicates } from '../conditions/condition.ts';
-import { commandsAt, firstWords } from '../statements/kinds.ts';
+import { commandsStartingWith, firstWords } from '../statements/kinds.ts';
 import { allForms } from './forms.ts';
 import {
   CLUSTER_SETTINGS,
@@ -18,7 +18,7 @@ import {
   COUNTED_PLURALS,
   COUNTED_ROLES,
   EVENTS,
-  MESSAGES,
+  MESSAGE_KIND_WORDS,
   NOBODY_WORDS,
   REQUEST_ERRORS,
   SELECTOR_WORDS,
@@ -56,7 +56,7 @@ export function complete(line: string, around: Surroundings): Completion {
     .replace(/[,({]/g, ' ')
     .replaceAll('|', ' | ');
   const words = before.split(/\s+/).filter((each) => each !== '');
-  const candidates = new Set(following(words, word, around));
+  const candidates = new Set(nextWordCandidates(words, word, around));
   const start = word.toLowerCase();
   return {
     word,
@@ -65,8 +65,12 @@ export function complete(line: string, around: Surroundings): Completion {
 }
 
 /** The candidates for the word after `words`, not yet filtered by the typed prefix `word`. */
-function following(words: readonly string[], word: string, around: Surroundings): string[] {
-  if (words.length === 0) return [...around.names, ...firstWords.map(beginning)];
+function nextWordCandidates(
+  words: readonly string[],
+  word: string,
+  around: Surroundings,
+): string[] {
+  if (words.length === 0) return [...around.names, ...firstWords.map(leadingKeywords)];
   const lower = words.map((each) => each.toLowerCase());
   const [first = ''] = lower;
   // The REPL's `watch` takes a condition, as `check` does.
@@ -80,13 +84,13 @@ function following(words: readonly string[], word: string, around: Surroundings)
     const next = isInside
       ? nextInCondition(lower.slice(at), parts[at + 1])
       : nextParts(parts, lower);
-    return next.flatMap((part) => wordsFor(part, words, word, around));
+    return next.flatMap((part) => completionsForPart(part, words, word, around));
   });
 }
 
 /** Extends the first word of a statement by the keywords that always follow it: `cluster` gives `cluster of`. */
-function beginning(first: string): string {
-  const forms = commandsAt(first).flatMap((command) =>
+function leadingKeywords(first: string): string {
+  const forms = commandsStartingWith(first).flatMap((command) =>
     command.forms.map((form) => form.split(' ')),
   );
   const [words = []] = forms;
@@ -99,7 +103,7 @@ function isLiteral(part: string | undefined): boolean {
   return part !== undefined && /^[a-z]+$/.test(part);
 }
 
-const TERMS = allForms(predicates.form).map((form) => form.split(' '));
+const PREDICATE_FORMS = allForms(predicates.form).map((form) => form.split(' '));
 
 /**
  * The keywords and placeholders that can continue a partly typed condition. `after` is the keyword that may
@@ -115,8 +119,10 @@ function nextInCondition(words: readonly string[], after = ''): readonly string[
   const forms = term.reduce((fitting, word, at) => {
     // Prefer forms that have this word as a keyword over those in which it only fits a placeholder.
     const exact = fitting.filter((form) => form[at] === word);
-    return exact.length > 0 ? exact : fitting.filter((form) => fits(form[at] ?? '', word));
-  }, TERMS);
+    return exact.length > 0
+      ? exact
+      : fitting.filter((form) => matchesFormPart(form[at] ?? '', word));
+  }, PREDICATE_FORMS);
   const next = forms.flatMap((form) => form[term.length] ?? ['and', 'or', after]);
   return term.length === 0 ? [...next, 'not'] : next;
 }
@@ -129,7 +135,7 @@ function nextParts(form: readonly string[], words: readonly string[]): readonly 
     const part = form[at];
     if (part === '…' && form[at + 1]?.toLowerCase() !== word) continue;
     const expected = part === '…' ? form[at + 1] : part;
-    if (expected === undefined || !fits(expected, word)) return [];
+    if (expected === undefined || !matchesFormPart(expected, word)) return [];
     at += part === '…' ? 2 : 1;
     last = expected;
   }
@@ -148,7 +154,7 @@ function nextParts(form: readonly string[], words: readonly string[]): readonly 
  * Whether a typed word matches a keyword or placeholder. Only `N` and the `NODE` placeholders check its
  * shape.
  */
-function fits(part: string, word: string): boolean {
+function matchesFormPart(part: string, word: string): boolean {
   if (part === 'N') return /^[\d$][\w-]*$/.test(word);
   if (part.startsWith('NODE.')) return word.includes('.');
   if (/^\{?NODE/.test(part))
@@ -156,7 +162,7 @@ function fits(part: string, word: string): boolean {
   return /[A-Z]/.test(part) || part === word;
 }
 
-const WORDS_OF_PARTS: ReadonlyMap<string, readonly string[]> = new Map([
+const PLACEHOLDER_COMPLETIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['ROLE', COUNTED_ROLES],
   ['ROLES', COUNTED_PLURALS],
   ['STATE', STATES],
@@ -166,7 +172,7 @@ const WORDS_OF_PARTS: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /** Expands a placeholder of a form, such as `NODE` or `EVENT`, into the words that can fill it. */
-function wordsFor(
+function completionsForPart(
   written: string,
   words: readonly string[],
   word: string,
@@ -176,18 +182,21 @@ function wordsFor(
   const part = written.replace(/[,:]$/, '');
   if (/^[a-z|<>-]+$/.test(part)) return [part];
   if (part === 'NODE.PROPERTY')
-    return first.toLowerCase() === 'set' ? settable(word, around) : readable(word, around);
+    return first.toLowerCase() === 'set'
+      ? settablePaths(word, around)
+      : readablePaths(word, around);
   if (/^\{?NODE\}?$/.test(part)) return nodeWords(around);
-  const listed = WORDS_OF_PARTS.get(part);
+  const listed = PLACEHOLDER_COMPLETIONS.get(part);
   if (listed !== undefined) return listed;
-  if (part === 'KIND') return first.toLowerCase() === 'expect' ? REQUEST_ERRORS : MESSAGES;
+  if (part === 'KIND')
+    return first.toLowerCase() === 'expect' ? REQUEST_ERRORS : MESSAGE_KIND_WORDS;
   if (part === 'FAULT') return RANDOM_FAULTS;
   if (part === 'CAPABILITY') return Object.keys(CAPABILITIES);
   if (part === 'RULE')
     return RULES.map(({ code }) => code).filter((code) => waiverProblem(code) === undefined);
   if (part === 'PROPERTY') return PROPERTIES.map(({ id }) => id);
   if (part === 'OPTION') return [...CLUSTER_SETTINGS, 'learners', 'logs', 'sessions'];
-  return part === 'VALUE' ? valuesOf(words.findLast((each) => each.includes('.'))) : [];
+  return part === 'VALUE' ? valueCompletions(words.findLast((each) => each.includes('.'))) : [];
 }
 
 function nodeWords({ nodes }: Surroundings): string[] {
@@ -195,7 +204,7 @@ function nodeWords({ nodes }: Surroundings): string[] {
 }
 
 /** The property paths that completion offers after `set`. */
-function settable(word: string, around: Surroundings): string[] {
+function settablePaths(word: string, around: Surroundings): string[] {
   const owner = /^(.*)\.[^.]*$/.exec(word)?.[1];
   const ofWorld = WORLD_PROPERTIES.map(({ name }) => name);
   if (owner === undefined) return [...nodeWords(around).map((node) => `${node}.`), ...ofWorld];
@@ -204,7 +213,7 @@ function settable(word: string, around: Surroundings): string[] {
 }
 
 /** The property paths that completion offers in a condition. */
-function readable(word: string, around: Surroundings): string[] {
+function readablePaths(word: string, around: Surroundings): string[] {
   const owner = /^(.*)\.[^.]*$/.exec(word)?.[1];
   if (owner === undefined) return [...nodeWords(around), `${STATE_MACHINE}.`];
   if (owner.split('.').at(-1)?.toLowerCase() === STATE_MACHINE.toLowerCase())
@@ -215,7 +224,7 @@ function readable(word: string, around: Surroundings): string[] {
 }
 
 /** The values to offer for a path such as `0.state`. Empty unless the property has a fixed set of values. */
-function valuesOf(path: string | undefined): readonly string[] {
+function valueCompletions(path: string | undefined): readonly string[] {
   const name = path?.slice(path.lastIndexOf('.') + 1) ?? '';
   const property: Property | undefined = nodeProperty(name);
   if (property === undefined) return [];

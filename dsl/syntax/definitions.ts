@@ -3,7 +3,7 @@
 
 import type { Definition } from './ast.ts';
 
-interface Placed {
+interface ScopedDefinition {
   readonly from: number;
   readonly definition: Definition;
 }
@@ -13,7 +13,7 @@ interface Placed {
  * sees them, which `find` needs for its binary search.
  */
 export class DefinitionTable {
-  private readonly placed = new Map<string, Placed[]>();
+  private readonly placed = new Map<string, ScopedDefinition[]>();
 
   /** Makes a definition visible from test number `from` on. Calls must come in the order of the tests. */
   add(definition: Definition, from: number): void {

@@ -41,10 +41,15 @@ export interface Hint {
 }
 
 /** A callback that reports a diagnostic. It does not throw, so validation continues after an error. */
-export type Accept = (code: string, span: Span, message: string, hint?: string | Hint) => void;
+export type ReportDiagnostic = (
+  code: string,
+  span: Span,
+  message: string,
+  hint?: string | Hint,
+) => void;
 
 /** Discards diagnostics. The parser recognises this callback, and skips the costly search for a hint. */
-export const SILENT: Accept = () => undefined;
+export const IGNORE_DIAGNOSTICS: ReportDiagnostic = () => undefined;
 
 /**
  * Collects the diagnostics of any number of files, without duplicates. Errors and warnings each have their
@@ -81,7 +86,7 @@ export class DiagnosticSink {
   }
 
   /** A reporter of errors in `file`. */
-  errorsIn(file: string): Accept {
+  errorsIn(file: string): ReportDiagnostic {
     return (code, span, message, hint) =>
       this.add(makeDiagnostic('error', file, code, span, message, hint));
   }
@@ -145,17 +150,19 @@ function codeFrame(span: Span, source: string): string[] {
   const text = (from > 0 ? '…' : '') + shown + (from + FRAME_WIDTH < line.length ? '…' : '');
   const frame: string[] = [];
   if (before !== undefined && before.trim() !== '' && before.length <= FRAME_WIDTH) {
-    frame.push(` ${String(span.line - 1).padStart(gutter)} | ${visible(before)}`);
+    frame.push(` ${String(span.line - 1).padStart(gutter)} | ${maskUnprintable(before)}`);
   }
-  frame.push(` ${span.line} | ${visible(text)}`);
-  const carets = blankLike(line.slice(offset, offset + width)).replace(/./g, '^');
-  frame.push(` ${' '.repeat(gutter)} | ${blankLike(ahead)}${carets === '' ? '^' : carets}`);
+  frame.push(` ${span.line} | ${maskUnprintable(text)}`);
+  const carets = whitespaceAsWideAs(line.slice(offset, offset + width)).replace(/./g, '^');
+  frame.push(
+    ` ${' '.repeat(gutter)} | ${whitespaceAsWideAs(ahead)}${carets === '' ? '^' : carets}`,
+  );
   return frame;
 }
 
 /** Whitespace as wide as `text`. Tabs are kept, so that the caret lines up with any tab width. */
-function blankLike(text: string): string {
-  const parts = visible(text).split('\t');
+function whitespaceAsWideAs(text: string): string {
+  const parts = maskUnprintable(text).split('\t');
   return parts.map((part) => ' '.repeat(cellsOf(part))).join('\t');
 }
 
@@ -185,7 +192,7 @@ const UNPRINTABLE =
   /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200b-\u200f\u2028-\u202e\ufeff]/g;
 
 /** Replaces control and invisible characters by a dot, so that the text is safe to print in a terminal. */
-function visible(text: string): string {
+function maskUnprintable(text: string): string {
   return text.replace(UNPRINTABLE, '·');
 }
 
@@ -211,7 +218,7 @@ export function nearest(
 }
 
 /** Like `nearest`, but returns all candidates that tie for the smallest edit distance. */
-export function nearestOf(word: string, candidates: Iterable<string>): readonly string[] {
+export function allNearestSpellings(word: string, candidates: Iterable<string>): readonly string[] {
   const all = [...candidates];
   const near = nearest(word, all);
   if (near === undefined) return [];
@@ -220,12 +227,12 @@ export function nearestOf(word: string, candidates: Iterable<string>): readonly 
 }
 
 /** A hint to replace the statement at `span` by `line`. `remark` is appended to the hint's text. */
-export function writeInstead(span: Span, line: string, remark = ''): Hint {
+export function replacementHint(span: Span, line: string, remark = ''): Hint {
   return { text: `write \`${line}\`${remark}`, replacements: [line], span };
 }
 
 /** A quick fix that inserts `text` as a new line above a span. */
-export function lineAbove({ line }: Span, text: string): Omit<Hint, 'text'> {
+export function insertLineAbove({ line }: Span, text: string): Omit<Hint, 'text'> {
   return { span: { line, column: 1, endLine: line, endColumn: 1 }, replacements: [`${text}\n`] };
 }
 
@@ -238,8 +245,8 @@ export function didYouMean(...replacements: readonly string[]): Hint {
  * A hint for an unknown word. It suggests the closest spellings, or else the candidates with the same prefix,
  * or else all candidates. Undefined if that list would be empty or too long.
  */
-export function nearestHint(word: string, candidates: readonly string[]): Hint | undefined {
-  const near = nearestOf(word, candidates);
+export function spellingHint(word: string, candidates: readonly string[]): Hint | undefined {
+  const near = allNearestSpellings(word, candidates);
   if (near.length > 0) return didYouMean(...near.slice(0, 2));
   const start = word.slice(0, 4).toLowerCase();
   const alike = candidates.filter((candidate) => candidate.toLowerCase().startsWith(start));
@@ -249,9 +256,9 @@ export function nearestHint(word: string, candidates: readonly string[]): Hint |
   return { text: `use one of: ${listed.join(', ')}`, replacements: [] };
 }
 
-/** The text of the hint for an unknown word, such as "did you mean `leader`?". See `nearestHint`. */
+/** The text of the hint for an unknown word, such as "did you mean `leader`?". See `spellingHint`. */
 export function suggestion(word: string, candidates: readonly string[]): string | undefined {
-  return nearestHint(word, candidates)?.text;
+  return spellingHint(word, candidates)?.text;
 }
 
 /** The edit distance, counting a swap of neighbours as one edit. May return `bound` for any greater distance. */

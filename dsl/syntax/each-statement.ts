@@ -14,7 +14,7 @@ export function eachStatement(
 }
 
 /** Flattens statements, including `repeat` bodies, statements after a colon, and each called definition once. */
-export function reachable(
+export function reachableStatements(
   statements: readonly Statement[],
   define: (name: string) => Definition | undefined = () => undefined,
 ): readonly Statement[] {

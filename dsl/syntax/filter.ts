@@ -6,23 +6,23 @@ import type { OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
 import {
   after,
-  checked,
+  withValidation,
   either,
   list,
-  made,
+  mapPart,
   oneOf,
   optional,
-  orNone,
-  type Part,
+  optionalList,
+  type SyntaxPart,
   sequence,
-  shared,
+  asSharedRule,
 } from './parts.ts';
-import { count, end, name, valueOf } from './values.ts';
-import { MESSAGES } from './vocabulary.ts';
+import { count, linkEndOperand, name, operandPart } from './values.ts';
+import { MESSAGE_KIND_WORDS } from './vocabulary.ts';
 
 const size = count('the number of entries');
 // Avoids `OperandChecker.range`, because `traitsOf` would then take `of term 2..3` for a random draw.
-const terms = valueOf('N', 'range', operandText, (written, by) => {
+const terms = operandPart('N', 'range', operandText, (written, by) => {
   for (const value of by.valuesOf(written)) {
     const ends = value.kind === 'range' ? [value.low, value.high] : [value];
     for (const one of ends) by.count(one, 'a term', 0, Number.MAX_SAFE_INTEGER);
@@ -31,8 +31,8 @@ const terms = valueOf('N', 'range', operandText, (written, by) => {
 });
 const bound = sequence([{ how: oneOf('more than', 'fewer than') }, { size }]);
 
-const content = shared(
-  made(
+const contentClause = asSharedRule(
+  mapPart(
     either({
       term: ['of/in term', { terms }],
       with: ['with', { bound: { ...optional(bound), form: '' } }, 'entries/entry'],
@@ -47,18 +47,21 @@ const content = shared(
     (fields) => fields,
   ),
 );
-type Content = typeof content extends Part<infer T> ? T : never;
+type ContentClause = typeof contentClause extends SyntaxPart<infer T> ? T : never;
 
-const contents = { ...shared(orNone(list(content))), form: optional(content).form };
-const unlisted = { ...contents, form: '' };
+const contents = {
+  ...asSharedRule(optionalList(list(contentClause))),
+  form: optional(contentClause).form,
+};
+const clausesHiddenFromHelp = { ...contents, form: '' };
 
-const written = sequence([
-  { message: optional(name('KIND', 'kind of message', MESSAGES, 'freeName')) },
+const rawFilterSyntax = sequence([
+  { message: optional(name('KIND', 'kind of message', MESSAGE_KIND_WORDS, 'freeName')) },
   'messages?',
-  { first: unlisted },
-  { from: optional(after('from', end)) },
-  { second: unlisted },
-  { to: optional(after('to', end)) },
+  { first: clausesHiddenFromHelp },
+  { from: optional(after('from', linkEndOperand)) },
+  { second: clausesHiddenFromHelp },
+  { to: optional(after('to', linkEndOperand)) },
   { last: contents },
 ]);
 
@@ -66,10 +69,10 @@ const written = sequence([
  * The syntax of a message filter. Clauses such as `of term 2` may come before, between or after `from` and
  * `to`.
  */
-export const filter = checked(
-  shared(
-    made(
-      written,
+export const filter = withValidation(
+  asSharedRule(
+    mapPart(
+      rawFilterSyntax,
       // While Chevrotain records the grammar, `first`, `second` and `last` are no arrays, and cannot be
       // spread.
       ({ message, from, to, first, second, last }) => ({
@@ -85,8 +88,8 @@ export const filter = checked(
 );
 
 /** The range of entry counts that a message filter allows. Undefined if the filter says nothing about entries. */
-export function entriesIn(
-  contents: readonly Content[],
+export function allowedEntryCounts(
+  contents: readonly ContentClause[],
   numberOf: (size: Operand) => number,
 ): Range | undefined {
   const ranges = contents.flatMap((content) => {
@@ -107,16 +110,16 @@ export function entriesIn(
   };
 }
 
-const WITH_ENTRIES = ['append-request', 'fetch-response'];
-const WITHOUT_TERM = /^(?:client|read|fetch)-/;
+const KINDS_WITH_ENTRIES = ['append-request', 'fetch-response'];
+const KINDS_WITHOUT_TERM = /^(?:client|read|fetch)-/;
 
 /** Reports an error for a filter that no message can match. */
 function checkContents(
   message: Name | null,
-  contents: readonly Content[],
+  contents: readonly ContentClause[],
   by: OperandChecker,
 ): void {
-  const kind = MESSAGES.find((known) => known === message?.text.toLowerCase());
+  const kind = MESSAGE_KIND_WORDS.find((known) => known === message?.text.toLowerCase());
   const [term, second] = contents.filter((content) => content.kind === 'term');
   if (second !== undefined) {
     by.accept(
@@ -126,7 +129,7 @@ function checkContents(
       'for several terms, use a range such as `of term 2..3`',
     );
   }
-  if (term !== undefined && kind !== undefined && WITHOUT_TERM.test(kind)) {
+  if (term !== undefined && kind !== undefined && KINDS_WITHOUT_TERM.test(kind)) {
     by.accept(
       'wrong-kind',
       term.span,
@@ -134,10 +137,12 @@ function checkContents(
       'select them with `from` and `to`',
     );
   }
-  const entries = entriesIn(contents, (size) => (size.kind === 'number' ? size.value : NaN));
+  const entries = allowedEntryCounts(contents, (size) =>
+    size.kind === 'number' ? size.value : NaN,
+  );
   const last = contents.findLast((content) => content.kind !== 'term');
   if (entries === undefined || last === undefined) return;
-  if (kind !== undefined && !WITH_ENTRIES.includes(kind)) {
+  if (kind !== undefined && !KINDS_WITH_ENTRIES.includes(kind)) {
     by.accept(
       'wrong-kind',
       last.span,

@@ -10,48 +10,54 @@
 // `$`.
 
 import type { IToken } from 'chevrotain';
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
 import { checkStatement } from './check-statement.ts';
-import { type Accept, didYouMean, type Hint, SILENT, type Span } from './diagnostics.ts';
+import {
+  type ReportDiagnostic,
+  didYouMean,
+  type Hint,
+  IGNORE_DIAGNOSTICS,
+  type Span,
+} from './diagnostics.ts';
 import { clientOf } from './each-statement.ts';
-import { writeItLike } from './forms.ts';
+import { usageHint } from './forms.ts';
 import type { Limits } from './limits.ts';
-import { AMBIGUOUS, OperandChecker } from './operand-checker.ts';
+import { AMBIGUOUS_LINE_CODE, OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
-import { type KnownNames, lineText, type ParsedLine, parseLine } from './parser.ts';
+import { type DefinitionNames, lineText, type ParsedLine, parseLine } from './parser.ts';
 import { printStatements } from './printer.ts';
 import * as t from './tokens.ts';
-import { inPlaceOf, unnamed } from './unread-line.ts';
+import { placeholderForInvalidLine, withoutDefinitionName } from './unread-line.ts';
 import { nodeIndex } from './vocabulary.ts';
 import { withCommandQuoted } from './warnings.ts';
-import type { Context, Reading } from './wordings/matcher.ts';
-import { takePlaces } from './wordings/places.ts';
+import type { WordingContext, PhraseReading } from './wordings/matcher.ts';
+import { copySourcePositions } from './wordings/places.ts';
 import {
   correctionsOf,
-  formsBeginning,
+  formsStartingWith,
   type LineReading,
   readingsOf,
-  strangeWordsOf,
+  unknownAdverbsOf,
 } from './wordings/readings.ts';
-import { review } from './review/review.ts';
-import { Surroundings } from './review/surroundings.ts';
+import { findAmbiguity } from './review/review.ts';
+import { SurroundingLines } from './review/surroundings.ts';
 
 /** One parsed statement, `end` or line of expected output. An alternative wording can expand to several. */
-export interface Understood {
+export interface ParsedWithTokens {
   readonly parsed: ParsedLine;
   /** The tokens of the standard form. */
   readonly tokens: readonly IToken[];
 }
 
 /** The result of reading one source line. */
-export interface LineRead {
+export interface LineReadResult {
   /**
    * The statements of the line. After an error, these are the statements that the hint suggests, so that
    * later lines are validated as if the error were fixed.
    */
-  readonly parts: readonly Understood[];
+  readonly parts: readonly ParsedWithTokens[];
   /** Set if the line translates to a comment, as `-- text` does. */
   readonly comment?: string | undefined;
   /** The likeliest translation into standard form, if the line uses an alternative wording. */
@@ -61,20 +67,20 @@ export interface LineRead {
 }
 
 /** Codes of errors about a value or the enclosing test. Trying other wordings would not fix these. */
-const OF_VALUES = ['out-of-range', 'unknown-variable', 'no-such-node', 'duplicate', 'logs'];
+const VALUE_ERROR_CODES = ['out-of-range', 'unknown-variable', 'no-such-node', 'duplicate', 'logs'];
 /** Lines with more characters are not matched against alternative wordings. */
-const LENGTH_MAX = 400;
+const WORDING_LINE_LENGTH_MAX = 400;
 /** The most distinct lines of a file that are matched against wordings, since each match takes milliseconds. */
-const REREAD_MAX = 2_000;
+const WORDING_LINES_MAX = 2_000;
 /** Caches readings by line and context, because an editor parses the same lines after every keystroke. */
-const known = new Map<string, readonly LineReading[]>();
+const readingsCache = new Map<string, readonly LineReading[]>();
 /** The cache is bypassed for a file with more definitions, keys and clients, because its keys list them all. */
-const WORDS_MAX = 500;
-const CHOICES_MAX = 3;
+const CACHE_KEY_NAMES_MAX = 500;
+const HINT_CHOICES_MAX = 3;
 const NO_VARIABLES = new Map<string, never>();
 
 /** Captures the key after a request verb, such as `x` in `client 1 writes x = 5`. */
-const KEY =
+const KEY_AFTER_VERB =
   /\b(?:writes?|wrote|sets?|puts?|cas|deletes?|reads?|gets?|appends? \S+ to)[ (]+(?:key )?["']?([\p{L}_][\p{L}\d_-]*)(?![.\p{L}\d_-])/giu;
 
 /**
@@ -82,9 +88,9 @@ const KEY =
  * variables of the current test, and wordings such as `all but 0` or `the last write` depend on them.
  */
 export class LineReader {
-  private readonly names: KnownNames;
+  private readonly names: DefinitionNames;
   private readonly limits: Limits;
-  private readonly context: Context & { nodes: number };
+  private readonly context: WordingContext & { nodes: number };
   private readonly checker: OperandChecker;
   /** The worst diagnostic that `checker` reported for the last statement. */
   private found: 'nothing' | 'warning' | 'error' = 'nothing';
@@ -93,35 +99,35 @@ export class LineReader {
   private readonly clients = new Map<string, Statement>();
   /** Whether the reader is in the body of a test, as opposed to the header lines above a `cluster of`. */
   private isInTest = false;
-  private readonly surroundings: Surroundings;
+  private readonly surroundings: SurroundingLines;
   private readonly text: () => string;
   private readonly matchedLines = new Set<string>();
   private keys: ReadonlySet<string> | undefined;
   private readonly standardForms = new Map<string, string | undefined>();
 
   /** `text` returns the whole source, including earlier input of the REPL. */
-  constructor(names: KnownNames, limits: Limits, text: () => string) {
+  constructor(names: DefinitionNames, limits: Limits, text: () => string) {
     this.names = names;
     this.limits = limits;
     this.text = text;
     this.context = {
       standard: (lines) => this.standard(lines),
-      isKey: (word) => (this.keys ??= keysIn(text())).has(word),
+      isKey: (word) => (this.keys ??= clientKeysIn(text())).has(word),
       nodes: 0,
       clients: this.clients,
     };
-    this.surroundings = new Surroundings(text);
-    const onError: Accept = (code) => {
-      if (!OF_VALUES.includes(code)) this.found = 'error';
+    this.surroundings = new SurroundingLines(text);
+    const onError: ReportDiagnostic = (code) => {
+      if (!VALUE_ERROR_CODES.includes(code)) this.found = 'error';
     };
     this.checker = new OperandChecker(onError, limits, 0, NO_VARIABLES, (code) => {
       // An ambiguity does not disqualify a reading, because `TestValidator` reports it later.
-      if (code !== AMBIGUOUS && this.found === 'nothing') this.found = 'warning';
+      if (code !== AMBIGUOUS_LINE_CODE && this.found === 'nothing') this.found = 'warning';
     });
   }
 
   /** Reads a line. If it is invalid or has several readings, reports an error with suggestions. */
-  read(tokens: IToken[], accept: Accept): LineRead {
+  read(tokens: IToken[], accept: ReportDiagnostic): LineReadResult {
     const read = this.interpret(tokens, accept);
     for (const { parsed } of read.parts)
       if (parsed.kind === 'statement') this.track(parsed.statement);
@@ -132,7 +138,8 @@ export class LineReader {
   track(statement: Statement): void {
     const { context } = this;
     const { action } = statement;
-    this.isInTest = action.kind === 'cluster' || kinds.get(action.kind)?.describe === undefined;
+    this.isInTest =
+      action.kind === 'cluster' || statementKinds.get(action.kind)?.describe === undefined;
     if (action.kind === 'let') this.letVariables.add(action.name.text);
     if (action.kind === 'cluster') {
       this.letVariables.clear();
@@ -146,17 +153,17 @@ export class LineReader {
     if (action.kind === 'cluster')
       context.nodes =
         action.size.kind === 'number' ? Math.min(action.size.value, this.limits.nodes) : 0;
-    for (const node of kinds.get(action.kind)?.brings?.(action) ?? []) {
+    for (const node of statementKinds.get(action.kind)?.brings?.(action) ?? []) {
       const id = nodeIndex(operandText(node)) ?? Infinity;
       if (id < this.limits.nodes) context.nodes = Math.max(context.nodes, id + 1);
     }
   }
 
-  private interpret(tokens: IToken[], accept: Accept): LineRead {
+  private interpret(tokens: IToken[], accept: ReportDiagnostic): LineReadResult {
     const [meant, other] = this.readingsWithVariables(tokens);
     if (meant !== undefined && meant.doubt === undefined && other === undefined)
       return this.acceptReading(meant, tokens);
-    const parsed = parseLine(tokens, this.names, this.limits, SILENT);
+    const parsed = parseLine(tokens, this.names, this.limits, IGNORE_DIAGNOSTICS);
     const asWritten = { parts: parsed === undefined ? [] : [{ parsed, tokens }] };
     if (parsed !== undefined && this.worstDiagnosticOf(parsed) !== 'error')
       return { ...asWritten, ambiguity: this.ambiguityIn(asWritten, tokens) };
@@ -164,7 +171,7 @@ export class LineReader {
     const isCall = this.names.has(tokens[0].image.toLowerCase());
     const mayBeWording =
       !isCall &&
-      text.length <= LENGTH_MAX &&
+      text.length <= WORDING_LINE_LENGTH_MAX &&
       !tokens.some(({ tokenType }) => tokenType === t.OpenText);
     this.standardForms.clear();
     let readings: readonly LineReading[] = [];
@@ -175,7 +182,7 @@ export class LineReader {
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     if (readings.length > 0) {
       const message = first.doubt?.question.because ?? 'this line can mean several things';
-      accept('unclear', span, message, hintOf(readings));
+      accept('unclear', span, message, hintFromReadings(readings));
       return { ...this.parseStandardForm(first.text, tokens), reading: first };
     }
     // The line parses, so leave its error to `TestValidator`, which has more context.
@@ -184,28 +191,30 @@ export class LineReader {
     if (corrected !== undefined) return this.parseStandardForm(corrected, tokens);
     this.reportSyntaxError(tokens, accept);
     const { parts } = this.parseStandardForm(
-      inPlaceOf(tokens, this.limits) ?? '',
-      tokens.slice(0, LENGTH_MAX),
+      placeholderForInvalidLine(tokens, this.limits) ?? '',
+      tokens.slice(0, WORDING_LINE_LENGTH_MAX),
     );
-    return { parts: parts.map((part) => ({ ...part, parsed: unnamed(part.parsed) })) };
+    return {
+      parts: parts.map((part) => ({ ...part, parsed: withoutDefinitionName(part.parsed) })),
+    };
   }
 
-  private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineRead {
+  private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineReadResult {
     const read = this.parseStandardForm(reading.text, tokens);
     return { ...read, reading, ambiguity: this.ambiguityIn(read, tokens, reading) };
   }
 
   /** Checks an accepted line for a second meaning. `reading` is absent if the line is in standard form. */
   private ambiguityIn(
-    { parts }: LineRead,
+    { parts }: LineReadResult,
     tokens: readonly IToken[],
     reading?: LineReading,
-  ): LineRead['ambiguity'] {
+  ): LineReadResult['ambiguity'] {
     const { context, isInTest, surroundings } = this;
     const statements = parts.flatMap(({ parsed }) =>
       parsed.kind === 'statement' ? parsed.statement : [],
     );
-    const found = review(
+    const found = findAmbiguity(
       { tokens, statements, reading, context, isInTest, surroundings },
       (text) => {
         const [first, second] = this.readings(text);
@@ -217,10 +226,10 @@ export class LineReader {
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
     const isReworded = reading !== undefined;
     return {
-      code: AMBIGUOUS,
+      code: AMBIGUOUS_LINE_CODE,
       span,
       message,
-      hint: hintOf(choices),
+      hint: hintFromReadings(choices),
       readAs,
       isReworded,
       rejectedBy,
@@ -229,10 +238,11 @@ export class LineReader {
 
   private readings(text: string): readonly LineReading[] {
     const { context, names } = this;
-    const keys = (this.keys ??= keysIn(this.text()));
-    if (this.matchedLines.size === REREAD_MAX && !this.matchedLines.has(text)) return [];
+    const keys = (this.keys ??= clientKeysIn(this.text()));
+    if (this.matchedLines.size === WORDING_LINES_MAX && !this.matchedLines.has(text)) return [];
     this.matchedLines.add(text);
-    if (names.size + keys.size + this.clients.size > WORDS_MAX) return readingsOf(text, context);
+    if (names.size + keys.size + this.clients.size > CACHE_KEY_NAMES_MAX)
+      return readingsOf(text, context);
     const all = JSON.stringify([
       text,
       context.nodes,
@@ -240,9 +250,9 @@ export class LineReader {
       [...names],
       [...keys],
     ]);
-    const readings = known.get(all) ?? readingsOf(text, context);
-    if (known.size === REREAD_MAX) known.clear();
-    known.set(all, readings);
+    const readings = readingsCache.get(all) ?? readingsOf(text, context);
+    if (readingsCache.size === WORDING_LINES_MAX) readingsCache.clear();
+    readingsCache.set(all, readings);
     return readings;
   }
 
@@ -259,18 +269,18 @@ export class LineReader {
       const at = startOffset - tokens[0].startOffset;
       return `${line.slice(0, at)}$${line.slice(at)}`;
     }, text);
-    return text.length > LENGTH_MAX ? [] : this.readings(changed);
+    return text.length > WORDING_LINE_LENGTH_MAX ? [] : this.readings(changed);
   }
 
   /** Reports the syntax error of a line that matches neither the grammar nor any wording. */
-  private reportSyntaxError(tokens: IToken[], accept: Accept): void {
+  private reportSyntaxError(tokens: IToken[], accept: ReportDiagnostic): void {
     parseLine(tokens, this.names, this.limits, (code, span, message, hint) => {
       const word = tokens[0].image.toLowerCase();
       const isFirst = code === 'unknown-command' && span.column === tokens[0].startColumn;
-      const forms = isFirst ? formsBeginning(word) : [];
+      const forms = isFirst ? formsStartingWith(word) : [];
       if (forms.length === 0) return accept(code, span, message, hint);
       const rest = t.spanBetween(tokens[Math.min(1, tokens.length - 1)], tokens[tokens.length - 1]);
-      accept('syntax', rest, `this cannot follow \`${word}\``, writeItLike(forms, tokens, false));
+      accept('syntax', rest, `this cannot follow \`${word}\``, usageHint(forms, tokens, false));
     });
   }
 
@@ -278,7 +288,7 @@ export class LineReader {
    * Tries to repair a line by respelling one word, or by deleting an unknown adverb. On success, reports that
    * word as an error, and returns the standard form of the repaired line.
    */
-  private corrected(text: string, line: Span, accept: Accept): string | undefined {
+  private corrected(text: string, line: Span, accept: ReportDiagnostic): string | undefined {
     for (const { start, end, meant } of correctionsOf(text, this.context)) {
       const changed = text.slice(0, start) + meant + text.slice(end);
       const [first, second] = this.readings(changed);
@@ -292,11 +302,11 @@ export class LineReader {
         code,
         span,
         message,
-        isEnough ? didYouMean(meant) : { ...hintOf([first]), span: line },
+        isEnough ? didYouMean(meant) : { ...hintFromReadings([first]), span: line },
       );
       return first.text;
     }
-    for (const { start, end } of strangeWordsOf(text, this.context)) {
+    for (const { start, end } of unknownAdverbsOf(text, this.context)) {
       const reading = this.readings(text.slice(0, start) + text.slice(end)).at(0);
       if (
         reading === undefined ||
@@ -305,7 +315,7 @@ export class LineReader {
       )
         continue;
       const span = { ...line, column: line.column + start, endColumn: line.column + end };
-      const { text: advice, replacements } = hintOf([reading]);
+      const { text: advice, replacements } = hintFromReadings([reading]);
       const hint = { text: `${advice} if that does not matter`, replacements, span: line };
       accept('syntax', span, `\`${text.slice(start, end)}\` means nothing here`, hint);
       return reading.text;
@@ -324,7 +334,7 @@ export class LineReader {
     if (this.standardForms.has(text)) return this.standardForms.get(text);
     let hasComment = false;
     const lines = [...t.linesOf(text, () => (hasComment = true))].map(({ tokens }) => {
-      const parsed = parseLine(tokens, this.names, this.limits, SILENT);
+      const parsed = parseLine(tokens, this.names, this.limits, IGNORE_DIAGNOSTICS);
       if (parsed === undefined || this.worstDiagnosticOf(parsed) !== 'nothing') return undefined;
       if (parsed.kind !== 'statement') return parsed.kind === 'end' ? 'end' : undefined;
       // If the file has its own `define elect`, `make 0 leader` must not translate to a call of that
@@ -339,20 +349,21 @@ export class LineReader {
   }
 
   /** Parses a line's standard form, with source positions that point at the `written` tokens. */
-  private parseStandardForm(standard: string, written: readonly IToken[]): LineRead {
+  private parseStandardForm(standard: string, written: readonly IToken[]): LineReadResult {
     if (standard.startsWith('#')) return { parts: [], comment: standard };
     const parts = [...t.linesOf(standard)].flatMap(({ tokens }) => {
-      takePlaces(tokens, written);
-      const parsed = parseLine(tokens, this.names, this.limits, SILENT);
+      copySourcePositions(tokens, written);
+      const parsed = parseLine(tokens, this.names, this.limits, IGNORE_DIAGNOSTICS);
       return parsed === undefined ? [] : { parsed, tokens };
     });
     return { parts };
   }
 }
 
-function keysIn(text: string): ReadonlySet<string> {
+function clientKeysIn(text: string): ReadonlySet<string> {
   const keys = new Set<string>();
-  for (const [, key] of text.replace(/#.*|^\s*test\b.*/gim, '').matchAll(KEY)) keys.add(key);
+  for (const [, key] of text.replace(/#.*|^\s*test\b.*/gim, '').matchAll(KEY_AFTER_VERB))
+    keys.add(key);
   // Drop keywords that merely follow a verb, such as `is` in `the write is done`.
   for (const word of keys)
     if (word !== 'a' && t.isKeyword(word) && !new RegExp(`\\b${word} ?=`).test(text))
@@ -360,11 +371,11 @@ function keysIn(text: string): ReadonlySet<string> {
   return keys;
 }
 
-function hintOf(readings: readonly Reading[]): Hint {
+function hintFromReadings(readings: readonly PhraseReading[]): Hint {
   const instead = readings[0].doubt?.question.instead;
   if (instead !== undefined) return { text: instead, replacements: [] };
   const choices = readings
-    .slice(0, CHOICES_MAX)
+    .slice(0, HINT_CHOICES_MAX)
     .map((one) => ({ ...one, text: withCommandQuoted(one.text) }));
   const sentences = choices.map(({ text, doubt }) =>
     `\`${text.replaceAll('\n', '`, then `')}\` ${doubt?.remark ?? ''}`.trimEnd(),

@@ -5,15 +5,15 @@
 import type { IToken } from 'chevrotain';
 import type { Action } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
-import { isReserved, kinds } from '../statements/kinds.ts';
+import { isReserved, statementKinds } from '../statements/kinds.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
-import { AUTHORED } from './grammar-values.ts';
+import { KEEP_SPELLING } from './grammar-values.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
-import { type LineRead, LineReader } from './forgiving.ts';
-import { withMessageInComments } from './old-recordings.ts';
+import { type LineReadResult, LineReader } from './forgiving.ts';
+import { repairOldFailureFile } from './old-recordings.ts';
 import { lineText, type ParsedLine, parseLine } from './parser.ts';
 import { canonicalName } from '../conditions/properties.ts';
-import { HEADS, isReadable } from './source.ts';
+import { USE_OR_DEFINE, isTextWithinLimits } from './source.ts';
 import * as t from './tokens.ts';
 
 /** The formatted text, or the errors that prevented formatting. */
@@ -22,7 +22,7 @@ export type Formatted =
   | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] };
 
 /** One line of the result, before comments are aligned. */
-interface Line {
+interface FormattedLine {
   /** Without indentation; empty for a blank line or a comment on its own. */
   readonly code: string;
   readonly comment: string;
@@ -33,11 +33,12 @@ interface Line {
 
 /** Formats a scenario file, without reading the files that it imports. Formatting is idempotent. */
 export function formatSource(path: string, written: string): Formatted {
-  const text = withMessageInComments(written);
+  const text = repairOldFailureFile(written);
   const sink = new DiagnosticSink(DEFAULT_LIMITS.diagnostics);
   const accept = sink.errorsIn(path);
-  if (!isReadable(text, DEFAULT_LIMITS, accept)) return { ok: false, diagnostics: sink.list() };
-  const { defined, possible } = namesOf(text);
+  if (!isTextWithinLimits(text, DEFAULT_LIMITS, accept))
+    return { ok: false, diagnostics: sink.list() };
+  const { defined, possible } = callableNames(text);
   const reader = new LineReader(defined, DEFAULT_LIMITS, () => text);
   const comments = new Map<number, string>();
   const codes = new Map<number, readonly ParsedCode[]>();
@@ -49,18 +50,18 @@ export function formatSource(path: string, written: string): Formatted {
     const call = possible.has(tokens[0].image.toLowerCase())
       ? parseLine(tokens, possible, DEFAULT_LIMITS, () => undefined)
       : undefined;
-    const { parts, comment, ambiguity }: LineRead =
+    const { parts, comment, ambiguity }: LineReadResult =
       call === undefined ? reader.read(tokens, accept) : { parts: [{ parsed: call, tokens }] };
     if (ambiguity !== undefined) {
       // Keep an ambiguous line as written. It closes any block that it opens, so one plain statement can
       // represent it in the layout.
-      const parsed = parts.find(({ parsed }) => !isOfBlock(parsed))?.parsed;
+      const parsed = parts.find(({ parsed }) => !isBlockDelimiter(parsed))?.parsed;
       codes.set(line, [{ parsed, code: lineText(tokens) }]);
       continue;
     }
     codes.set(
       line,
-      parts.map(({ parsed, tokens }) => ({ parsed, code: codeOf(tokens) })),
+      parts.map(({ parsed, tokens }) => ({ parsed, code: formatTokens(tokens) })),
     );
     if (comment !== undefined)
       comments.set(line, `${comment} ${comments.get(line) ?? ''}`.trimEnd());
@@ -78,7 +79,7 @@ interface ParsedCode {
   readonly code: string;
 }
 
-function isOfBlock(line: ParsedLine): boolean {
+function isBlockDelimiter(line: ParsedLine): boolean {
   return line.kind !== 'statement' || 'body' in line.statement.action;
 }
 
@@ -86,11 +87,11 @@ function isOfBlock(line: ParsedLine): boolean {
  * The names that a file can call. `defined` has its own definitions. The formatter reads no imports, so if
  * the file has a `use`, `possible` has every unreserved word that begins a line.
  */
-function namesOf(text: string): Record<'defined' | 'possible', ReadonlySet<string>> {
+function callableNames(text: string): Record<'defined' | 'possible', ReadonlySet<string>> {
   const names = new Set<string>();
   const unknown = new Set<string>();
   let uses = false;
-  for (const { tokens } of HEADS.test(text) ? t.linesOf(text) : []) {
+  for (const { tokens } of USE_OR_DEFINE.test(text) ? t.linesOf(text) : []) {
     const [first = '', second = ''] = tokens.slice(0, 2).map(({ image }) => image.toLowerCase());
     if (first === 'use') uses = true;
     else if (first === 'define') names.add(second);
@@ -103,17 +104,17 @@ function namesOf(text: string): Record<'defined' | 'possible', ReadonlySet<strin
 function layOut(
   codes: ReadonlyMap<number, readonly ParsedCode[]>,
   comments: ReadonlyMap<number, string>,
-): Line[] {
+): FormattedLine[] {
   const numbers = [...new Set([...codes.keys(), ...comments.keys()])].sort((a, b) => a - b);
-  const result: Line[] = [];
+  const result: FormattedLine[] = [];
   let indent = 0;
   let previous = 0;
   for (const number of numbers) {
-    if (result.length > 0 && number > previous + 1) result.push(BLANK);
+    if (result.length > 0 && number > previous + 1) result.push(BLANK_LINE);
     previous = number;
     const comment = comments.get(number) ?? '';
     const parts = codes.get(number) ?? [];
-    if (parts.length === 0) result.push({ ...BLANK, comment, indent });
+    if (parts.length === 0) result.push({ ...BLANK_LINE, comment, indent });
     parts.forEach(({ parsed, code }, at) => {
       if (parsed?.kind === 'end') indent = Math.max(0, indent - 1);
       const action = parsed?.kind === 'statement' ? parsed.statement.action : null;
@@ -125,31 +126,31 @@ function layOut(
 }
 
 /** Moves a `seed` that is the first line inside a test above its `cluster of`. */
-function withSeedsAbove(lines: Line[]): Line[] {
+function withSeedsAbove(lines: FormattedLine[]): FormattedLine[] {
   const places = [...lines.keys()].filter((at) => lines[at].action !== null);
   for (let at = 2; at < places.length; at += 1) {
     const [cluster, seed, next] = places.slice(at - 2, at + 1).map((place) => lines[place].action);
-    const isInside = kinds.get(next?.kind ?? '')?.describe === undefined;
+    const isInside = statementKinds.get(next?.kind ?? '')?.describe === undefined;
     if (cluster?.kind === 'cluster' && seed?.kind === 'seed' && isInside)
       lines.splice(places[at - 2], 0, ...lines.splice(places[at - 1], 1));
   }
   return lines;
 }
 
-const BLANK: Line = { code: '', comment: '', indent: 0, action: null };
+const BLANK_LINE: FormattedLine = { code: '', comment: '', indent: 0, action: null };
 
 /** Prints the tokens of a line with canonical spacing and case. */
-function codeOf(tokens: readonly IToken[]): string {
+function formatTokens(tokens: readonly IToken[]): string {
   let code = '';
   tokens.forEach((token, offset) => {
     const before = tokens[offset - 1];
-    if (before !== undefined && !isTight(before, token)) code += ' ';
-    code += imageOf(token, tokens, offset);
+    if (before !== undefined && !hasNoSpaceBetween(before, token)) code += ' ';
+    code += canonicalTokenText(token, tokens, offset);
   });
   return code;
 }
 
-const TIGHT_BEFORE: ReadonlySet<unknown> = new Set([
+const NO_SPACE_BEFORE: ReadonlySet<unknown> = new Set([
   t.Dot,
   t.DotDot,
   t.Comma,
@@ -159,7 +160,7 @@ const TIGHT_BEFORE: ReadonlySet<unknown> = new Set([
   t.CloseSquare,
   t.CloseCurly,
 ]);
-const TIGHT_AFTER: ReadonlySet<unknown> = new Set([
+const NO_SPACE_AFTER: ReadonlySet<unknown> = new Set([
   t.Dot,
   t.DotDot,
   t.OpenRound,
@@ -167,48 +168,49 @@ const TIGHT_AFTER: ReadonlySet<unknown> = new Set([
   t.OpenCurly,
 ]);
 
-function isTight(before: IToken, token: IToken): boolean {
-  return TIGHT_BEFORE.has(token.tokenType) || TIGHT_AFTER.has(before.tokenType);
+function hasNoSpaceBetween(before: IToken, token: IToken): boolean {
+  return NO_SPACE_BEFORE.has(token.tokenType) || NO_SPACE_AFTER.has(before.tokenType);
 }
 
-function imageOf(token: IToken, tokens: readonly IToken[], offset: number): string {
+function canonicalTokenText(token: IToken, tokens: readonly IToken[], offset: number): string {
   const { image, tokenType } = token;
   if (tokenType === t.Golden) return image.replace(/^> ?/, '> ').trimEnd();
   const isWord = tokenType.CATEGORIES?.includes(t.Word) ?? false;
-  if (!isWord || token.payload === AUTHORED) return image;
+  if (!isWord || token.payload === KEEP_SPELLING) return image;
   const word = image.toLowerCase();
   const name = canonicalName(image) ?? word;
   // Expand an alias such as `batch` or `window` only where it names a property. Elsewhere it is a plain word.
-  const isProperty = tokens[offset - 1]?.tokenType === t.Dot || isOfCluster(tokens);
+  const isProperty = tokens[offset - 1]?.tokenType === t.Dot || isClusterLine(tokens);
   return isProperty || name.toLowerCase() === word ? name : word;
 }
 
-function isOfCluster([first]: readonly IToken[]): boolean {
+function isClusterLine([first]: readonly IToken[]): boolean {
   return first?.image.toLowerCase() === 'cluster';
 }
 
 /** Puts one blank line before every test, above the comments that belong to it. */
-function separateTests(lines: readonly Line[]): Line[] {
+function separateTests(lines: readonly FormattedLine[]): FormattedLine[] {
   const starts = testStarts(lines);
-  const result: Line[] = [];
+  const result: FormattedLine[] = [];
   lines.forEach((line, offset) => {
-    if (starts.has(offset) && result.length > 0 && result.at(-1) !== BLANK) result.push(BLANK);
+    if (starts.has(offset) && result.length > 0 && result.at(-1) !== BLANK_LINE)
+      result.push(BLANK_LINE);
     result.push(line);
   });
   return result;
 }
 
 /** The offsets of the lines with which tests begin. */
-function testStarts(lines: readonly Line[]): ReadonlySet<number> {
+function testStarts(lines: readonly FormattedLine[]): ReadonlySet<number> {
   const starts = new Set<number>();
   let start: number | null = null;
   lines.forEach(({ action, code, indent }, offset) => {
     if (code === '' || indent > 0) return;
     if (code === 'end' && start !== null) return;
     if (action?.kind === 'cluster') {
-      starts.add(withComments(lines, start ?? offset));
+      starts.add(startOfLeadingComments(lines, start ?? offset));
       start = null;
-    } else if (action !== null && kinds.get(action.kind)?.describe !== undefined) {
+    } else if (action !== null && statementKinds.get(action.kind)?.describe !== undefined) {
       start ??= offset;
     } else {
       start = null;
@@ -217,21 +219,21 @@ function testStarts(lines: readonly Line[]): ReadonlySet<number> {
   return starts;
 }
 
-function withComments(lines: readonly Line[], start: number): number {
+function startOfLeadingComments(lines: readonly FormattedLine[], start: number): number {
   let first = start;
   while (first > 0 && lines[first - 1]?.code === '' && lines[first - 1]?.comment !== '') first -= 1;
   return first;
 }
 
 /** Joins the lines into the final text, and aligns the trailing comments of consecutive lines. */
-function print(laidOut: readonly Line[]): string {
+function print(laidOut: readonly FormattedLine[]): string {
   const lines = separateTests(laidOut);
   const texts: string[] = [];
   for (let offset = 0; offset < lines.length;) {
     let end = offset;
-    while (hasBoth(lines[end])) end += 1;
+    while (hasCodeAndComment(lines[end])) end += 1;
     if (end === offset) {
-      const line = lines[offset] ?? BLANK;
+      const line = lines[offset] ?? BLANK_LINE;
       texts.push(`${'  '.repeat(line.indent)}${line.code}${line.comment}`.trimEnd());
       offset += 1;
       continue;
@@ -246,6 +248,6 @@ function print(laidOut: readonly Line[]): string {
   return texts.length === 0 ? '' : `${texts.join('\n')}\n`;
 }
 
-function hasBoth(line: Line | undefined): boolean {
+function hasCodeAndComment(line: FormattedLine | undefined): boolean {
   return line !== undefined && line.code !== '' && line.comment !== '';
 }

@@ -3,40 +3,41 @@
 import type { IToken } from 'chevrotain';
 
 /** A usage pattern: a text, a sequence, or alternatives. An empty alternative makes the others optional. */
-export type Form = string | readonly Form[] | { readonly either: readonly Form[] };
+export type UsageForm = string | readonly UsageForm[] | { readonly either: readonly UsageForm[] };
 
 /**
  * The usage lines that help shows: the shortest, one with all optional parts, and one for each further
  * alternative. `allForms` would list too many combinations.
  */
-export function formsOf(form: Form): readonly string[] {
-  const places = flat(form).map((place) =>
-    typeof place === 'string' ? [place] : place.either.flatMap(formsOf),
+export function formsForHelp(form: UsageForm): readonly string[] {
+  const places = flattenForm(form).map((place) =>
+    typeof place === 'string' ? [place] : place.either.flatMap(formsForHelp),
   );
   const plain = places.map(([first = '']) => first);
   const full = places.map(([first = '', second = '']) => (first === '' ? second : first));
   const others = places.flatMap((choices, at) =>
     choices.slice(choices[0] === '' ? 2 : 1).map((choice) => plain.with(at, choice)),
   );
-  return [...new Set([plain, full, ...others].map(joined))];
+  return [...new Set([plain, full, ...others].map(joinWithSpacing))];
 }
 
-function flat(form: Form): readonly Exclude<Form, readonly Form[]>[] {
-  return typeof form === 'string' || 'either' in form ? [form] : form.flatMap(flat);
+function flattenForm(form: UsageForm): readonly Exclude<UsageForm, readonly UsageForm[]>[] {
+  return typeof form === 'string' || 'either' in form ? [form] : form.flatMap(flattenForm);
 }
 
 /** Expands a usage pattern into every combination of its alternatives. */
-export function allForms(form: Form): readonly string[] {
+export function allForms(form: UsageForm): readonly string[] {
   if (typeof form === 'string') return [form];
   if ('either' in form) return form.either.flatMap(allForms);
   return form.reduce<readonly string[]>(
-    (begun, next) => begun.flatMap((text) => allForms(next).map((more) => joined([text, more]))),
+    (begun, next) =>
+      begun.flatMap((text) => allForms(next).map((more) => joinWithSpacing([text, more]))),
     [''],
   );
 }
 
 /** Joins texts with spaces, except around punctuation that takes none, as in `0.term` or `10%`. */
-export function joined(texts: readonly string[]): string {
+export function joinWithSpacing(texts: readonly string[]): string {
   return texts.reduce((line, text) => {
     const isTight = text === '' || line === '' || /^[.:,%)]/.test(text) || /[.(]$/.test(line);
     return isTight ? `${line}${text}` : `${line} ${text}`;
@@ -47,21 +48,21 @@ export function joined(texts: readonly string[]): string {
  * The hint for a syntax error: "write it like …" with the usage forms closest to the line. `isUnfinished`
  * means that the line ended too early.
  */
-export function writeItLike(
-  forms: readonly Form[],
+export function usageHint(
+  forms: readonly UsageForm[],
   tokens: readonly IToken[],
   isUnfinished: boolean,
 ): string {
   const shown = tokens.length > 1 ? nearestForms(forms, tokens, isUnfinished) : [];
-  const chosen = shown.length > 0 && shown.length < 4 ? shown : forms.flatMap(formsOf);
+  const chosen = shown.length > 0 && shown.length < 4 ? shown : forms.flatMap(formsForHelp);
   if (chosen.every((form) => form.includes('CONDITION') && !form.includes(':')))
-    return `a condition reads like ${conditionsLike(tokens)}`;
+    return `a condition reads like ${conditionExamplesFor(tokens)}`;
   const all = chosen.map((form) => `\`${form}\``);
   return `write it like ${[all.slice(0, -1).join(', '), ...all.slice(-1)].filter(Boolean).join(' or ')}`;
 }
 
 /** Example conditions for hints, each with a pattern for the invalid lines that it suits. */
-const CONDITIONS: readonly (readonly [RegExp, string])[] = [
+const CONDITION_EXAMPLES: readonly (readonly [RegExp, string])[] = [
   [/\bclient\b/i, '`client 1 is answered`, `client 1 is waiting` or `client 1 got not-leader`'],
   [/\bhears?\b/i, '`leader hears a quorum` or `leader hears no quorum`'],
   [/->|\blink\b/i, '`0 -> 1 is cut` or `0 <-> 1 was not cut`'],
@@ -76,17 +77,17 @@ const CONDITIONS: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-function conditionsLike(tokens: readonly IToken[]): string {
+function conditionExamplesFor(tokens: readonly IToken[]): string {
   const line = tokens.map(({ image }) => image).join(' ');
   return (
-    CONDITIONS.find(([words]) => words.test(line))?.[1] ??
+    CONDITION_EXAMPLES.find(([words]) => words.test(line))?.[1] ??
     '`0.state is leader`, `one leader` or `0 has committed foo`'
   );
 }
 
 /** The usage forms closest to a line, ranked by shared and missing keywords, and then by length. */
 function nearestForms(
-  forms: readonly Form[],
+  forms: readonly UsageForm[],
   tokens: readonly IToken[],
   isUnfinished: boolean,
 ): readonly string[] {

@@ -19,12 +19,12 @@ import type {
   VariableOperand,
 } from './ast.ts';
 import * as t from './tokens.ts';
-import { fewOf, SELECTOR_ALIASES } from './vocabulary.ts';
+import { parseCountedRole, PLURAL_OF_ROLE } from './vocabulary.ts';
 
 const keyword = t.keywordsOf(['and', 'or', 'not', 'is', 'within']);
 
 /** The payload of a token that is user data, such as a key, so that the formatter keeps its case and spelling. */
-export const AUTHORED = 'authored';
+export const KEEP_SPELLING = 'authored';
 
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
@@ -70,7 +70,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
   /** One or several nodes: `0`, `n0`, `leader`, `{0 1}`, `$node`. */
   readonly selector = this.anyOf('selector', [
     this.aNumber,
-    { ALT: () => ownerOf(wordOperand(this.CONSUME(t.Word))) },
+    { ALT: () => canonicalSelector(wordOperand(this.CONSUME(t.Word))) },
     this.aVariable,
     this.aSet,
   ]);
@@ -178,7 +178,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
     const names = this.OPTION(() => this.SUBRULE(this.properties));
     if (names === undefined) return operand;
     const span = t.spanBetween(first, this.LA(0));
-    return { kind: 'path', selector: ownerOf(operand), names, span };
+    return { kind: 'path', selector: canonicalSelector(operand), names, span };
   });
 
   /** Parses a selector of one word, such as `leader`, or of two, such as `a follower`. */
@@ -186,7 +186,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
     const first = this.CONSUME(t.FreeWord);
     const both = (): string => `${first.image} ${this.LA(1).image}`.toLowerCase();
     const second = this.OPTION({
-      GATE: () => fewOf(both()) !== undefined,
+      GATE: () => parseCountedRole(both()) !== undefined,
       DEF: () => this.CONSUME2(t.FreeWord),
     });
     if (second === undefined) return wordOperand(first);
@@ -228,7 +228,7 @@ export class ValueGrammar extends EmbeddedActionsParser {
 
   /** Marks a token as user data, whose spelling the formatter must keep. */
   private authored(token: IToken): IToken {
-    if (!this.RECORDING_PHASE) token.payload = AUTHORED;
+    if (!this.RECORDING_PHASE) token.payload = KEEP_SPELLING;
     return token;
   }
 
@@ -250,10 +250,10 @@ export class ValueGrammar extends EmbeddedActionsParser {
  * code recognises it. `follower` becomes `followers`, because a condition on a role covers all its nodes in
  * every edition.
  */
-function ownerOf(operand: Operand): Operand {
+function canonicalSelector(operand: Operand): Operand {
   if (operand.kind !== 'word') return operand;
   const { text } = operand;
-  const standard = isStateMachine(text) ? STATE_MACHINE : SELECTOR_ALIASES.get(text.toLowerCase());
+  const standard = isStateMachine(text) ? STATE_MACHINE : PLURAL_OF_ROLE.get(text.toLowerCase());
   return standard === undefined ? operand : { ...operand, text: standard };
 }
 

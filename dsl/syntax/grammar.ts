@@ -8,10 +8,10 @@ import {
   LLkLookaheadStrategy,
   type ParserMethod,
 } from 'chevrotain';
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import { ValueGrammar } from './grammar-values.ts';
-import { errorMessages } from './parse-errors.ts';
-import type { Part, Reader } from './parts.ts';
+import { expectedTokenRecorder } from './parse-errors.ts';
+import type { SyntaxPart, RuleBuilder } from './parts.ts';
 import * as t from './tokens.ts';
 
 /** The rules of values and conditions, and one for each kind of statement. */
@@ -20,21 +20,21 @@ export class Grammar extends ValueGrammar {
   readonly statements = new Map<string, ParserMethod<[], unknown>>();
   private readonly sharedRules = new Map<unknown, ParserMethod<[], unknown>>();
   private places = 0;
-  private readonly reader: Reader = {
+  private readonly reader: RuleBuilder = {
     values: this,
     place: () => this.places++,
     consume: (at, type) => this.consume(at, type),
     subrule: (at, rule) => this.subrule(at, rule),
     option: (at, read) => this.option(at, read),
     many: (at, read) => this.many(at, read),
-    ruleOf: <T>(part: Part<T>) => this.sharedRule(part),
+    ruleOf: <T>(part: SyntaxPart<T>) => this.sharedRule(part),
     or: <T>(at: number, alternatives: IOrAlt<T>[]) => this.or<T>(at, alternatives),
     next: (skipped = 0) => this.LA(1 + skipped),
     spanFrom: (first) => t.spanBetween(first, this.LA(0)),
   };
 
   /** `isTrusted` skips Chevrotain's validation of the grammar, which is slow. The tests run that validation. */
-  constructor(messages: IParserErrorMessageProvider, isTrusted = false, wanted = kinds) {
+  constructor(messages: IParserErrorMessageProvider, isTrusted = false, wanted = statementKinds) {
     super(t.vocabulary(), {
       errorMessageProvider: messages,
       maxLookahead: 1,
@@ -48,7 +48,7 @@ export class Grammar extends ValueGrammar {
   }
 
   /** Compiles a part as the body of a new rule, whose Chevrotain call indexes start at 0. */
-  private compile<T>(part: Part<T>): () => T {
+  private compile<T>(part: SyntaxPart<T>): () => T {
     const outer = this.places;
     this.places = 0;
     const read = part.compile(this.reader);
@@ -56,7 +56,7 @@ export class Grammar extends ValueGrammar {
     return read;
   }
 
-  private sharedRule<T>(part: Part<T>): ParserMethod<[], T> {
+  private sharedRule<T>(part: SyntaxPart<T>): ParserMethod<[], T> {
     const known = this.sharedRules.get(part) as ParserMethod<[], T> | undefined;
     if (known !== undefined) return known;
     // Register the rule before compiling its body, because conditions are recursive.
@@ -86,21 +86,22 @@ function lazyLookahead(): ILookaheadStrategy {
   };
 }
 
-let built: Grammar | undefined;
+let cachedGrammar: Grammar | undefined;
 
 /** Returns a parser for this kind of statement. The parser is cached, because building it takes milliseconds. */
 export function grammarFor(kind: string): Grammar {
-  if (built?.statements.has(kind) !== true) built = new Grammar(errorMessages, true);
-  return built;
+  if (cachedGrammar?.statements.has(kind) !== true)
+    cachedGrammar = new Grammar(expectedTokenRecorder, true);
+  return cachedGrammar;
 }
 
 /** Speeds up the start by building the first parser for only the given kinds. Does nothing if a parser exists. */
-export function prepareFor(kindsInText: () => readonly string[]): void {
-  if (built !== undefined) return;
+export function prebuildGrammarFor(kindsInText: () => readonly string[]): void {
+  if (cachedGrammar !== undefined) return;
   const wanted = new Set(kindsInText());
-  built = new Grammar(
-    errorMessages,
+  cachedGrammar = new Grammar(
+    expectedTokenRecorder,
     true,
-    new Map([...kinds].filter(([kind]) => wanted.has(kind))),
+    new Map([...statementKinds].filter(([kind]) => wanted.has(kind))),
   );
 }

@@ -3,44 +3,49 @@
 
 import type { Operand } from './ast.ts';
 import { didYouMean } from './diagnostics.ts';
-import { AMBIGUOUS, type OperandChecker } from './operand-checker.ts';
-import { FEW_WORDS, fewOf, nodeIndex } from './vocabulary.ts';
+import { AMBIGUOUS_LINE_CODE, type OperandChecker } from './operand-checker.ts';
+import { NODE_COUNT_WORDS, parseCountedRole, nodeIndex } from './vocabulary.ts';
 
 const ROLE = /^(?:follower|candidate|voter|learner)s?$/i;
-const SEVERAL =
+const PLURAL_SELECTOR =
   /^(?:all|running|crashed|(?:two|three|four) .*|(?:follower|candidate|voter|learner)s)$/i;
 
 /** Reports a node list whose first two items read as one phrase: `all followers`, `2 followers`, `follower 2`. */
-export function checkNeighbours(nodes: readonly Operand[], by: OperandChecker): void {
+export function checkAmbiguousNodeList(nodes: readonly Operand[], by: OperandChecker): void {
   const [first, second] = nodes.map((one) => ('text' in one ? one.text.toLowerCase() : ''));
   if (second === undefined) return;
   const span = { ...nodes[0].span, endColumn: nodes[1].span.endColumn };
-  if (first === 'all' && SEVERAL.test(second) && second !== 'all') {
+  if (first === 'all' && PLURAL_SELECTOR.test(second) && second !== 'all') {
     // This error makes `LineReader` try the alternative wordings, which accept `all followers`.
     by.accept('wrong-kind', span, `\`all\` includes the ${second}`, didYouMean(second));
   } else if (nodes[0].kind === 'number' && ROLE.test(second)) {
     const isPlural = second.endsWith('s');
-    const few = `${FEW_WORDS[Number(first) - 1]} ${second}`;
-    const isCount = fewOf(few) !== undefined;
+    const few = `${NODE_COUNT_WORDS[Number(first) - 1]} ${second}`;
+    const isCount = parseCountedRole(few) !== undefined;
     const message = `this names n${first} and ${isPlural ? 'all' : 'a'} ${second}`;
     const hint = didYouMean(...(isCount ? [few] : []), `{${first} ${second}}`);
-    by.warn(isCount && isPlural && nodes.length === 2 ? COUNT : AMBIGUOUS, span, message, hint);
+    by.warn(
+      isCount && isPlural && nodes.length === 2 ? NODE_OR_COUNT_CODE : AMBIGUOUS_LINE_CODE,
+      span,
+      message,
+      hint,
+    );
   } else if (ROLE.test(first) && nodeIndex(second) !== undefined) {
     const message = `\`${first}\` and \`${second}\` name different nodes here`;
-    by.warn(AMBIGUOUS, span, message, didYouMean(second, `{${first} ${second}}`));
+    by.warn(AMBIGUOUS_LINE_CODE, span, message, didYouMean(second, `{${first} ${second}}`));
   }
 }
 
 /** The diagnostic code for a number that may be a node id or a count, as in `crash 2 followers`. */
-export const COUNT = 'count';
+export const NODE_OR_COUNT_CODE = 'count';
 
 /** Warns if a plural such as `followers` is given where a statement takes one node. */
-export function checkSingle(node: Operand, by: OperandChecker): void {
+export function warnOfPluralSelector(node: Operand, by: OperandChecker): void {
   for (const value of by.valuesOf(node)) {
-    if (value.kind !== 'word' || !SEVERAL.test(value.text)) continue;
+    if (value.kind !== 'word' || !PLURAL_SELECTOR.test(value.text)) continue;
     const message = `this takes one node, so \`${value.text}\` means only the first of them`;
     const hint =
       'name the node by its number or as `a follower`, and give each node a line of its own';
-    by.warn(AMBIGUOUS, node.span, message, hint);
+    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, hint);
   }
 }

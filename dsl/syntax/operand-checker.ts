@@ -1,38 +1,50 @@
 // Static checks of the types and bounds of operands. A variable is checked with every value that it can have.
 
 import type { Name, Operand } from './ast.ts';
-import { type Accept, didYouMean, type Hint, nearest, nearestHint } from './diagnostics.ts';
+import {
+  type ReportDiagnostic,
+  didYouMean,
+  type Hint,
+  nearest,
+  spellingHint,
+} from './diagnostics.ts';
 import { grouped } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
 import { operandText } from './operands.ts';
-import type { SetKind } from '../conditions/properties.ts';
-import { clientIndex, fewOf, nodeIndex, SELECTOR_ALIASES, SELECTOR_WORDS } from './vocabulary.ts';
+import type { SettableValueKind } from '../conditions/properties.ts';
+import {
+  clientIndex,
+  parseCountedRole,
+  nodeIndex,
+  PLURAL_OF_ROLE,
+  SELECTOR_WORDS,
+} from './vocabulary.ts';
 
 /** The values that each variable may have. */
-export type Candidates = ReadonlyMap<string, readonly Operand[]>;
+export type PossibleVariableValues = ReadonlyMap<string, readonly Operand[]>;
 
 /**
  * Checks the operands of one block in one test. A wrong value of a variable is reported where the value
  * is written, because that is the line to change.
  */
 export class OperandChecker {
-  readonly accept: Accept;
+  readonly accept: ReportDiagnostic;
   /** Reports an ambiguous line. The test's edition decides whether that is an error or a warning. */
-  readonly warn: Accept;
+  readonly warn: ReportDiagnostic;
   readonly limits: Limits;
   /**
    * Node ids must be below this count, which includes nodes that the test adds. 0 means unknown, and allows
    * any.
    */
   readonly nodes: number;
-  private variables: Candidates;
+  private variables: PossibleVariableValues;
 
   constructor(
-    accept: Accept,
+    accept: ReportDiagnostic,
     limits: Limits,
     nodes: number,
-    variables: Candidates,
-    warn: Accept = () => undefined,
+    variables: PossibleVariableValues,
+    warn: ReportDiagnostic = () => undefined,
   ) {
     this.accept = accept;
     this.warn = warn;
@@ -54,7 +66,7 @@ export class OperandChecker {
     const names = [...this.variables.keys()].map((name) => `$${name}`);
     const message = `there is no variable \`$${operand.name}\` here`;
     const hint =
-      nearestHint(`$${operand.name}`, names) ??
+      spellingHint(`$${operand.name}`, names) ??
       `variables come from \`for $${operand.name} in …\` or a parameter of \`define\``;
     this.accept('unknown-variable', operand.span, message, hint);
     return [];
@@ -72,7 +84,7 @@ export class OperandChecker {
     this.any(operand);
     for (const value of this.valuesOf(operand)) {
       if (value.kind !== 'range') continue;
-      const message = `expected one value, but ${described(operand, value, kindText(value))}`;
+      const message = `expected one value, but ${actualValueText(operand, value, kindText(value))}`;
       this.accept('wrong-kind', value.span, message, didYouMean(`"${operandText(value)}"`));
     }
   }
@@ -82,7 +94,7 @@ export class OperandChecker {
     for (const value of this.valuesOf(operand)) {
       if (value.kind !== 'number') {
         const counted = /^the (number of .*)/.exec(what)?.[1];
-        const advice = listingHint(operand, value) ?? hint;
+        const advice = rangeAsListHint(operand, value) ?? hint;
         if (counted === undefined) this.mustBe(operand, value, what, 'a number', advice);
         else this.wrong(operand, value, `a ${counted}`, advice);
       } else if (value.value < least || value.value > most) {
@@ -90,7 +102,7 @@ export class OperandChecker {
           value.text.length > 20 ? `a number of ${value.text.length} digits` : grouped(value.value);
         const bound =
           value.value < least ? `at least ${grouped(least)}` : `at most ${grouped(most)}`;
-        const message = `${what} must be ${bound}, but ${described(operand, value, shown)}`;
+        const message = `${what} must be ${bound}, but ${actualValueText(operand, value, shown)}`;
         this.accept('out-of-range', value.span, message);
       }
     }
@@ -127,7 +139,7 @@ export class OperandChecker {
   }
 
   /** Checks the value that `set` or `cluster of … with` assigns to a property. */
-  setting(operand: Operand, property: string, kind: SetKind): void {
+  setting(operand: Operand, property: string, kind: SettableValueKind): void {
     switch (kind) {
       case 'ticks':
         return this.count(operand, `\`${property}\``, 0, this.limits.ticks);
@@ -182,9 +194,13 @@ export class OperandChecker {
     }
     if (value.kind === 'word') {
       const word = value.text.toLowerCase();
-      const plural = SELECTOR_ALIASES.get(word);
+      const plural = PLURAL_OF_ROLE.get(word);
       if (plural !== undefined && many) this.warnOfSingular(value, word, plural);
-      if (plural !== undefined || SELECTOR_WORDS.includes(word) || fewOf(word) !== undefined)
+      if (
+        plural !== undefined ||
+        SELECTOR_WORDS.includes(word) ||
+        parseCountedRole(word) !== undefined
+      )
         return;
     }
     const hint = this.hintOfNode(operandText(value));
@@ -202,7 +218,7 @@ export class OperandChecker {
 
   private warnOfSingular({ span }: Operand, word: string, plural: string): void {
     const message = `\`${word}\` means all ${plural}, but only one of them from edition 0.6 on`;
-    this.warn(SINGULAR, span, message, didYouMean(`a ${word}`, plural));
+    this.warn(SINGULAR_ROLE_CODE, span, message, didYouMean(`a ${word}`, plural));
   }
 
   /** The hint for an invalid node name, such as `node0` or `leadr`. `more` lists further valid words. */
@@ -214,7 +230,7 @@ export class OperandChecker {
     if (/^(?:node|server|replica|peer)s?$/i.test(word))
       return 'name a node by its number alone, such as `0`';
     const words = [...SELECTOR_WORDS, ...more];
-    const near = nearest(word, [...words, ...SELECTOR_ALIASES.keys()]);
+    const near = nearest(word, [...words, ...PLURAL_OF_ROLE.keys()]);
     if (near !== undefined) return didYouMean(near);
     return `use the number of a node, or one of: ${words.join(', ')}`;
   }
@@ -237,8 +253,8 @@ export class OperandChecker {
 
   /** Reports that `value` has the wrong type. `place` is the operand as written, which may be a variable. */
   wrong(place: Operand, value: Operand, expected: string, hint?: string | Hint): void {
-    const message = `expected ${expected}, but ${described(place, value, kindText(value))}`;
-    this.accept('wrong-kind', value.span, message, listingHint(place, value) ?? hint);
+    const message = `expected ${expected}, but ${actualValueText(place, value, kindText(value))}`;
+    this.accept('wrong-kind', value.span, message, rangeAsListHint(place, value) ?? hint);
   }
 
   private mustBe(
@@ -248,7 +264,7 @@ export class OperandChecker {
     kind: string,
     hint?: string | Hint,
   ): void {
-    const message = `${what} must be ${kind}, but ${described(place, value, kindText(value))}`;
+    const message = `${what} must be ${kind}, but ${actualValueText(place, value, kindText(value))}`;
     this.accept('wrong-kind', value.span, message, hint);
   }
 
@@ -257,17 +273,17 @@ export class OperandChecker {
     const word = name.text.toLowerCase();
     if (names.includes(word)) return true;
     const message = `there is no ${what} \`${name.text}\``;
-    const hint = nearestHint(name.text, names) ?? advice;
+    const hint = spellingHint(name.text, names) ?? advice;
     this.accept('unknown-name', name.span, message, hint);
     return false;
   }
 }
 
 /** The diagnostic code for `crash follower`, which crashes all followers before edition 0.6, and one since. */
-export const SINGULAR = 'singular';
+export const SINGULAR_ROLE_CODE = 'singular';
 
 /** The diagnostic code for ambiguous lines that have no more specific code. */
-export const AMBIGUOUS = 'ambiguous';
+export const AMBIGUOUS_LINE_CODE = 'ambiguous';
 
 /** The exclusive upper bound of client ids. */
 export const CLIENTS_MAX = 1_000;
@@ -276,20 +292,23 @@ export const CLIENTS_MAX = 1_000;
 export const MAX_DELAY = 100_000;
 
 /** The most numbers that a hint lists in full. */
-const LISTED_MAX = 20;
+const HINT_NUMBERS_MAX = 20;
 
 /** A hint to list the numbers, for an author who expected `for $t in 0..8` to iterate. A range is one value. */
-function listingHint(place: Operand, value: Operand): string | undefined {
+function rangeAsListHint(place: Operand, value: Operand): string | undefined {
   if (place.kind !== 'variable' || value.kind !== 'range') return undefined;
   const { low, high } = value;
   if (low.kind !== 'number' || high.kind !== 'number' || high.value < low.value) return undefined;
   const count = high.value - low.value + 1;
-  const numbers = Array.from({ length: count > LISTED_MAX ? 3 : count }, (_, at) => low.value + at);
-  const list = [...numbers, ...(count > LISTED_MAX ? ['…', high.value] : [])].join(' ');
+  const numbers = Array.from(
+    { length: count > HINT_NUMBERS_MAX ? 3 : count },
+    (_, at) => low.value + at,
+  );
+  const list = [...numbers, ...(count > HINT_NUMBERS_MAX ? ['…', high.value] : [])].join(' ');
   return `a range is one value; to run the test with each number, list them: \`for $${place.name} in ${list}\``;
 }
 
-function described(place: Operand, value: Operand, shown: string): string {
+function actualValueText(place: Operand, value: Operand, shown: string): string {
   return place.kind === 'variable' ? `\`$${place.name}\` is ${shown}` : `this is ${shown}`;
 }
 

@@ -37,7 +37,10 @@ export function quoted(text: string): string {
 }
 
 /** Replaces variables by their values, also inside lists and ranges. Unknown ones stay. */
-export function resolved(operand: Operand, variables: ReadonlyMap<string, Operand>): Operand {
+export function withVariablesResolved(
+  operand: Operand,
+  variables: ReadonlyMap<string, Operand>,
+): Operand {
   switch (operand.kind) {
     case 'variable': {
       const value = variables.get(operand.name) ?? operand;
@@ -47,11 +50,18 @@ export function resolved(operand: Operand, variables: ReadonlyMap<string, Operan
     case 'list':
     case 'set':
       if (!operand.items.some((item) => item.kind === 'variable')) return operand;
-      return { ...operand, items: operand.items.map((item) => resolved(item, variables)) };
+      return {
+        ...operand,
+        items: operand.items.map((item) => withVariablesResolved(item, variables)),
+      };
     case 'range': {
       const { low, high } = operand;
       if (low.kind !== 'variable' && high.kind !== 'variable') return operand;
-      return { ...operand, low: resolved(low, variables), high: resolved(high, variables) };
+      return {
+        ...operand,
+        low: withVariablesResolved(low, variables),
+        high: withVariablesResolved(high, variables),
+      };
     }
     default:
       return operand;

@@ -31,7 +31,7 @@ class ExpectedTokens implements IParserErrorMessageProvider {
   }
 }
 
-export const errorMessages = new ExpectedTokens();
+export const expectedTokenRecorder = new ExpectedTokens();
 
 /** Describes the token that was found, for an error message. */
 export function describeToken(token: IToken | undefined): string {
@@ -47,7 +47,7 @@ export function describeTypes(types: readonly TokenType[]): string {
   if (expected.has(t.OpenRound)) return 'a condition';
   const labels: string[] = [];
   // If all token types of a group are expected, name the group, such as "a value", instead of each type.
-  for (const [name, members] of GROUPS) {
+  for (const [name, members] of TOKEN_GROUP_LABELS) {
     if (!members.every((member) => expected.has(member))) continue;
     labels.push(name);
     for (const member of members) expected.delete(member);
@@ -60,7 +60,7 @@ export function describeTypes(types: readonly TokenType[]): string {
 }
 
 /** Names for groups of token types. A group must come before its subsets. */
-const GROUPS: readonly (readonly [string, readonly TokenType[]])[] = [
+const TOKEN_GROUP_LABELS: readonly (readonly [string, readonly TokenType[]])[] = [
   ['a value', [t.Word, t.Numeral, t.Text, t.Variable, t.OpenSquare, t.OpenCurly]],
   ['a node such as 0 or leader', [t.Word, t.Numeral, t.Variable, t.OpenCurly]],
   ['a node such as 0 or leader', [t.FreeWord, t.Numeral, t.Variable, t.OpenCurly]],
@@ -76,7 +76,7 @@ function labelOf(type: TokenType): string {
 }
 
 /** The keyword that `token` probably misspells, of those that were expected. */
-export function misspelt(expected: readonly TokenType[], token: IToken): string | undefined {
+export function intendedKeyword(expected: readonly TokenType[], token: IToken): string | undefined {
   const words = expected.flatMap(({ LABEL = '' }) => LABEL.match(/(?<=^`)[a-z]+(?=`$)/g) ?? []);
   return token.tokenType === EOF ? undefined : nearest(token.image, words);
 }

@@ -1,14 +1,14 @@
 // The entry point of the parser: turns the text of a file into tests and diagnostics.
 
 import type { EditionName } from '../../sim/index.ts';
-import { AmbiguousLines } from './ambiguity.ts';
+import { AmbiguityReporter } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { DEFAULT_LIMITS, type Limits } from './limits.ts';
-import { withMessageInComments } from './old-recordings.ts';
-import { prepareToRead } from './read-statement.ts';
+import { repairOldFailureFile } from './old-recordings.ts';
+import { prebuildParserForText } from './read-statement.ts';
 import { parseLine } from './parser.ts';
-import { type FilePort, SourceLoader, type TextAbove } from './source.ts';
+import { type FilePort, SourceLoader, type PrecedingSource } from './source.ts';
 import { expandTests, type TestCase, TestGrouper } from './test-case.ts';
 import { linesOf } from './tokens.ts';
 import { checkDefinition, TestValidator } from './validate.ts';
@@ -37,15 +37,15 @@ export function parseFile(
   written: string,
   files?: FilePort,
   limits: Partial<Limits> = {},
-  above?: TextAbove,
+  above?: PrecedingSource,
   edition?: EditionName,
 ): ParsedFile {
-  const text = withMessageInComments(written);
+  const text = repairOldFailureFile(written);
   const all: Limits = { ...DEFAULT_LIMITS, ...limits };
   const sink = new DiagnosticSink(all.diagnostics);
   const accept = sink.errorsIn(path);
   const loader = new SourceLoader(path, files, all, sink, above);
-  prepareToRead(text);
+  prebuildParserForText(text);
   const source = loader.load(path, text);
   const grouper = new TestGrouper(source, accept);
   grouper.edition = edition;
@@ -55,7 +55,7 @@ export function parseFile(
     if (definition.file === path && definition.name.span.line <= (above?.lines ?? 0)) continue;
     checkDefinition(definition, sink.errorsIn(definition.file), all);
   }
-  const ambiguous = new AmbiguousLines(loader, grouper, sink);
+  const ambiguous = new AmbiguityReporter(loader, grouper, sink);
   for (const template of grouper.templates) {
     if (sink.isFull) break;
     const found = new TestValidator(template, path, grouper.definitions, all, sink, above).run();
@@ -78,21 +78,21 @@ export function parseFile(
 
 const NO_NAMES: ReadonlySet<string> = new Set();
 /** Caches parsed statements by their text, because random runs and searches repeat most of their lines. */
-const statements = new Map<string, Statement>();
-const STATEMENTS_MAX = 20_000;
+const statementCache = new Map<string, Statement>();
+const STATEMENT_CACHE_MAX = 20_000;
 
 /**
  * Parses one generated line in standard form. Skips validation against a test, which makes it several times
  * faster than `parseFile`. Throws if the line is not a statement.
  */
 export function parseStatement(text: string): Statement {
-  const known = statements.get(text);
+  const known = statementCache.get(text);
   if (known !== undefined) return known;
   for (const { tokens } of linesOf(text)) {
     const line = parseLine(tokens, NO_NAMES, DEFAULT_LIMITS, () => undefined);
     if (line?.kind !== 'statement') continue;
     // A full cache evicts nothing, because the most common lines tend to be cached first.
-    if (statements.size < STATEMENTS_MAX) statements.set(text, line.statement);
+    if (statementCache.size < STATEMENT_CACHE_MAX) statementCache.set(text, line.statement);
     return line.statement;
   }
   throw new Error(`this line is not a statement: ${text}`);

@@ -1,11 +1,11 @@
 // Parses lines in standard form. Each line is parsed separately, so an error never hides one on a later line.
 
 import type { IToken } from 'chevrotain';
-import { firstWords, kinds } from '../statements/kinds.ts';
+import { firstWords, statementKinds } from '../statements/kinds.ts';
 import { grouped } from '../../sim/index.ts';
 import type { Action, Statement } from './ast.ts';
-import { type Accept, didYouMean, nearest, SILENT } from './diagnostics.ts';
-import { writeItLike } from './forms.ts';
+import { type ReportDiagnostic, didYouMean, nearest, IGNORE_DIAGNOSTICS } from './diagnostics.ts';
+import { usageHint } from './forms.ts';
 import type { Limits } from './limits.ts';
 import { describeToken } from './parse-errors.ts';
 import { candidatesFor, readStatement } from './read-statement.ts';
@@ -18,7 +18,7 @@ export type ParsedLine =
   | { readonly kind: 'golden'; readonly token: IToken };
 
 /** The lower-case names of the definitions that a line may call. */
-export type KnownNames = ReadonlySet<string>;
+export type DefinitionNames = ReadonlySet<string>;
 
 /**
  * Parses one line in standard form, or reports an error and returns undefined. `LineReader` handles the
@@ -26,15 +26,15 @@ export type KnownNames = ReadonlySet<string>;
  */
 export function parseLine(
   tokens: IToken[],
-  names: KnownNames,
+  names: DefinitionNames,
   limits: Limits,
-  accept: Accept,
+  accept: ReportDiagnostic,
   after?: string,
 ): ParsedLine | undefined {
   const [first] = tokens;
   if (first === undefined) return undefined;
   if (first.tokenType === t.Golden) return { kind: 'golden', token: first };
-  if (!isSound(tokens, limits, accept)) return undefined;
+  if (!hasValidTokens(tokens, limits, accept)) return undefined;
   const word = first.image.toLowerCase();
   if (word === 'end') return readEnd(tokens, accept);
   // `edition 0.7` stays the built-in statement even after `define edition`, since no argument of a call has a
@@ -42,7 +42,7 @@ export function parseLine(
   const isCall = names.has(word) && !(word === 'edition' && tokens[2]?.tokenType === t.Dot);
   const candidates = candidatesFor(isCall ? '' : word);
   if (candidates.length === 0) {
-    if (accept !== SILENT) refuseBeginning(tokens, names, accept);
+    if (accept !== IGNORE_DIAGNOSTICS) reportUnknownFirstWord(tokens, names, accept);
     return undefined;
   }
   const colon = tokens.findIndex(({ tokenType }) => tokenType === t.Colon) + 1;
@@ -56,7 +56,7 @@ export function parseLine(
   if (tail.length === 0) {
     const forms = candidates.map(({ form }) => form);
     const place = t.spanAfter(tokens.at(-1) ?? first);
-    const hint = writeItLike(forms, tokens, true);
+    const hint = usageHint(forms, tokens, true);
     accept('syntax', place, 'a statement must follow the colon', hint);
     return undefined;
   }
@@ -66,7 +66,7 @@ export function parseLine(
   return { kind: 'statement', statement: { span, action: { ...action, statement } } };
 }
 
-function readEnd(tokens: readonly IToken[], accept: Accept): ParsedLine | undefined {
+function readEnd(tokens: readonly IToken[], accept: ReportDiagnostic): ParsedLine | undefined {
   const [token, second] = tokens;
   if (second !== undefined) {
     const message = `the statement is complete without ${describeToken(second)}`;
@@ -75,11 +75,15 @@ function readEnd(tokens: readonly IToken[], accept: Accept): ParsedLine | undefi
   return second === undefined && token !== undefined ? { kind: 'end', token } : undefined;
 }
 
-const NO_CANCELLING =
+const CANNOT_CANCEL_HINT =
   'a request cannot be taken back, because another leader may commit it; wait for the end of a change, and then change the configuration back';
 
 /** Reports a line whose first word is neither a statement nor a definition. */
-function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: Accept): void {
+function reportUnknownFirstWord(
+  tokens: readonly IToken[],
+  names: DefinitionNames,
+  accept: ReportDiagnostic,
+): void {
   const [first, second] = tokens;
   if (first === undefined) return;
   const isWord = first.tokenType.CATEGORIES?.includes(t.Word) ?? false;
@@ -104,13 +108,9 @@ function refuseBeginning(tokens: readonly IToken[], names: KnownNames, accept: A
   const near = first.image.length > 2 ? nearest(first.image, firstWords) : undefined;
   const forms = candidatesFor(near ?? '-').map(({ form }) => form);
   const general = /^(cancel|abort)$/i.test(first.image)
-    ? NO_CANCELLING
+    ? CANNOT_CANCEL_HINT
     : 'see `docs/reference/language.md` for all commands';
-  const hint = own
-    ? didYouMean(own)
-    : forms.length > 0
-      ? writeItLike(forms, tokens, false)
-      : general;
+  const hint = own ? didYouMean(own) : forms.length > 0 ? usageHint(forms, tokens, false) : general;
   accept('unknown-command', t.spanOf(first), `there is no command \`${first.image}\``, hint);
 }
 
@@ -121,7 +121,7 @@ export function lineText(tokens: readonly IToken[]): string {
 }
 
 /** Advice for a statement that cannot follow a colon: how to get the same timing on a separate line. */
-const WAITS: Readonly<Record<string, string>> = {
+const SAME_TIMING_ADVICE: Readonly<Record<string, string>> = {
   when: ', after a `tick until` with this condition',
   whenever: ', after a `tick until` with this condition; `repeat` can repeat both',
   atTick: ', after a `tick to` with this tick',
@@ -139,10 +139,10 @@ function mayFollowColon(
   action: Action,
   after: string,
   tokens: readonly IToken[],
-  accept: Accept,
+  accept: ReportDiagnostic,
 ): boolean {
   const [first] = tokens;
-  const kind = kinds.get(action.kind);
+  const kind = statementKinds.get(action.kind);
   const isHeader = kind?.describe !== undefined;
   const isOperation = after === 'expectError' || after === 'allowError';
   const mayNest = action.kind === 'allowError' && !isOperation;
@@ -151,18 +151,24 @@ function mayFollowColon(
   if (first === undefined || (isSimple && !takesTime && action.kind !== 'call')) return true;
   const message = `\`${first.image}\` cannot follow a colon`;
   const why = takesTime ? 'time must not pass here; ' : '';
-  const place = isHeader ? 'above the `cluster of`' : `on a line of its own${WAITS[after] ?? ''}`;
+  const place = isHeader
+    ? 'above the `cluster of`'
+    : `on a line of its own${SAME_TIMING_ADVICE[after] ?? ''}`;
   const hint = `${why}put \`${lineText(tokens)}\` ${place}`;
   accept('not-after-colon', t.spanOf(first), message, hint);
   return false;
 }
 
 /** Reports a stray character, a malformed string or too many parentheses, and returns false if it finds one. */
-function isSound(tokens: readonly IToken[], limits: Limits, accept: Accept): boolean {
+function hasValidTokens(
+  tokens: readonly IToken[],
+  limits: Limits,
+  accept: ReportDiagnostic,
+): boolean {
   let depth = 0;
   for (const token of tokens) {
     if (token.tokenType === t.Stray) {
-      accept('stray-character', t.spanOf(token), ...strayCharacter(token.image, tokens));
+      accept('stray-character', t.spanOf(token), ...strayCharacterError(token.image, tokens));
       return false;
     }
     if (token.tokenType === t.OpenText) {
@@ -187,7 +193,10 @@ function isSound(tokens: readonly IToken[], limits: Limits, accept: Accept): boo
   return true;
 }
 
-function strayCharacter(image: string, line: readonly IToken[]): [message: string, hint: string] {
+function strayCharacterError(
+  image: string,
+  line: readonly IToken[],
+): [message: string, hint: string] {
   if (/['’]/.test(image) && /^[^'‘’]*\w['’](?:s|t)\b/.test(lineText(line))) {
     const hint =
       'write a property as `1.term`, a denial with `not`, and other values in double quotes';

@@ -7,23 +7,23 @@ import type { Statement } from './ast.ts';
 import type { Span } from './diagnostics.ts';
 import type { ValueGrammar } from './grammar-values.ts';
 import type { OperandChecker } from './operand-checker.ts';
-import type { Form } from './forms.ts';
+import type { UsageForm } from './forms.ts';
 import { typeOf } from './tokens.ts';
 
 /**
  * A piece of syntax that parses to a `T`. `compile` and `leaves` must be inverses: the printed leaves of a
  * value must parse back to that value, because recorded runs are saved as text.
  */
-export interface Part<T> {
-  readonly form: Form;
+export interface SyntaxPart<T> {
+  readonly form: UsageForm;
   /** The token types that this part always starts with, if they are fixed. */
   readonly tokens?: readonly TokenType[];
   /** Chooses among alternatives with the same first token: returns whether the second token selects this part. */
   readonly isMeantBy?: (second: IToken) => boolean;
   /** Returns the function that parses this part at one position in a Chevrotain rule. */
-  compile(by: Reader): () => T;
+  compile(by: RuleBuilder): () => T;
   /** Appends the keywords and operands of a parsed value to `found`, in source order. */
-  leaves(value: T, found: Leaf[]): void;
+  leaves(value: T, found: SyntaxLeaf[]): void;
 }
 
 /** A parsed value, with the functions that print and validate it. */
@@ -34,7 +34,7 @@ interface ValueLeaf {
 }
 
 /** One printable element of a statement: keywords, a value, lines of expected output, or nested statements. */
-export type Leaf =
+export type SyntaxLeaf =
   | { readonly words: string; readonly singular?: string }
   | ValueLeaf
   | { readonly lines: readonly string[] }
@@ -45,7 +45,7 @@ export type Leaf =
  * The Chevrotain methods that parts parse with. Each call needs an index `at` that is unique within its rule,
  * and `place` allocates one.
  */
-export interface Reader {
+export interface RuleBuilder {
   readonly values: ValueGrammar;
   place(): number;
   consume(at: number, type: TokenType): IToken;
@@ -57,33 +57,37 @@ export interface Reader {
   next(skipped?: number): IToken;
   /** The span from `first` to the last consumed token. */
   spanFrom(first: IToken): Span;
-  /** The Chevrotain rule of a `shared` part, which is defined on first use. */
-  ruleOf<T>(part: Part<T>): ParserMethod<[], T>;
+  /** The Chevrotain rule of an `asSharedRule` part, which is defined on first use. */
+  ruleOf<T>(part: SyntaxPart<T>): ParserMethod<[], T>;
 }
 
 /** A syntax declaration. A string stands for keywords, and `{ field: part }` parses a part into that field. */
-export type Items = readonly (string | { readonly [field: string]: Part<unknown> })[];
-type ValueOf<P> = P extends Part<infer T> ? T : never;
+export type SyntaxItems = readonly (string | { readonly [field: string]: SyntaxPart<unknown> })[];
+type ValueOf<P> = P extends SyntaxPart<infer T> ? T : never;
 /** The type of the object that a syntax declaration parses to. */
-export type FieldsOf<S extends Items> = [Exclude<S[number], string>] extends [never]
+export type FieldsOf<S extends SyntaxItems> = [Exclude<S[number], string>] extends [never]
   ? unknown
-  : [Extract<S[number], LaterField>] extends [never]
+  : [Extract<S[number], AddedAfterRelease>] extends [never]
     ? ValuesOf<Exclude<S[number], string>>
-    : ValuesOf<Exclude<S[number], string | LaterField>> &
-        Partial<ValuesOf<Extract<S[number], LaterField>>>;
+    : ValuesOf<Exclude<S[number], string | AddedAfterRelease>> &
+        Partial<ValuesOf<Extract<S[number], AddedAfterRelease>>>;
 type ValuesOf<Item> = { readonly [F in Item as keyof F]: ValueOf<F[keyof F]> };
-type LaterField = Readonly<Record<string, { readonly isLater: true }>>;
+type AddedAfterRelease = Readonly<Record<string, { readonly isLater: true }>>;
 
 /**
  * A `flag` that was added to a statement after its release. The field is optional in the type, so that
  * existing programs that construct the statement still compile.
  */
-export function laterFlag(words: string): Part<boolean> & { readonly isLater: true } {
+export function flagAddedAfterRelease(
+  words: string,
+): SyntaxPart<boolean> & { readonly isLater: true } {
   return { ...flag(words), isLater: true };
 }
 
-/** An `optional` value that was added to a statement after its release. See `laterFlag`. */
-export function laterValue<T>(part: Part<T>): Part<T | null> & { readonly isLater: true } {
+/** An `optional` value that was added to a statement after its release. See `flagAddedAfterRelease`. */
+export function valueAddedAfterRelease<T>(
+  part: SyntaxPart<T>,
+): SyntaxPart<T | null> & { readonly isLater: true } {
   const whole = optional(part);
   return { ...whole, leaves: (value, found) => whole.leaves(value ?? null, found), isLater: true };
 }
@@ -92,10 +96,10 @@ export function laterValue<T>(part: Part<T>): Part<T | null> & { readonly isLate
  * A part for fixed keywords and punctuation. `word?` is optional, and `ticks/tick` lists synonyms. The
  * printer uses the first synonym, but the singular after a count of one.
  */
-export function phrase<const P extends string>(words: P): Part<P> {
+export function phrase<const P extends string>(words: P): SyntaxPart<P> {
   const all = words.split(' ');
   // Makes all words keywords now, because a text may be split into tokens before the grammar is built.
-  all.forEach(typesOf);
+  all.forEach(synonymTokenTypes);
   const text = all
     .flatMap((word) => (word.endsWith('?') ? [] : word.replace(/\/.+/, '')))
     .join(' ');
@@ -108,7 +112,7 @@ export function phrase<const P extends string>(words: P): Part<P> {
     form: text,
     ...(text === words ? { tokens: all.map(typeOf) } : {}),
     compile(by) {
-      const reads = all.map((word) => readerOf(word, by));
+      const reads = all.map((word) => keywordParser(word, by));
       return () => {
         for (const read of reads) read();
         return words;
@@ -119,17 +123,17 @@ export function phrase<const P extends string>(words: P): Part<P> {
 }
 
 /** The token types of a word and its synonyms. */
-function typesOf(word: string): readonly TokenType[] {
+function synonymTokenTypes(word: string): readonly TokenType[] {
   return word
     .replace(/(?<=.)\?$/, '')
     .split(/(?<=.)\//)
     .map(typeOf);
 }
 
-function readerOf(word: string, by: Reader): () => unknown {
+function keywordParser(word: string, by: RuleBuilder): () => unknown {
   const at = by.place();
   const inner = by.place();
-  const [only, ...synonyms] = typesOf(word);
+  const [only, ...synonyms] = synonymTokenTypes(word);
   if (only === undefined) return () => undefined;
   if (word.endsWith('?')) return () => by.option(at, () => by.consume(inner, only));
   if (synonyms.length === 0) return () => by.consume(at, only);
@@ -141,32 +145,32 @@ function readerOf(word: string, by: Reader): () => unknown {
 }
 
 /** The parts of a sequence, each with its field name. The name is empty for keywords. */
-type Row = readonly (readonly [field: string, part: Part<unknown>])[];
+type FieldSequence = readonly (readonly [field: string, part: SyntaxPart<unknown>])[];
 type Fields = Record<string, unknown>;
 
-function rowOf(items: Items): Row {
-  return items.flatMap((item): Row =>
+function toFieldSequence(items: SyntaxItems): FieldSequence {
+  return items.flatMap((item): FieldSequence =>
     typeof item === 'string' ? [['', phrase(item)]] : Object.entries(item),
   );
 }
 
 /** A part that parses its items in order, into an object with their fields. */
-export function sequence<const S extends Items>(items: S): Part<FieldsOf<S>> {
-  const row = rowOf(items);
+export function sequence<const S extends SyntaxItems>(items: S): SyntaxPart<FieldsOf<S>> {
+  const row = toFieldSequence(items);
   return {
     form: row.map(([, part]) => part.form),
-    tokens: openingOf(row.map(([, part]) => part)),
-    compile: (by) => readerOfRows<FieldsOf<S>>(by, [row]),
+    tokens: fixedLeadingTokens(row.map(([, part]) => part)),
+    compile: (by) => sequenceChoiceParser<FieldsOf<S>>(by, [row]),
     leaves: (value, found) => addLeaves(row, value as Fields, found),
   };
 }
 
-function addLeaves(row: Row, fields: Fields, found: Leaf[]): void {
+function addLeaves(row: FieldSequence, fields: Fields, found: SyntaxLeaf[]): void {
   for (const [field, part] of row) part.leaves(fields[field], found);
 }
 
-function readerOfRows<T>(by: Reader, rows: readonly Row[]): () => T {
-  const read = compileRows(by, rows);
+function sequenceChoiceParser<T>(by: RuleBuilder, rows: readonly FieldSequence[]): () => T {
+  const read = compileSequenceChoice(by, rows);
   return () => {
     const fields: Fields = {};
     read(fields);
@@ -178,8 +182,11 @@ function readerOfRows<T>(by: Reader, rows: readonly Row[]): () => T {
  * Compiles a choice between sequences. A common prefix is parsed once before the parser branches, so that one
  * token of lookahead is enough.
  */
-function compileRows(by: Reader, rows: readonly Row[]): (fields: Fields) => void {
-  const groups = new Map<Part<unknown> | undefined, Row[]>();
+function compileSequenceChoice(
+  by: RuleBuilder,
+  rows: readonly FieldSequence[],
+): (fields: Fields) => void {
+  const groups = new Map<SyntaxPart<unknown> | undefined, FieldSequence[]>();
   for (const row of rows) {
     const begin = row[0]?.[1];
     groups.set(begin, [...(groups.get(begin) ?? []), row]);
@@ -188,7 +195,7 @@ function compileRows(by: Reader, rows: readonly Row[]): (fields: Fields) => void
     if (part === undefined) return () => undefined;
     const [field = ''] = group[0]?.[0] ?? [];
     const read = part.compile(by);
-    const next = compileRows(
+    const next = compileSequenceChoice(
       by,
       group.map((row) => row.slice(1)),
     );
@@ -220,20 +227,20 @@ function compileRows(by: Reader, rows: readonly Row[]): (fields: Fields) => void
 }
 
 /** The tokens that a sequence always begins with. */
-function openingOf(parts: readonly Part<unknown>[]): readonly TokenType[] {
+function fixedLeadingTokens(parts: readonly SyntaxPart<unknown>[]): readonly TokenType[] {
   const end = parts.findIndex(({ tokens }) => tokens === undefined);
   return parts.slice(0, end < 0 ? parts.length : end).flatMap(({ tokens = [] }) => tokens);
 }
 
 /** Compiles a choice between parts that start with different tokens. */
-export function choice<T>(by: Reader, parts: readonly Part<T>[]): () => T {
+export function choice<T>(by: RuleBuilder, parts: readonly SyntaxPart<T>[]): () => T {
   const at = by.place();
   const alternatives = parts.map((part) => ({ ALT: part.compile(by) }));
   return () => by.or(at, alternatives);
 }
 
 /** One of several phrases that begin with different words. Its value is the phrase. */
-export function oneOf<const P extends string>(...texts: readonly P[]): Part<P> {
+export function oneOf<const P extends string>(...texts: readonly P[]): SyntaxPart<P> {
   const phrases = texts.map((text) => phrase(text));
   return {
     form: { either: texts },
@@ -243,28 +250,32 @@ export function oneOf<const P extends string>(...texts: readonly P[]): Part<P> {
 }
 
 /** A choice between named sequences. The parsed value has the name of the matching one in `kind`. */
-export function either<const A extends Readonly<Record<string, Items>>>(alternatives: A) {
+export function either<const A extends Readonly<Record<string, SyntaxItems>>>(alternatives: A) {
   type Chosen = { [K in keyof A]: { readonly kind: K } & FieldsOf<A[K]> }[keyof A];
   const rows = new Map(
     Object.entries(alternatives).map(([kind, items]) => {
-      const label: Part<string> = { form: '', compile: () => () => kind, leaves: () => undefined };
-      return [kind, [...rowOf(items), ['kind', label]] satisfies Row] as const;
+      const label: SyntaxPart<string> = {
+        form: '',
+        compile: () => () => kind,
+        leaves: () => undefined,
+      };
+      return [kind, [...toFieldSequence(items), ['kind', label]] satisfies FieldSequence] as const;
     }),
   );
-  const part: Part<Chosen> = {
+  const part: SyntaxPart<Chosen> = {
     form: { either: [...rows.values()].map((row) => row.map(([, { form }]) => form)) },
-    compile: (by) => readerOfRows<Chosen>(by, [...rows.values()]),
+    compile: (by) => sequenceChoiceParser<Chosen>(by, [...rows.values()]),
     leaves: (value, found) => addLeaves(rows.get(String(value.kind)) ?? [], value, found),
   };
   return part;
 }
 
 /** Maps the value of a part. `make` converts it after parsing, and `take` converts it back for printing. */
-export const made = <T, U>(
-  part: Part<T>,
+export const mapPart = <T, U>(
+  part: SyntaxPart<T>,
   make: (value: T, span: () => Span) => U,
   take: (value: U) => T,
-): Part<U> => ({
+): SyntaxPart<U> => ({
   form: part.form,
   compile(by) {
     const read = part.compile(by);
@@ -277,10 +288,10 @@ export const made = <T, U>(
 });
 
 /** Adds a validation of the whole parsed value to a part. */
-export const checked = <T>(
-  part: Part<T>,
+export const withValidation = <T>(
+  part: SyntaxPart<T>,
   check: (value: T, by: OperandChecker) => void,
-): Part<T> => ({
+): SyntaxPart<T> => ({
   ...part,
   leaves(value, found) {
     part.leaves(value, found);
@@ -289,7 +300,7 @@ export const checked = <T>(
 });
 
 /** Makes a part optional. Its value is null if it is absent. */
-export const optional = <T>(part: Part<T>): Part<T | null> => ({
+export const optional = <T>(part: SyntaxPart<T>): SyntaxPart<T | null> => ({
   form: { either: ['', part.form] },
   compile(by) {
     const at = by.place();
@@ -303,7 +314,7 @@ export const optional = <T>(part: Part<T>): Part<T | null> => ({
  * An optional keyword that only counts as one if a value follows. In `0 has not foo`, `not` negates, while
  * `0 has not` asks for a command named `not`.
  */
-export const beforeValue = <T>(part: Part<T>): Part<T | null> => ({
+export const optionalBeforeValue = <T>(part: SyntaxPart<T>): SyntaxPart<T | null> => ({
   ...optional(part),
   compile(by) {
     const at = by.place();
@@ -314,23 +325,23 @@ export const beforeValue = <T>(part: Part<T>): Part<T | null> => ({
 });
 
 /** Optional keywords as a boolean, which equals `meaning` if they are present. */
-export const flag = (words: string, meaning = true): Part<boolean> =>
-  made(
+export const flag = (words: string, meaning = true): SyntaxPart<boolean> =>
+  mapPart(
     optional(phrase(words)),
     (found) => (found === null) !== meaning,
     (value) => (value === meaning ? words : null),
   );
 
 /** A part with fixed words before it. */
-export const after = <T>(words: string, part: Part<T>): Part<T> =>
-  made(
+export const after = <T>(words: string, part: SyntaxPart<T>): SyntaxPart<T> =>
+  mapPart(
     sequence([words, { part }]),
     (fields) => fields.part,
     (part) => ({ part }),
   );
 
 /** One or more repetitions of a part, separated by `sign` if it is given. */
-export function list<T>(part: Part<T>, sign?: string): Part<readonly T[]> {
+export function list<T>(part: SyntaxPart<T>, sign?: string): SyntaxPart<readonly T[]> {
   const next = sign === undefined ? part : after(sign, part);
   return {
     form: [part.form, ...(sign === '|' ? [sign, part.form] : [sign ?? '', '…'])],
@@ -350,15 +361,15 @@ export function list<T>(part: Part<T>, sign?: string): Part<readonly T[]> {
 }
 
 /** Makes a list optional. Its value is empty if it is absent. */
-export const orNone = <T>(some: Part<readonly T[]>): Part<readonly T[]> =>
-  made(
+export const optionalList = <T>(some: SyntaxPart<readonly T[]>): SyntaxPart<readonly T[]> =>
+  mapPart(
     optional(some),
     (found) => found ?? [],
     (values) => (values.length === 0 ? null : values),
   );
 
 /** Compiles a part once, as a rule that many statements share. That makes the parser faster to build. */
-export const shared = <T>(part: Part<T>): Part<T> => ({
+export const asSharedRule = <T>(part: SyntaxPart<T>): SyntaxPart<T> => ({
   ...part,
   compile(by) {
     const at = by.place();

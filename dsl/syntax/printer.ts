@@ -3,7 +3,7 @@
 
 import { leavesOf } from '../statements/kinds.ts';
 import type { Action, Statement } from './ast.ts';
-import { joined } from './forms.ts';
+import { joinWithSpacing } from './forms.ts';
 
 /** Statements as lines, blocks indented by two spaces. */
 export function printStatements(statements: readonly Statement[], indent = ''): string[] {
@@ -11,7 +11,7 @@ export function printStatements(statements: readonly Statement[], indent = ''): 
 }
 
 /** Whether the words so far end in a count of one, as in `1` or `at least 1 node`. */
-function isOne(words: readonly string[]): boolean {
+function endsInSingularCount(words: readonly string[]): boolean {
   return /(^| )(1|one|no)( [a-z-]*[a-rt-z])?$/.test(words.slice(-2).join(' '));
 }
 
@@ -20,11 +20,12 @@ function printAction(action: Action, indent: string): string[] {
   const words: string[] = [];
   const below: string[] = [];
   for (const leaf of leavesOf(action)) {
-    if ('words' in leaf) words.push((isOne(words) ? leaf.singular : undefined) ?? leaf.words);
+    if ('words' in leaf)
+      words.push((endsInSingularCount(words) ? leaf.singular : undefined) ?? leaf.words);
     else if ('write' in leaf) words.push(leaf.write(leaf.value));
     else if ('lines' in leaf) below.push(...leaf.lines.map((line) => `${indent}${line}`));
     else if ('statement' in leaf) words.push(...printAction(leaf.statement.action, ''));
     else below.push(...printStatements(leaf.block, `${indent}  `), `${indent}end`);
   }
-  return [`${indent}${joined(words)}`, ...below];
+  return [`${indent}${joinWithSpacing(words)}`, ...below];
 }

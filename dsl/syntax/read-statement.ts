@@ -2,27 +2,32 @@
 // wins. If none does, the error comes from the kind that got furthest.
 
 import { EOF, type IToken, type TokenType } from 'chevrotain';
-import { type Action, kinds } from '../statements/kinds.ts';
-import { type Accept, SILENT } from './diagnostics.ts';
-import { type Form, formsOf, writeItLike } from './forms.ts';
-import { grammarFor, prepareFor } from './grammar.ts';
-import { describeToken, describeTypes, errorMessages, misspelt } from './parse-errors.ts';
+import { type Action, statementKinds } from '../statements/kinds.ts';
+import { type ReportDiagnostic, IGNORE_DIAGNOSTICS } from './diagnostics.ts';
+import { type UsageForm, formsForHelp, usageHint } from './forms.ts';
+import { grammarFor, prebuildGrammarFor } from './grammar.ts';
+import {
+  describeToken,
+  describeTypes,
+  expectedTokenRecorder,
+  intendedKeyword,
+} from './parse-errors.ts';
 import * as t from './tokens.ts';
 
 /** A kind of statement that a line may be, with the data to rank it against other kinds. */
-interface Candidate {
+interface StatementCandidate {
   readonly name: string;
-  readonly form: Form;
+  readonly form: UsageForm;
   /** The tokens that this kind of statement always starts with. */
   readonly opening: readonly TokenType[];
   /** The keywords of the statement's shortest form. */
   readonly words: readonly TokenType[];
 }
 
-const byFirstWord = new Map<string, Candidate[]>();
-for (const [name, { syntax }] of kinds) {
+const byFirstWord = new Map<string, StatementCandidate[]>();
+for (const [name, { syntax }] of statementKinds) {
   const { form, tokens: opening = [] } = syntax;
-  const words = formsOf(form)[0]?.match(/\b[a-z]+\b/g) ?? [];
+  const words = formsForHelp(form)[0]?.match(/\b[a-z]+\b/g) ?? [];
   const first = words[0] ?? '';
   byFirstWord.set(first, [
     ...(byFirstWord.get(first) ?? []),
@@ -31,13 +36,13 @@ for (const [name, { syntax }] of kinds) {
 }
 
 /** The kinds of statements that start with a lower-case word. The empty word gives the call of a definition. */
-export function candidatesFor(word: string): readonly Candidate[] {
+export function candidatesFor(word: string): readonly StatementCandidate[] {
   return byFirstWord.get(word) ?? [];
 }
 
 /** Speeds up the first parse, by building a parser for only the statements whose first word is in `text`. */
-export function prepareToRead(text: string): void {
-  prepareFor(() => {
+export function prebuildParserForText(text: string): void {
+  prebuildGrammarFor(() => {
     const lower = text.toLowerCase();
     const present = [...byFirstWord].filter(([word]) => lower.includes(word));
     return present.flatMap(([, candidates]) => candidates.map(({ name }) => name));
@@ -45,87 +50,89 @@ export function prepareToRead(text: string): void {
 }
 
 /** The candidates with the longest opening that matches the line, the likeliest first. */
-function likeliest(
-  candidates: readonly Candidate[],
+function rankCandidates(
+  candidates: readonly StatementCandidate[],
   tokens: readonly IToken[],
-): readonly Candidate[] {
+): readonly StatementCandidate[] {
   if (candidates.length < 2) return candidates;
   let longest = 0;
-  let likely: Candidate[] = [];
+  let likely: StatementCandidate[] = [];
   for (const candidate of candidates) {
     const { opening } = candidate;
-    if (opening.length < longest || !begins(tokens, opening)) continue;
+    if (opening.length < longest || !startsWithTokens(tokens, opening)) continue;
     if (opening.length > longest) likely = [];
     longest = opening.length;
     likely.push(candidate);
   }
   if (likely.length < 2) return likely;
   // Prefer a kind whose later keywords are all in the line too, such as `slow` in `disk 0 slow 5`.
-  const [first] = likely.filter(({ words }) => words.length > longest && hasAll(tokens, words));
+  const [first] = likely.filter(
+    ({ words }) => words.length > longest && hasAllKeywords(tokens, words),
+  );
   return first === undefined ? likely : [first, ...likely.filter((other) => other !== first)];
 }
 
-function begins(tokens: readonly IToken[], opening: readonly TokenType[]): boolean {
+function startsWithTokens(tokens: readonly IToken[], opening: readonly TokenType[]): boolean {
   for (let at = 0; at < opening.length; at += 1) {
     if (tokens[at]?.tokenType !== opening[at]) return false;
   }
   return true;
 }
 
-function hasAll(tokens: readonly IToken[], words: readonly TokenType[]): boolean {
+function hasAllKeywords(tokens: readonly IToken[], words: readonly TokenType[]): boolean {
   return words.every((word) => tokens.some(({ tokenType }) => tokenType === word));
 }
 
 /** Parses a line as one of the candidate kinds, or reports a syntax error and returns undefined. */
 export function readStatement(
   tokens: IToken[],
-  candidates: readonly Candidate[],
-  accept: Accept,
+  candidates: readonly StatementCandidate[],
+  accept: ReportDiagnostic,
 ): Action | undefined {
-  const likely = likeliest(candidates, tokens);
-  const failures: Failure[] = [];
+  const likely = rankCandidates(candidates, tokens);
+  const failures: ParseFailure[] = [];
   for (const { name } of likely) {
-    const read = readAs(name, tokens);
+    const read = parseAsKind(name, tokens);
     if ('action' in read) return read.action;
     failures.push(read);
   }
-  if (accept === SILENT) return undefined;
+  if (accept === IGNORE_DIAGNOSTICS) return undefined;
   // Also try the unlikely kinds, so that the error can list everything that was expected.
   for (const candidate of candidates) {
     if (likely.includes(candidate)) continue;
-    const read = readAs(candidate.name, tokens);
+    const read = parseAsKind(candidate.name, tokens);
     if ('at' in read) failures.push(read);
   }
-  explain(tokens, failures, candidates, accept);
+  reportFurthestFailure(tokens, failures, candidates, accept);
   return undefined;
 }
 
 /** The index of the token at which parsing failed, and the token types expected there: none at the line's end. */
-interface Failure {
+interface ParseFailure {
   readonly at: number;
   readonly expected: readonly TokenType[];
 }
 
-function readAs(name: string, tokens: IToken[]): Failure | { readonly action: Action } {
+function parseAsKind(name: string, tokens: IToken[]): ParseFailure | { readonly action: Action } {
   const parser = grammarFor(name);
   parser.input = tokens;
   const fields = parser.statements.get(name)?.call(parser);
   const [error] = parser.errors;
   if (error === undefined) return { action: Object.assign(fields ?? {}, { kind: name }) as Action };
   const at = error.token.tokenType === EOF ? tokens.length : tokens.indexOf(error.token);
-  return { at, expected: errorMessages.expected };
+  return { at, expected: expectedTokenRecorder.expected };
 }
 
-function explain(
+function reportFurthestFailure(
   tokens: readonly IToken[],
-  failures: readonly Failure[],
-  candidates: readonly Candidate[],
-  accept: Accept,
+  failures: readonly ParseFailure[],
+  candidates: readonly StatementCandidate[],
+  accept: ReportDiagnostic,
 ): void {
   const furthest = Math.max(...failures.map(({ at }) => at));
   const [likeliest, ...others] = failures.filter(({ at }) => at === furthest);
   // Kinds that differ only in their next word are named together.
-  const isWord = (failure: Failure | undefined): boolean => failure?.expected.length === 1;
+  const isWord = (failure: ParseFailure | undefined): boolean => failure?.expected.length === 1;
   const named = isWord(likeliest) ? [likeliest, ...others.filter(isWord)] : [likeliest];
   const expected = named.flatMap((failure) => failure?.expected ?? []);
   const wrong = tokens[furthest];
@@ -139,7 +146,7 @@ function explain(
     expected.length === 0
       ? `the statement is complete without ${found}`
       : `expected ${wanted}, but found ${found}`;
-  const near = wrong === undefined ? undefined : misspelt(expected, wrong);
+  const near = wrong === undefined ? undefined : intendedKeyword(expected, wrong);
   const forms = candidates.map(({ form }) => form);
   // `LineReader` handles a line with only one typo, so this line has more errors. Show the usage forms that
   // are closest to the respelt line.
@@ -147,6 +154,6 @@ function explain(
     token === wrong && near !== undefined ? { ...token, image: near } : token,
   );
   const isUnfinished = wrong === undefined || (near !== undefined && wrong === last);
-  const hint = writeItLike(forms, meant, isUnfinished);
+  const hint = usageHint(forms, meant, isUnfinished);
   accept('syntax', wrong === undefined ? t.spanAfter(last) : t.spanOf(wrong), message, hint);
 }

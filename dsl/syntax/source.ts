@@ -4,7 +4,7 @@ import type { IToken } from 'chevrotain';
 import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Definition, Statement } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
-import type { Accept, DiagnosticSink, Span } from './diagnostics.ts';
+import type { ReportDiagnostic, DiagnosticSink, Span } from './diagnostics.ts';
 import { editionProblems, grouped, NEWEST_EDITION } from '../../sim/index.ts';
 import { LineReader } from './forgiving.ts';
 import type { Limits } from './limits.ts';
@@ -20,7 +20,7 @@ export interface FilePort {
 }
 
 /** Earlier input that the text being parsed continues, as in the REPL. */
-export interface TextAbove {
+export interface PrecedingSource {
   /** The earlier input, which ends at a line break. */
   readonly text: string;
   /** The number of lines in `text`. */
@@ -32,7 +32,7 @@ export interface TextAbove {
 }
 
 /** One parsed file. */
-export interface Source {
+export interface ParsedSource {
   readonly path: string;
   readonly text: string;
   /** Statements outside blocks, in order. */
@@ -52,13 +52,13 @@ export class SourceLoader {
   readonly texts = new Map<string, string>();
   /** The ambiguous lines of all loaded files. */
   readonly ambiguities: Ambiguity[] = [];
-  private readonly loaded = new Map<string, Source>();
+  private readonly loaded = new Map<string, ParsedSource>();
   private readonly loading: string[] = [];
   private readonly root: string;
   private readonly files: FilePort | undefined;
   private readonly limits: Limits;
   private readonly sink: DiagnosticSink;
-  private readonly above: TextAbove | undefined;
+  private readonly above: PrecedingSource | undefined;
 
   /** `above` is the earlier input that the main file continues. */
   constructor(
@@ -66,7 +66,7 @@ export class SourceLoader {
     files: FilePort | undefined,
     limits: Limits,
     sink: DiagnosticSink,
-    above?: TextAbove,
+    above?: PrecedingSource,
   ) {
     // A main file outside the folder of the run may import from its own folder and that folder's subfolders.
     const outside =
@@ -86,7 +86,7 @@ export class SourceLoader {
   }
 
   /** Parses a file's text, and loads its imports through the `FilePort`. */
-  load(path: string, text: string): Source {
+  load(path: string, text: string): ParsedSource {
     const above = this.loading.length === 0 ? this.above : undefined;
     this.texts.set(path, `${above?.text ?? ''}${text}`);
     this.loading.push(path);
@@ -95,7 +95,7 @@ export class SourceLoader {
     const accept = this.sink.errorsIn(path);
     const own = nestBlocks(lines, this.limits, accept);
     const statements = above === undefined ? own : [...above.statements, ...own];
-    const source: Source = { path, text, statements, imports, linesAbove: above?.lines };
+    const source: ParsedSource = { path, text, statements, imports, linesAbove: above?.lines };
     this.loaded.set(path, source);
     return source;
   }
@@ -103,11 +103,11 @@ export class SourceLoader {
   private parseLines(
     path: string,
     text: string,
-    above: TextAbove | undefined,
+    above: PrecedingSource | undefined,
   ): { lines: ParsedLine[]; imports: Imports } {
     const imports: Imports = new Map();
     const accept = this.sink.errorsIn(path);
-    if (!isReadable(text, this.limits, accept)) return { lines: [], imports };
+    if (!isTextWithinLimits(text, this.limits, accept)) return { lines: [], imports };
     // Parse `use` and `define` lines first, so that a call is recognised anywhere in the file.
     const names = new Set<string>();
     const learn = ({ action, span }: Statement): void => {
@@ -125,7 +125,9 @@ export class SourceLoader {
       return parts.map(({ parsed }) => parsed);
     };
     const early = new Map<number, readonly ParsedLine[]>();
-    for (const { line, tokens } of HEADS.test(text) ? linesOf(text, undefined, above?.lines) : []) {
+    for (const { line, tokens } of USE_OR_DEFINE.test(text)
+      ? linesOf(text, undefined, above?.lines)
+      : []) {
       const word = tokens[0]?.image.toLowerCase();
       if (word !== 'use' && word !== 'define') continue;
       const parts = read(tokens);
@@ -195,7 +197,7 @@ export class SourceLoader {
  * Reports an `edition` line with an unknown edition, and returns false. The caller then stops parsing,
  * because the later lines may use newer syntax.
  */
-function isKnownEdition(line: ParsedLine | undefined, accept: Accept): boolean {
+function isKnownEdition(line: ParsedLine | undefined, accept: ReportDiagnostic): boolean {
   if (line?.kind !== 'statement' || line.statement.action.kind !== 'edition') return true;
   const { text, span } = line.statement.action.name;
   const problems = editionProblems(text);
@@ -205,7 +207,7 @@ function isKnownEdition(line: ParsedLine | undefined, accept: Accept): boolean {
 }
 
 /** Matches a text that may have `use` or `define` lines, which need a first pass. */
-export const HEADS = /\b(?:use|define)\b/i;
+export const USE_OR_DEFINE = /\b(?:use|define)\b/i;
 
 type Imports = Map<string, readonly Definition[]>;
 
@@ -213,21 +215,25 @@ type Imports = Map<string, readonly Definition[]>;
 function definedBy(
   action: Action,
   path: string,
-  imports: Source['imports'] = new Map(),
+  imports: ParsedSource['imports'] = new Map(),
 ): readonly Definition[] {
   if (action.kind === 'use') return imports.get(action.path.text) ?? [];
   return action.kind === 'define' ? [{ ...action, file: path }] : [];
 }
 
 /** The definitions that a file declares or imports. Of several with the same name, the last one wins. */
-function exportsOf({ statements, path, imports }: Source): readonly Definition[] {
+function exportsOf({ statements, path, imports }: ParsedSource): readonly Definition[] {
   const all = statements.flatMap(({ action }) => definedBy(action, path, imports));
   const found = new Map(all.map((each) => [each.name.text.toLowerCase(), each]));
   return [...found.values()];
 }
 
 /** Whether a file is text, and within the limits on size and line length. Reports an error if not. */
-export function isReadable(text: string, limits: Limits, accept: Accept): boolean {
+export function isTextWithinLimits(
+  text: string,
+  limits: Limits,
+  accept: ReportDiagnostic,
+): boolean {
   if (text.length > limits.fileSize) {
     const message = `the file has ${grouped(text.length)} characters; at most ${grouped(limits.fileSize)} are read`;
     const hint = 'split it, or repeat with `repeat N times`';
@@ -246,7 +252,7 @@ export function isReadable(text: string, limits: Limits, accept: Accept): boolea
   return hasShortLines(text, limits, accept);
 }
 
-function hasShortLines(text: string, limits: Limits, accept: Accept): boolean {
+function hasShortLines(text: string, limits: Limits, accept: ReportDiagnostic): boolean {
   let line = 1;
   let start = 0;
   while (start < text.length) {

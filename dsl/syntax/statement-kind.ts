@@ -1,7 +1,7 @@
 // The interface with which the files in `dsl/statements/` declare a statement's syntax, help and behaviour.
 
 import type { Implementation, Requirement, World } from '../../sim/index.ts';
-import type { Change } from '../run/actions/changes.ts';
+import type { UndoRecord } from '../run/actions/changes.ts';
 import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import type { Scope } from '../run/scope.ts';
@@ -10,11 +10,11 @@ import type { Operand } from './ast.ts';
 import type { Span } from './diagnostics.ts';
 import type { OperandChecker } from './operand-checker.ts';
 import type { TestGrouper } from './test-case.ts';
-import { type FieldsOf, type Items, type Part, sequence } from './parts.ts';
+import { type FieldsOf, type SyntaxItems, type SyntaxPart, sequence } from './parts.ts';
 import type { Wordings } from './wordings/wording.ts';
 
 /** The categories of statements, in the order in which help lists them. */
-export const FAMILIES = [
+export const STATEMENT_FAMILIES = [
   'files and tests',
   'time',
   'conditions',
@@ -30,10 +30,10 @@ export const FAMILIES = [
   'random runs',
   'showing',
 ] as const;
-export type Family = (typeof FAMILIES)[number];
+export type Family = (typeof STATEMENT_FAMILIES)[number];
 
 /** Where a statement stands in the source. */
-export interface Position {
+export interface StatementPosition {
   readonly span: Span;
   /** The kind of the statement before the colon, such as `when` in `when …: crash 0`. Otherwise null. */
   readonly after: string | null;
@@ -47,7 +47,7 @@ export interface Position {
  */
 export interface StatementKind<T> {
   readonly family: Family;
-  readonly syntax: Part<T>;
+  readonly syntax: SyntaxPart<T>;
   /** The description in help: one or two sentences. */
   readonly help: string;
   /** Help for each optional clause, such as `for N`. If absent, help lists the statement's forms instead. */
@@ -57,7 +57,7 @@ export interface StatementKind<T> {
   /** Alternative wordings of the statement. Those of nodes, times and conditions work without an entry here. */
   readonly also?: Wordings;
   /** Static validation in addition to the checks of the individual operands. */
-  check?(fields: T, by: OperandChecker, at: Position): void;
+  check?(fields: T, by: OperandChecker, at: StatementPosition): void;
   /** Executes the statement. Returns a problem if that was not possible. */
   act?(fields: T, run: Run): Problem | undefined | void;
   /**
@@ -66,7 +66,7 @@ export interface StatementKind<T> {
    */
   ask?(fields: T, run: Run): number | Problem;
   /** The state that the statement is about to change, so that `for N` can restore it afterwards. */
-  changes?(fields: T, run: Scope): readonly Change[];
+  changes?(fields: T, run: Scope): readonly UndoRecord[];
   /** How to detect that the statement's fault took effect. The test gets a note if it never did. */
   readonly effect?: Effect<T> | undefined;
   /** Probes that detect if another node or read method than the named one is used. Called just before `act`. */
@@ -88,13 +88,15 @@ export interface StatementKind<T> {
   describe?(fields: T, tests: TestGrouper, span: Span): void;
 }
 
-type FaultFamily = 'nodes' | 'network' | 'disks and clocks' | 'snapshots' | 'random runs';
+type FamilyWithFaults = 'nodes' | 'network' | 'disks and clocks' | 'snapshots' | 'random runs';
 
 /** Makes the compiler require an `effect` of each statement in a category that has faults. */
-type Declared =
-  { readonly family: Exclude<Family, FaultFamily> } | { readonly effect: NonNullable<unknown> };
+type EffectRequiredForFaults =
+  | { readonly family: Exclude<Family, FamilyWithFaults> }
+  | { readonly effect: NonNullable<unknown> };
 
 /** Declares a kind of statement. The types of its fields are inferred from `syntax`. */
-export const statement = <const S extends Items>(
-  kind: { readonly syntax: S } & Omit<StatementKind<FieldsOf<S>>, 'syntax'> & Declared,
+export const statement = <const S extends SyntaxItems>(
+  kind: { readonly syntax: S } & Omit<StatementKind<FieldsOf<S>>, 'syntax'> &
+    EffectRequiredForFaults,
 ): StatementKind<FieldsOf<S>> => ({ ...kind, syntax: sequence(kind.syntax) });

@@ -1,10 +1,16 @@
 // Groups the statements of a file into tests, and expands `for` lines into one test per combination of
 // values.
 
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import type { ClusterAction, Definition, Name, Operand, Statement } from './ast.ts';
 import { DefinitionTable } from './definitions.ts';
-import { type Accept, type Diagnostic, type Hint, lineAbove, type Span } from './diagnostics.ts';
+import {
+  type ReportDiagnostic,
+  type Diagnostic,
+  type Hint,
+  insertLineAbove,
+  type Span,
+} from './diagnostics.ts';
 import {
   type EditionName,
   type EvidenceKind,
@@ -14,9 +20,9 @@ import {
   type Strictness,
 } from '../../sim/index.ts';
 import type { Limits } from './limits.ts';
-import type { Source } from './source.ts';
+import type { ParsedSource } from './source.ts';
 import { clusterSetup, setupProblems } from '../run/setup.ts';
-import { joinedStrictness } from '../run/results/strictness.ts';
+import { mergeStrictness } from '../run/results/strictness.ts';
 import { operandText } from './operands.ts';
 import { printStatements } from './printer.ts';
 import { NOWHERE } from './tokens.ts';
@@ -86,7 +92,7 @@ export interface Loop {
 }
 
 /** Collects the header lines above a `cluster of`, such as `test`, `seed` and `for`. */
-class Header {
+class TestHeader {
   name: string | null = null;
   source: string | undefined;
   seed: Operand | null = null;
@@ -124,26 +130,26 @@ interface OpenTest extends TestTemplate {
 export class TestGrouper {
   readonly templates: TestTemplate[] = [];
   readonly definitions = new DefinitionTable();
-  readonly source: Source;
-  readonly accept: Accept;
-  header = new Header();
+  readonly source: ParsedSource;
+  readonly accept: ReportDiagnostic;
+  header = new TestHeader();
   edition: EditionName | undefined;
   private open: OpenTest | null = null;
   /** False while `header` may have lines that `settleHeader` has not handled. */
   private isSettled = true;
   private hasReportedNoCluster = false;
 
-  constructor(source: Source, accept: Accept) {
+  constructor(source: ParsedSource, accept: ReportDiagnostic) {
     this.source = source;
     this.accept = accept;
   }
 
   run(): void {
     const { statements } = this.source;
-    const clusters = clustersBelow(statements);
+    const clusters = nextClusterSpans(statements);
     for (const [offset, statement] of statements.entries()) {
       const { action, span } = statement;
-      const kind = kinds.get(action.kind);
+      const kind = statementKinds.get(action.kind);
       if (kind?.describe === undefined) {
         const isInHeader = this.open === null || this.header.lines.has('test');
         const cluster = clusters[offset];
@@ -188,10 +194,10 @@ export class TestGrouper {
       expectedViolation,
       needs,
       source: this.header.source,
-      ...joinedStrictness(this.header),
+      ...mergeStrictness(this.header),
     };
     this.takeDefinitions(this.open.number);
-    this.header = new Header();
+    this.header = new TestHeader();
   }
 
   private closeTest(): void {
@@ -201,7 +207,8 @@ export class TestGrouper {
 
   /** Handles a statement above its test's `cluster of`. Settings are kept, and anything else is an error. */
   private addAboveCluster(statement: Statement, { line }: Span): void {
-    if (kinds.get(statement.action.kind)?.isSetting === true) this.header.settings.push(statement);
+    if (statementKinds.get(statement.action.kind)?.isSetting === true)
+      this.header.settings.push(statement);
     else if (!this.hasReportedNoCluster) {
       this.hasReportedNoCluster = true;
       const message = `this line needs a cluster, but \`cluster of\` comes only in line ${line}`;
@@ -218,7 +225,7 @@ export class TestGrouper {
       const message = 'a test starts with `cluster of`, and there is none above this line';
       this.accept('no-cluster', statement.span, message, {
         text: 'put `cluster of 3` above it',
-        ...lineAbove(statement.span, 'cluster of 3'),
+        ...insertLineAbove(statement.span, 'cluster of 3'),
       });
     }
   }
@@ -237,7 +244,7 @@ export class TestGrouper {
         return this.accept('lost-header', span, message, hint);
       }
       const cluster = this.open === null ? 'cluster of 3' : clusterText(this.open.cluster);
-      const hint = { text: `put \`${cluster}\` below it`, ...lineAbove(next.span, cluster) };
+      const hint = { text: `put \`${cluster}\` below it`, ...insertLineAbove(next.span, cluster) };
       this.accept('lost-header', span, message, hint);
       this.hasReportedNoCluster = true;
     };
@@ -253,7 +260,7 @@ export class TestGrouper {
       reportMisplaced('expect violation', expectedViolation.span);
     }
     this.takeDefinitions(this.templates.length + (this.open === null || next !== null ? 0 : 1));
-    this.header = new Header();
+    this.header = new TestHeader();
     this.isSettled = true;
   }
 
@@ -285,7 +292,7 @@ export class TestGrouper {
 }
 
 /** For each statement, the next `cluster of`, unless a `test` line comes first. */
-function clustersBelow(statements: readonly Statement[]): readonly (Span | undefined)[] {
+function nextClusterSpans(statements: readonly Statement[]): readonly (Span | undefined)[] {
   let next: Span | undefined;
   const reversed = statements.toReversed().map(({ action, span }) => {
     if (action.kind === 'cluster') next = span;
@@ -297,11 +304,11 @@ function clustersBelow(statements: readonly Statement[]): readonly (Span | undef
 
 /** One test per combination of `for` values, in the order of the values. */
 export function expandTests(
-  source: Source,
+  source: ParsedSource,
   grouper: TestGrouper,
   sources: ReadonlyMap<string, string>,
   limits: Limits,
-  accept: Accept,
+  accept: ReportDiagnostic,
 ): TestCase[] {
   const tests: TestCase[] = [];
   const firstLines = new Map<string, number>();
@@ -309,7 +316,7 @@ export function expandTests(
     const { number, loops, ...shared } = template;
     const combinations = loops.reduce((product, loop) => product * loop.values.length, 1);
     if (combinations > limits.combinations || tests.length + combinations > limits.tests) {
-      refuseCombinations(template, combinations, limits, accept);
+      reportTooManyTests(template, combinations, limits, accept);
       continue;
     }
     const base = shared.name ?? `test at line ${shared.line}`;
@@ -317,7 +324,12 @@ export function expandTests(
       grouper.definitions.find(called, number);
     for (const variables of combinationsOf(loops)) {
       for (const problem of setupProblems(clusterSetup({ cluster: shared.cluster, variables }))) {
-        accept('settings', shared.clusterSpan, problem, hintOfSettings(shared.cluster, variables));
+        accept(
+          'settings',
+          shared.clusterSpan,
+          problem,
+          conflictingOptionsHint(shared.cluster, variables),
+        );
       }
       const values = [...variables].map(([key, value]) => `${key}=${operandText(value)}`);
       const name = values.length === 0 ? base : `${base} [${values.join(', ')}]`;
@@ -336,7 +348,7 @@ export function expandTests(
  * A hint for conflicting options: up to two versions of the `cluster of` line that are valid without one
  * option.
  */
-function hintOfSettings(cluster: ClusterAction, variables: Variables): Hint | undefined {
+function conflictingOptionsHint(cluster: ClusterAction, variables: Variables): Hint | undefined {
   const changed = cluster.options
     .map((_, at) => ({ ...cluster, options: cluster.options.toSpliced(at, 1) }))
     .filter((one) => setupProblems(clusterSetup({ cluster: one, variables })).length === 0)
@@ -355,11 +367,11 @@ function clusterText(action: ClusterAction): string {
   return printStatements([{ action, span: NOWHERE }]).join('');
 }
 
-function refuseCombinations(
+function reportTooManyTests(
   template: TestTemplate,
   combinations: number,
   limits: Limits,
-  accept: Accept,
+  accept: ReportDiagnostic,
 ): void {
   const span = template.loops[0]?.span ?? template.clusterSpan;
   const many = combinations > limits.combinations;

@@ -3,7 +3,7 @@
 
 import { createToken, type IToken, Lexer, type TokenType } from 'chevrotain';
 import type { Span } from './diagnostics.ts';
-import { FEW_WORDS, SELECTOR_ALIASES, SELECTOR_WORDS } from './vocabulary.ts';
+import { NODE_COUNT_WORDS, PLURAL_OF_ROLE, SELECTOR_WORDS } from './vocabulary.ts';
 
 /** Any word, keyword or not. */
 export const Word = createToken({ name: 'Word', pattern: Lexer.NA, label: 'a word' });
@@ -59,35 +59,35 @@ export const Golden = createToken({
 /** Any character that no other token matches. The parser reports it as an error. */
 export const Stray = createToken({ name: 'Stray', pattern: /[^\r\n]/, line_breaks: false });
 
-const signs = new Map<string, TokenType>();
+const punctuationTypes = new Map<string, TokenType>();
 
-function sign(name: string, image: string): TokenType {
+function punctuationToken(name: string, image: string): TokenType {
   const pattern = new RegExp(image.replace(/[.|()[\]{}]/g, '\\$&'));
   const type = createToken({ name, pattern, label: `\`${image}\`` });
-  signs.set(image, type);
+  punctuationTypes.set(image, type);
   return type;
 }
-export const DotDot = sign('DotDot', '..');
-export const Dot = sign('Dot', '.');
-export const Comma = sign('Comma', ',');
-export const Colon = sign('Colon', ':');
-export const Bar = sign('Bar', '|');
-export const OpenRound = sign('OpenRound', '(');
-export const CloseRound = sign('CloseRound', ')');
-export const OpenSquare = sign('OpenSquare', '[');
-export const CloseSquare = sign('CloseSquare', ']');
-export const OpenCurly = sign('OpenCurly', '{');
-export const CloseCurly = sign('CloseCurly', '}');
-export const BothWays = sign('BothWays', '<->');
-export const Arrow = sign('Arrow', '->');
-export const AtMost = sign('AtMost', '<=');
-export const AtLeast = sign('AtLeast', '>=');
-export const Differs = sign('Differs', '!=');
-export const SameAs = sign('SameAs', '==');
-export const Equals = sign('Equals', '=');
-export const Less = sign('Less', '<');
-export const More = sign('More', '>');
-export const Percent = sign('Percent', '%');
+export const DotDot = punctuationToken('DotDot', '..');
+export const Dot = punctuationToken('Dot', '.');
+export const Comma = punctuationToken('Comma', ',');
+export const Colon = punctuationToken('Colon', ':');
+export const Bar = punctuationToken('Bar', '|');
+export const OpenRound = punctuationToken('OpenRound', '(');
+export const CloseRound = punctuationToken('CloseRound', ')');
+export const OpenSquare = punctuationToken('OpenSquare', '[');
+export const CloseSquare = punctuationToken('CloseSquare', ']');
+export const OpenCurly = punctuationToken('OpenCurly', '{');
+export const CloseCurly = punctuationToken('CloseCurly', '}');
+export const BothWays = punctuationToken('BothWays', '<->');
+export const Arrow = punctuationToken('Arrow', '->');
+export const AtMost = punctuationToken('AtMost', '<=');
+export const AtLeast = punctuationToken('AtLeast', '>=');
+export const Differs = punctuationToken('Differs', '!=');
+export const SameAs = punctuationToken('SameAs', '==');
+export const Equals = punctuationToken('Equals', '=');
+export const Less = punctuationToken('Less', '<');
+export const More = punctuationToken('More', '>');
+export const Percent = punctuationToken('Percent', '%');
 
 const keywords = new Map<string, TokenType>();
 
@@ -95,7 +95,7 @@ const keywords = new Map<string, TokenType>();
 function keywordOf(word: string): TokenType {
   const known = keywords.get(word);
   if (known !== undefined) return known;
-  const selects = [...SELECTOR_WORDS, ...SELECTOR_ALIASES.keys(), ...FEW_WORDS].includes(word);
+  const selects = [...SELECTOR_WORDS, ...PLURAL_OF_ROLE.keys(), ...NODE_COUNT_WORDS].includes(word);
   const type = createToken({
     name: `Keyword ${word}`,
     pattern: Lexer.NA,
@@ -109,7 +109,7 @@ function keywordOf(word: string): TokenType {
 
 /** The token type of a keyword or a sign. */
 export function typeOf(text: string): TokenType {
-  return signs.get(text) ?? keywordOf(text);
+  return punctuationTypes.get(text) ?? keywordOf(text);
 }
 
 /** Registers keywords, and returns their token types by word. */
@@ -122,7 +122,7 @@ export function isKeyword(word: string): boolean {
 }
 
 // If several patterns match at the same position, the first one wins.
-const LEXED: TokenType[] = [
+const LEXER_TOKEN_TYPES: TokenType[] = [
   Blank,
   Newline,
   Golden,
@@ -157,7 +157,12 @@ const LEXED: TokenType[] = [
 ];
 
 /** Every token type the parser may meet. */
-export const vocabulary = (): TokenType[] => [Word, FreeWord, ...LEXED, ...keywords.values()];
+export const vocabulary = (): TokenType[] => [
+  Word,
+  FreeWord,
+  ...LEXER_TOKEN_TYPES,
+  ...keywords.values(),
+];
 
 let lexer: Lexer | undefined;
 
@@ -205,7 +210,7 @@ function readChunk(
   onComment: (comment: IToken) => void,
 ): { tokens: readonly IToken[]; newlines: number } {
   // Chevrotain's check cannot see that `Golden` matches at the start of a line only, and calls `>` unreachable.
-  lexer ??= new Lexer(LEXED, { positionTracking: 'full', skipValidations: true });
+  lexer ??= new Lexer(LEXER_TOKEN_TYPES, { positionTracking: 'full', skipValidations: true });
   const { tokens, groups } = lexer.tokenize(chunk);
   const comments = groups['comments'] ?? [];
   let newlines = 0;

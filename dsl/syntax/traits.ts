@@ -1,6 +1,6 @@
 // Static properties of a statement that the shrinker needs, derived from the statement's declaration.
 
-import { kinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import type { Action, Operand } from './ast.ts';
 import { checkStatement } from './check-statement.ts';
 import { eachStatement } from './each-statement.ts';
@@ -50,26 +50,26 @@ class TraitFinder extends OperandChecker {
 }
 
 const LASTING_FAMILIES = ['network', 'disks and clocks', 'time'];
-const known = new WeakMap<Action, Traits>();
+const traitsCache = new WeakMap<Action, Traits>();
 
 /** Whether a statement is random or lasting, and which operands name nodes. Looks inside `repeat` blocks too. */
 export function traitsOf(action: Action): Traits {
-  let traits = known.get(action);
+  let traits = traitsCache.get(action);
   if (traits === undefined) {
     const finder = new TraitFinder();
     eachStatement([{ action, span: NOWHERE }], (statement) => {
       checkStatement(statement, finder);
       const inner = 'statement' in statement.action ? statement.action.statement : statement;
-      if (kinds.get(inner.action.kind)?.isRandom === true) finder.isRandom = true;
+      if (statementKinds.get(inner.action.kind)?.isRandom === true) finder.isRandom = true;
     });
-    const kind = kinds.get(action.kind);
+    const kind = statementKinds.get(action.kind);
     const isInstant = kind?.isBetweenEvents !== false;
     traits = {
       isRandom: finder.isRandom,
       isLasting: isInstant && LASTING_FAMILIES.includes(kind?.family ?? ''),
       nodes: finder.named,
     };
-    known.set(action, traits);
+    traitsCache.set(action, traits);
   }
   return traits;
 }

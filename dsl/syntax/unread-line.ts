@@ -7,10 +7,10 @@ import type { Limits } from './limits.ts';
 import type { ParsedLine } from './parser.ts';
 import { nodeIndex } from './vocabulary.ts';
 
-const BRINGING = ['add', 'attach', 'replace', 'reconfigure'];
+const NODE_ADDING_VERBS = ['add', 'attach', 'replace', 'reconfigure'];
 
 /** Blanks the name of a placeholder `define`, so that it cannot be called or reported as a duplicate. */
-export function unnamed(line: ParsedLine): ParsedLine {
+export function withoutDefinitionName(line: ParsedLine): ParsedLine {
   if (line.kind !== 'statement' || line.statement.action.kind !== 'define') return line;
   const { action, span } = line.statement;
   return { ...line, statement: { span, action: { ...action, name: { text: '', span } } } };
@@ -20,14 +20,18 @@ export function unnamed(line: ParsedLine): ParsedLine {
  * A placeholder for an invalid line that keeps later lines valid. Undefined if they cannot depend on the
  * line.
  */
-export function inPlaceOf(tokens: readonly IToken[], limits: Limits): string | undefined {
+export function placeholderForInvalidLine(
+  tokens: readonly IToken[],
+  limits: Limits,
+): string | undefined {
   const words = tokens.map(({ image }) => image.toLowerCase());
   const [first] = words;
   if (first === 'end') return 'end';
   if (first === 'repeat') return 'repeat 1 times';
   if (first === 'define') return 'define unread';
   if (nearest(first, ['cluster']) !== undefined) return `cluster of ${limits.nodes}`;
-  if (!words.slice(0, 8).some((word) => nearest(word, BRINGING) !== undefined)) return undefined;
+  if (!words.slice(0, 8).some((word) => nearest(word, NODE_ADDING_VERBS) !== undefined))
+    return undefined;
   const nodes = words.map((word) => nodeIndex(word.replace(/^\D+/, '')) ?? 0);
   return `add ${nodes.reduce((most, node) => (node < limits.nodes ? Math.max(most, node) : most), 0)}`;
 }

@@ -2,7 +2,7 @@
 
 import {
   CAPABILITIES,
-  REPORTS,
+  ADAPTER_REPORTS,
   DEFAULT_EDITION,
   EDITIONS,
   findProperty,
@@ -10,27 +10,36 @@ import {
   grouped,
 } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
-import { isMarked } from '../conditions/readings.ts';
+import { isMarkedPath } from '../conditions/readings.ts';
 import type { Action, Definition, Operand, Statement, Predicate } from './ast.ts';
-import { isReserved, kinds } from '../statements/kinds.ts';
+import { isReserved, statementKinds } from '../statements/kinds.ts';
 import { nodeIndex } from './vocabulary.ts';
-import { type Candidates, OperandChecker, SINGULAR } from './operand-checker.ts';
+import {
+  type PossibleVariableValues,
+  OperandChecker,
+  SINGULAR_ROLE_CODE,
+} from './operand-checker.ts';
 import { checkStatement } from './check-statement.ts';
 import type { Ambiguity } from './ambiguity.ts';
-import type { TextAbove } from './source.ts';
-import { addSpoken, addSpokenIn, warnOf } from './warnings.ts';
-import { eachStatement, reachable } from './each-statement.ts';
+import type { PrecedingSource } from './source.ts';
+import { addSentWords, addSentWordsFromText, warnOfUnsentCommands } from './warnings.ts';
+import { eachStatement, reachableStatements } from './each-statement.ts';
 import type { DefinitionTable } from './definitions.ts';
-import { type Accept, type DiagnosticSink, type Span, nearestHint } from './diagnostics.ts';
+import {
+  type ReportDiagnostic,
+  type DiagnosticSink,
+  type Span,
+  spellingHint,
+} from './diagnostics.ts';
 import type { Limits } from './limits.ts';
 import { operandText } from './operands.ts';
 import type { TestTemplate } from './test-case.ts';
 
 /** The most distinct values of one parameter that are validated before the run. */
-const CANDIDATES_MAX = 64;
+const PARAMETER_VALUES_MAX = 64;
 
 /** A definition that the test calls, with the distinct values that each parameter gets. */
-interface Reached {
+interface CalledDefinition {
   readonly definition: Definition;
   readonly parameters: Map<string, Map<string, Operand>>;
 }
@@ -42,10 +51,10 @@ export class TestValidator {
   private readonly definitions: DefinitionTable;
   private readonly limits: Limits;
   private readonly sink: DiagnosticSink;
-  private readonly reached = new Map<Definition, Reached>();
+  private readonly reached = new Map<Definition, CalledDefinition>();
   /** The file in which each argument or `for` value is written, so that its errors are reported there. */
   private readonly files = new Map<Span, string>();
-  private readonly above: TextAbove | undefined;
+  private readonly above: PrecedingSource | undefined;
   private readonly ambiguities: Ambiguity[] = [];
   private nodes = 0;
 
@@ -55,7 +64,7 @@ export class TestValidator {
     definitions: DefinitionTable,
     limits: Limits,
     sink: DiagnosticSink,
-    above?: TextAbove,
+    above?: PrecedingSource,
   ) {
     this.above = above;
     this.template = template;
@@ -86,7 +95,7 @@ export class TestValidator {
     if (template.seed !== null) checkSeed(template.seed, head);
     this.checkExpectedViolation(accept);
     for (const need of template.needs)
-      head.oneOf(need, [...Object.keys(CAPABILITIES), ...REPORTS], 'capability');
+      head.oneOf(need, [...Object.keys(CAPABILITIES), ...ADAPTER_REPORTS], 'capability');
     const check = new OperandChecker(accept, limits, this.nodes, variables, this.warningsIn(file));
     this.walk(template.statements, file, check, []);
     for (const { definition, parameters } of this.reached.values()) {
@@ -96,7 +105,7 @@ export class TestValidator {
         },
         limits,
         this.nodes,
-        valuesBy(parameters),
+        valuesByParameter(parameters),
         this.warningsIn(definition.file),
       );
       eachStatement(definition.body, (statement) => checkStatement(statement, inside));
@@ -108,20 +117,20 @@ export class TestValidator {
   }
 
   /** A reporter of ambiguous lines. It ignores `crash follower` in editions where that means one node. */
-  private warningsIn(file: string): Accept {
+  private warningsIn(file: string): ReportDiagnostic {
     const { singularsPickOne } = EDITIONS[this.template.edition ?? DEFAULT_EDITION];
     return (code, span, message, hint) => {
-      if (code !== SINGULAR || !singularsPickOne)
+      if (code !== SINGULAR_ROLE_CODE || !singularsPickOne)
         this.ambiguities.push({ file, code, span, message, hint });
     };
   }
 
   /** The number of node ids in the test, including nodes that its statements and called definitions add. */
-  private nodeCountOf(size: number, variables: Candidates): number {
+  private nodeCountOf(size: number, variables: PossibleVariableValues): number {
     const { number, statements } = this.template;
     const silent = new OperandChecker(() => undefined, this.limits, 0, variables);
-    const all = reachable(statements, (name) => this.definitions.find(name, number));
-    return roomOf(all, size, silent);
+    const all = reachableStatements(statements, (name) => this.definitions.find(name, number));
+    return nodeCountWithJoiners(all, size, silent);
   }
 
   /**
@@ -137,18 +146,19 @@ export class TestValidator {
       const words = new Set<string>();
       for (const { values } of this.template.loops)
         for (const value of values) words.add(operandText(value).toLowerCase());
-      for (const { body } of bodies) eachStatement(body, ({ action }) => addSpoken(action, words));
-      addSpokenIn(this.above?.text ?? '', words);
+      for (const { body } of bodies)
+        eachStatement(body, ({ action }) => addSentWords(action, words));
+      addSentWordsFromText(this.above?.text ?? '', words);
       known = words;
       return words;
     };
     for (const { body, file } of bodies) {
       const warn = this.warningsIn(file);
-      eachStatement(body, (statement) => warnOf(statement, sentWords, warn));
+      eachStatement(body, (statement) => warnOfUnsentCommands(statement, sentWords, warn));
     }
   }
 
-  private loopCandidates(accept: Accept): Candidates {
+  private loopCandidates(accept: ReportDiagnostic): PossibleVariableValues {
     const candidates = new Map<string, readonly Operand[]>();
     const message = 'a `for` line needs values, not variables';
     for (const { variable, values } of this.template.loops) {
@@ -162,12 +172,12 @@ export class TestValidator {
     return candidates;
   }
 
-  private checkExpectedViolation(accept: Accept): void {
+  private checkExpectedViolation(accept: ReportDiagnostic): void {
     const expected = this.template.expectedViolation;
     if (expected === null || findProperty(expected.name) !== undefined) return;
     const names = PROPERTIES.map((property) => property.name);
     const message = `there is no property \`${expected.name}\``;
-    accept('unknown-name', expected.span, message, nearestHint(expected.name, names));
+    accept('unknown-name', expected.span, message, spellingHint(expected.name, names));
   }
 
   /** Validates statements and follows their calls. `chain` is the call stack of definitions. */
@@ -213,7 +223,7 @@ export class TestValidator {
         circle.length === 2
           ? `\`${name.text}\` calls itself, and would never end`
           : `these definitions call each other in a circle: ${names}`;
-      return accept('recursion', statement.span, message, INSTEAD);
+      return accept('recursion', statement.span, message, RECURSION_HINT);
     }
     if (chain.length >= this.limits.nesting) {
       const message = `definitions call definitions deeper than ${grouped(this.limits.nesting)} levels`;
@@ -223,7 +233,7 @@ export class TestValidator {
     const grew = this.bind(definition, action.arguments, check);
     const known = this.reached.get(definition);
     if (!grew || known === undefined) return;
-    const candidates = valuesBy(known.parameters);
+    const candidates = valuesByParameter(known.parameters);
     const silent = new OperandChecker(() => undefined, this.limits, this.nodes, candidates);
     this.walk(definition.body, definition.file, silent, [...chain, definition]);
   }
@@ -251,7 +261,7 @@ export class TestValidator {
       if (known === undefined || argument === undefined) continue;
       for (const value of check.valuesOf(argument)) {
         const key = `${value.kind} ${operandText(value)}`;
-        if (known.has(key) || known.size >= CANDIDATES_MAX) continue;
+        if (known.has(key) || known.size >= PARAMETER_VALUES_MAX) continue;
         known.set(key, value);
         grew = true;
       }
@@ -259,7 +269,10 @@ export class TestValidator {
     return grew;
   }
 
-  private reportUnknownCall(action: Extract<Action, { kind: 'call' }>, accept: Accept): void {
+  private reportUnknownCall(
+    action: Extract<Action, { kind: 'call' }>,
+    accept: ReportDiagnostic,
+  ): void {
     const { text, span } = action.name;
     const later = this.definitions.first(text);
     if (later !== undefined) {
@@ -267,13 +280,13 @@ export class TestValidator {
       return accept('unknown-command', span, message, 'move the definition above the `cluster of`');
     }
     const names = this.definitions.names();
-    accept('unknown-command', span, `there is no command \`${text}\``, nearestHint(text, names));
+    accept('unknown-command', span, `there is no command \`${text}\``, spellingHint(text, names));
   }
 
-  private checkMarks(accept: Accept): void {
+  private checkMarks(accept: ReportDiagnostic): void {
     const { number, statements } = this.template;
     for (const statement of statements) {
-      for (const { action } of reachable([statement], (name) =>
+      for (const { action } of reachableStatements([statement], (name) =>
         this.definitions.find(name, number),
       )) {
         if (action.kind === 'mark') return;
@@ -284,7 +297,7 @@ export class TestValidator {
     }
   }
 
-  private checkGolden(accept: Accept): void {
+  private checkGolden(accept: ReportDiagnostic): void {
     if (this.template.seed !== null) return;
     eachStatement(this.template.statements, ({ action, span }) => {
       if (action.kind !== 'show' || action.golden.length === 0) return;
@@ -296,13 +309,17 @@ export class TestValidator {
 }
 
 function usesMark(predicate: Predicate): boolean {
-  if (predicate.kind === 'compare' && predicate.right.kind === 'path' && isMarked(predicate.right))
+  if (
+    predicate.kind === 'compare' &&
+    predicate.right.kind === 'path' &&
+    isMarkedPath(predicate.right)
+  )
     return true;
-  return 'names' in predicate && isMarked(predicate);
+  return 'names' in predicate && isMarkedPath(predicate);
 }
 
 /** The values that each parameter may have. */
-function valuesBy(parameters: Reached['parameters']): Candidates {
+function valuesByParameter(parameters: CalledDefinition['parameters']): PossibleVariableValues {
   return new Map([...parameters].map(([name, values]) => [name, [...values.values()]]));
 }
 
@@ -329,7 +346,11 @@ function smallest(sizes: readonly Operand[]): number {
  * The number of node ids in a test: the initial `size`, raised to cover every node that a statement such as
  * `add` or `attach` names. A size of 0 means unknown, and gives 0.
  */
-function roomOf(statements: readonly Statement[], size: number, check: OperandChecker): number {
+function nodeCountWithJoiners(
+  statements: readonly Statement[],
+  size: number,
+  check: OperandChecker,
+): number {
   if (size === 0) return 0;
   let most = size;
   const note = (operand: Operand): void => {
@@ -341,12 +362,17 @@ function roomOf(statements: readonly Statement[], size: number, check: OperandCh
       }
     }
   };
-  for (const { action } of statements) kinds.get(action.kind)?.brings?.(action).forEach(note);
+  for (const { action } of statements)
+    statementKinds.get(action.kind)?.brings?.(action).forEach(note);
   return most;
 }
 
 /** Reports the errors of a definition that do not depend on its arguments, even if no test calls it. */
-export function checkDefinition(definition: Definition, accept: Accept, limits: Limits): void {
+export function checkDefinition(
+  definition: Definition,
+  accept: ReportDiagnostic,
+  limits: Limits,
+): void {
   const { name, parameters, body } = definition;
   if (isReserved(name.text.toLowerCase())) {
     const message = `\`${name.text}\` is a command of the language`;
@@ -372,8 +398,8 @@ export function checkDefinition(definition: Definition, accept: Accept, limits: 
       );
     if (action.kind !== 'call' || action.name.text.toLowerCase() !== name.text.toLowerCase())
       return;
-    accept('recursion', span, `\`${name.text}\` calls itself, and would never end`, INSTEAD);
+    accept('recursion', span, `\`${name.text}\` calls itself, and would never end`, RECURSION_HINT);
   });
 }
 
-const INSTEAD = 'use `repeat N times` to do something again';
+const RECURSION_HINT = 'use `repeat N times` to do something again';

@@ -14,46 +14,46 @@ import type {
 import { NOWHERE, Numeral } from './tokens.ts';
 import type { ValueGrammar } from './grammar-values.ts';
 import { didYouMean } from './diagnostics.ts';
-import type { Form } from './forms.ts';
+import type { UsageForm } from './forms.ts';
 import type { Limits } from './limits.ts';
 import { CLIENTS_MAX, MAX_DELAY, type OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
 import { SETTING_MAX } from '../../sim/index.ts';
-import { checkNeighbours, checkSingle } from './node-words.ts';
+import { checkAmbiguousNodeList, warnOfPluralSelector } from './node-words.ts';
 import { clientIndex } from './vocabulary.ts';
 import { canonicalName } from '../conditions/properties.ts';
 import {
   after,
-  checked,
+  withValidation,
   either,
   flag,
-  type Leaf,
+  type SyntaxLeaf,
   list,
-  made,
+  mapPart,
   oneOf,
   optional,
-  type Part,
+  type SyntaxPart,
   sequence,
-  shared,
+  asSharedRule,
 } from './parts.ts';
 
-type ReadBy = {
+type GrammarRuleResults = {
   [K in keyof ValueGrammar]: ValueGrammar[K] extends ParserMethod<[], infer T> ? T : never;
 };
 
 /** Makes a syntax part from its placeholder in help, its grammar rule, its printer and its validation. */
-export const valueOf = <K extends keyof ValueGrammar>(
-  form: Form,
-  rule: K & keyof ReadBy,
-  text: (value: ReadBy[K]) => string,
-  check?: (value: ReadBy[K], by: OperandChecker) => void,
-): Part<ReadBy[K]> => ({
+export const operandPart = <K extends keyof ValueGrammar>(
+  form: UsageForm,
+  rule: K & keyof GrammarRuleResults,
+  text: (value: GrammarRuleResults[K]) => string,
+  check?: (value: GrammarRuleResults[K], by: OperandChecker) => void,
+): SyntaxPart<GrammarRuleResults[K]> => ({
   form,
   compile(by) {
     const at = by.place();
-    return () => by.subrule(at, by.values[rule] as ParserMethod<[], ReadBy[K]>);
+    return () => by.subrule(at, by.values[rule] as ParserMethod<[], GrammarRuleResults[K]>);
   },
-  leaves: (value, found) => found.push({ value, write: text, check } as Leaf),
+  leaves: (value, found) => found.push({ value, write: text, check } as SyntaxLeaf),
 });
 
 /** An integer operand from `least` to `most`. `what` names it in error messages. */
@@ -62,14 +62,14 @@ export const count = (
   least = 0,
   most: number | ((limits: Limits) => number) = (limits) => limits.ticks,
   form = 'N',
-): Part<Operand> =>
-  valueOf(form, 'count', operandText, (one, by) =>
+): SyntaxPart<Operand> =>
+  operandPart(form, 'count', operandText, (one, by) =>
     by.count(one, what, least, typeof most === 'number' ? most : most(by.limits)),
   );
 
 /** A number of ticks, or of election timeouts: `20`, `3 timeouts`. */
-export const time = (what: string, least = 0): Part<Operand> => ({
-  ...made(
+export const time = (what: string, least = 0): SyntaxPart<Operand> => ({
+  ...mapPart(
     sequence([{ amount: count(what, least) }, { hasUnit: flag('timeouts/timeout') }]),
     ({ amount, hasUnit }): Operand =>
       hasUnit && (amount.kind === 'number' || amount.kind === 'variable')
@@ -81,45 +81,51 @@ export const time = (what: string, least = 0): Part<Operand> => ({
 });
 
 /** A percentage from 0 to 100, without the `%`. */
-export const share = valueOf('P', 'count', operandText, (one, by) => by.share(one));
+export const percentOperand = operandPart('P', 'count', operandText, (one, by) => by.share(one));
 
 /** A number of ticks, or a range `A..B` to draw that number from. */
-export const range = (what: string, least = 0): Part<Operand> =>
-  valueOf('A..B', 'range', operandText, (one, by) => by.range(one, what, least, MAX_DELAY));
+export const range = (what: string, least = 0): SyntaxPart<Operand> =>
+  operandPart('A..B', 'range', operandText, (one, by) => by.range(one, what, least, MAX_DELAY));
 
 /** One or several nodes: `0`, `leader`, `{0 1}`. */
-export const node = valueOf('NODE', 'node', operandText, (one, by) => by.nodesIn(one));
-export const nodes = checked(list(node), checkNeighbours);
+export const node = operandPart('NODE', 'node', operandText, (one, by) => by.nodesIn(one));
+export const nodes = withValidation(list(node), checkAmbiguousNodeList);
 
 /** Like `node`, but help shows it as `NODES`, for a statement about a group as a whole. */
-export const several = valueOf('NODES', 'node', operandText, (one, by) => by.nodesIn(one));
+export const nodeGroupOperand = operandPart('NODES', 'node', operandText, (one, by) =>
+  by.nodesIn(one),
+);
 
 /** Several nodes in braces. */
-export const set = valueOf('{NODE …}', 'node', operandText, (one, by) => by.nodesIn(one));
+export const set = operandPart('{NODE …}', 'node', operandText, (one, by) => by.nodesIn(one));
 
 /** Exactly one node, which may not exist yet. */
-export const one = valueOf('NODE', 'node', operandText, checkOneNode);
+export const singleNodeOperand = operandPart('NODE', 'node', operandText, checkOneNode);
 
 export function checkOneNode(operand: Operand, by: OperandChecker): void {
   by.node(operand);
-  checkSingle(operand, by);
+  warnOfPluralSelector(operand, by);
 }
 
 /** The optional `through NODE`, which receives the request. If null, the request goes to the leader. */
-export const through = shared(optional(after('through', one)));
+export const through = asSharedRule(optional(after('through', singleNodeOperand)));
 
 /** One word, number, string, list or set. */
-export const value = valueOf('VALUE', 'value', operandText, (operand, by) => by.value(operand));
+export const value = operandPart('VALUE', 'value', operandText, (operand, by) => by.value(operand));
 
 /** Like `value`, with another placeholder in help, such as `KEY`. */
-export const valueCalled = (form: string): Part<Operand> => ({ ...value, form });
+export const valueWithPlaceholder = (form: string): SyntaxPart<Operand> => ({ ...value, form });
 
 /** One end of a link: nodes, or a client such as `c1`. */
-export const end = valueOf('NODE', 'node', operandText, (one, by) => by.endpointsIn(one));
+export const linkEndOperand = operandPart('NODE', 'node', operandText, (one, by) =>
+  by.endpointsIn(one),
+);
 
 /** `0 -> 1`, or `0 <-> 1` for both ways. */
-export const link = shared(sequence([{ from: end }, { way: oneOf('->', '<->') }, { to: end }]));
-export const onLink = shared(optional(after('on', link)));
+export const link = asSharedRule(
+  sequence([{ from: linkEndOperand }, { way: oneOf('->', '<->') }, { to: linkEndOperand }]),
+);
+export const onLink = asSharedRule(optional(after('on', link)));
 
 /** A name that must be one of `words`. `what` describes it in error messages. */
 export const name = (
@@ -127,8 +133,8 @@ export const name = (
   what: string,
   words: readonly string[],
   rule: 'name' | 'freeName' = 'name',
-): Part<Name> =>
-  valueOf(
+): SyntaxPart<Name> =>
+  operandPart(
     form,
     rule,
     ({ text }) => text,
@@ -136,9 +142,9 @@ export const name = (
   );
 
 /** `for 20`: the ticks after which a fault ends by itself; null if it stays. */
-export const duration = shared(
+export const duration = asSharedRule(
   optional(
-    made(
+    mapPart(
       sequence(['for', { ticks: time('the number of ticks', 1) }, 'ticks?']),
       ({ ticks }) => ticks,
       (ticks) => ({ ticks }),
@@ -147,17 +153,17 @@ export const duration = shared(
 );
 
 /** A list in square brackets, such as `[1 1 2]`. */
-export const listValue = valueOf('[TERM …]', 'list', operandText, (one, by) => by.any(one));
+export const listValue = operandPart('[TERM …]', 'list', operandText, (one, by) => by.any(one));
 
 /** The name of an option. It cannot be a keyword, and the statement must validate it. */
-export const newName = (form: string): Part<Name> =>
-  valueOf(form, 'freeName', ({ text }) => canonicalName(text) ?? text);
+export const optionNameOperand = (form: string): SyntaxPart<Name> =>
+  operandPart(form, 'freeName', ({ text }) => canonicalName(text) ?? text);
 
 /** One word of a property's name, as in `expect violation of election safety`. */
-export const word = valueOf('PROPERTY', 'name', ({ text }) => text);
+export const word = operandPart('PROPERTY', 'name', ({ text }) => text);
 
 /** A client as reports name it: `c1`. */
-export const clientName = valueOf('c1', 'node', operandText, (one, by) => {
+export const clientName = operandPart('c1', 'node', operandText, (one, by) => {
   for (const value of by.valuesOf(one)) {
     if (value.kind === 'word' && clientIndex(value.text) !== undefined) continue;
     const hint =
@@ -169,40 +175,41 @@ export const clientName = valueOf('c1', 'node', operandText, (one, by) => {
 });
 
 /** The number of a client. */
-export const client: Part<NumberOperand> = {
-  ...valueOf('N', 'numeral', operandText, (one, by) =>
+export const client: SyntaxPart<NumberOperand> = {
+  ...operandPart('N', 'numeral', operandText, (one, by) =>
     by.count(one, 'the number of a client', 0, CLIENTS_MAX - 1),
   ),
   tokens: [Numeral],
 };
 /** The node that a client asks first; null lets it find the leader. */
-export const askedTo = shared(optional(after('to/from', one)));
-/** Like `askedTo`, but printed as `from NODE`, for reads. */
-export const askedFrom = shared(optional(after('from/to', one)));
+export const toNodeClause = asSharedRule(optional(after('to/from', singleNodeOperand)));
+/** Like `toNodeClause`, but printed as `from NODE`, for reads. */
+export const fromNodeClause = asSharedRule(optional(after('from/to', singleNodeOperand)));
 /** Whether a client follows redirects. */
-export const redirects = shared(flag('without redirects', false));
+export const redirects = asSharedRule(flag('without redirects', false));
 
 /** A value or a range. */
-export const setting = valueOf('VALUE', 'setting', operandText, (one, by) => by.any(one));
+export const setting = operandPart('VALUE', 'setting', operandText, (one, by) => by.any(one));
 /** The value of a library's own setting: a number, or `on` and `off` for 1 and 0. */
-export const ownValue = valueOf('VALUE', 'value', operandText, (one, by) => {
+export const librarySettingValue = operandPart('VALUE', 'value', operandText, (one, by) => {
   const isSwitch = by.valuesOf(one).every((value) => /^(on|off)$/i.test(operandText(value)));
   if (!isSwitch) by.count(one, 'the value of a setting', 0, SETTING_MAX);
 });
-export const variable = valueOf('$NAME', 'variable', operandText);
+export const variable = operandPart('$NAME', 'variable', operandText);
 /** A string in double quotes. */
-export const text = (form: string): Part<StringOperand> => valueOf(form, 'string', operandText);
+export const text = (form: string): SyntaxPart<StringOperand> =>
+  operandPart(form, 'string', operandText);
 /** A user-defined name, such as that of a definition or of an adapter's operation. */
-export const ownName = valueOf('NAME', 'ownName', ({ text }) => text);
-export const path = valueOf('NODE.PROPERTY', 'path', pathText);
+export const userDefinedName = operandPart('NAME', 'ownName', ({ text }) => text);
+export const path = operandPart('NODE.PROPERTY', 'path', pathText);
 
 /** One or several nodes in a condition, or `stateMachine`. */
-export const selector = valueOf('NODE', 'selector', operandText);
+export const selector = operandPart('NODE', 'selector', operandText);
 /** The segments of a path after its selector, such as `.commitIndex` or `.stateMachine.x`. */
-export const properties = valueOf('.PROPERTY', 'properties', propertiesText);
+export const properties = operandPart('.PROPERTY', 'properties', propertiesText);
 /** A comparison operator, such as `is not` or `>=`. */
-export const comparison = valueOf({ either: ['is', 'is not'] }, 'comparison', (sign) => sign);
-export const compared = valueOf('VALUE', 'compared', (right) =>
+export const comparison = operandPart({ either: ['is', 'is not'] }, 'comparison', (sign) => sign);
+export const comparisonRightSide = operandPart('VALUE', 'compared', (right) =>
   right.kind === 'path' ? pathText(right) : operandText(right),
 );
 
@@ -214,32 +221,32 @@ function propertiesText(names: readonly Name[]): string {
 export function pathText({ selector, names }: Path): string {
   return `${operandText(selector)}${propertiesText(names)}`;
 }
-export const within = shared(optional(after('within', time('the bound'))));
+export const within = asSharedRule(optional(after('within', time('the bound'))));
 
 /** The statement after a colon. This part yields a placeholder, which `parseLine` replaces. */
-export const line: Part<Statement> = {
+export const statementAfterColon: SyntaxPart<Statement> = {
   form: 'STATEMENT',
-  compile: () => () => NOT_YET_READ,
+  compile: () => () => PLACEHOLDER_STATEMENT,
   leaves: (statement, found) => found.push({ statement }),
 };
-const NOT_YET_READ: Statement = { span: NOWHERE, action: { kind: 'noConvergence' } };
+const PLACEHOLDER_STATEMENT: Statement = { span: NOWHERE, action: { kind: 'noConvergence' } };
 
 /** The body of a block, up to `end`. This part yields an empty list, which `nestBlocks` replaces. */
-export const block: Part<readonly Statement[]> = {
+export const block: SyntaxPart<readonly Statement[]> = {
   form: '… end',
   compile: () => () => [],
   leaves: (statements, found) => found.push({ block: statements }),
 };
 
 /** The expected output (`> …`) below a statement. This part yields an empty list, which `nestBlocks` replaces. */
-export const golden: Part<readonly GoldenLine[]> = {
+export const golden: SyntaxPart<readonly GoldenLine[]> = {
   form: '',
   compile: () => () => [],
   leaves: (lines, found) => found.push({ lines: lines.map(({ text }) => `> ${text}`.trimEnd()) }),
 };
 
 /** How many messages: the next one, the next few, or all from now on. */
-export const amount = shared(
+export const amount = asSharedRule(
   either({
     next: ['next', { count: optional(count('the number of messages', 1)) }],
     all: ['all'],

@@ -17,7 +17,7 @@ export const SELECTOR_WORDS: readonly string[] = [
 ];
 
 /** Maps a singular role to the selector for all nodes of that role. */
-export const SELECTOR_ALIASES: ReadonlyMap<string, string> = new Map([
+export const PLURAL_OF_ROLE: ReadonlyMap<string, string> = new Map([
   ['follower', 'followers'],
   ['candidate', 'candidates'],
   ['voter', 'voters'],
@@ -25,16 +25,16 @@ export const SELECTOR_ALIASES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The count words in `a follower` or `two followers`. The word at index i selects i + 1 nodes. */
-export const FEW_WORDS: readonly string[] = ['a', 'two', 'three', 'four'];
+export const NODE_COUNT_WORDS: readonly string[] = ['a', 'two', 'three', 'four'];
 
 /** Parses lower-case `a follower` or `two followers` into a count and a plural role. Undefined for other text. */
-export function fewOf(
+export function parseCountedRole(
   words: string,
 ): { readonly count: number; readonly role: string } | undefined {
   const [few, noun = ''] = words.split(' ');
-  const count = FEW_WORDS.indexOf(few) + 1;
+  const count = NODE_COUNT_WORDS.indexOf(few) + 1;
   const role = count === 1 ? noun : noun.replace(/s$/, '');
-  const plural = SELECTOR_ALIASES.get(role);
+  const plural = PLURAL_OF_ROLE.get(role);
   return count === 0 || plural === undefined ? undefined : { count, role: plural };
 }
 
@@ -60,7 +60,7 @@ export const COUNTED_PLURALS: readonly string[] = COUNTED_ROLES.map((role) =>
 export const NUMBER_WORDS: readonly string[] =
   'zero one two three four five six seven eight nine ten'.split(' ');
 
-export const MESSAGES: readonly string[] = PACKET_KINDS;
+export const MESSAGE_KIND_WORDS: readonly string[] = PACKET_KINDS;
 
 /** Events that can be waited for. */
 export const EVENTS: readonly string[] = [...HOST_EVENT_KINDS, ...CORE_EVENT_KINDS];
@@ -85,7 +85,7 @@ export const REQUEST_ERRORS: readonly string[] = [
 ];
 
 /** The words for the value of a key that was never written. */
-export const NOTHING: readonly string[] = ['nothing', 'nil'];
+export const UNSET_VALUE_WORDS: readonly string[] = ['nothing', 'nil'];
 
 /** The words for "no node", as a value of `votedFor` or `leader`. */
 export const NOBODY_WORDS: readonly string[] = ['nobody', 'none'];

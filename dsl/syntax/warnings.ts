@@ -2,13 +2,13 @@
 
 import { predicatesOf } from '../conditions/condition.ts';
 import type { Action, Operand, Statement, Predicate } from './ast.ts';
-import { type Accept, nearest } from './diagnostics.ts';
+import { type ReportDiagnostic, nearest } from './diagnostics.ts';
 import { operandText, quoted, valueText } from './operands.ts';
 
 const STAGES = ['committed', 'applied'] as const;
 
 /** Words after `has` that probably describe the node, such as `crashed` or `lease`, and are no command. */
-const OF_NODES =
+const DESCRIBES_NODE =
   /^(?:[a-z]{2,}ed|won|lost|left|gone|been|quit|leader(?:ship)?|lease|log|snapshots?|entries|votes?|data|state|term)$/i;
 
 /**
@@ -16,37 +16,37 @@ const OF_NODES =
  * clean.
  */
 export function withCommandQuoted(line: string): string {
-  return line.replace(/(?<= has )\w+$/, (word) => (OF_NODES.test(word) ? `"${word}"` : word));
+  return line.replace(/(?<= has )\w+$/, (word) => (DESCRIBES_NODE.test(word) ? `"${word}"` : word));
 }
 
 /** Prefixes a key, so that keys and commands can share one set of words. */
-const keyMark = (key: string): string => `key ${key.toLowerCase()}`;
+const taggedKey = (key: string): string => `key ${key.toLowerCase()}`;
 
 /**
  * Warns of suspicious `has` conditions in a statement. `sentWords` returns the lower-case words that clients
  * send.
  */
-export function warnOf(
+export function warnOfUnsentCommands(
   { action }: Statement,
   sentWords: () => ReadonlySet<string>,
-  warn: Accept,
+  warn: ReportDiagnostic,
 ): void {
   if ('condition' in action)
     for (const predicate of predicatesOf(action.condition))
-      warnOfCommand(predicate, sentWords, warn);
-  if ('statement' in action) warnOf(action.statement, sentWords, warn);
+      warnOfUnsentCommand(predicate, sentWords, warn);
+  if ('statement' in action) warnOfUnsentCommands(action.statement, sentWords, warn);
 }
 
 /** Warns of `0 has commited` or `2 has [1 2]`, unless a client really sends a command with that text. */
-function warnOfCommand(
+function warnOfUnsentCommand(
   predicate: Predicate,
   sentWords: () => ReadonlySet<string>,
-  warn: Accept,
+  warn: ReportDiagnostic,
 ): void {
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return;
   const text = operandText(asked.command);
-  const meant = meantBy(asked.command, sentWords);
+  const meant = intendedMeaningHint(asked.command, sentWords);
   if (meant === undefined || [text, quoted(text)].some((one) => sentWords().has(one.toLowerCase())))
     return;
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
@@ -58,7 +58,10 @@ function warnOfCommand(
   );
 }
 
-function meantBy(command: Operand, sentWords: () => ReadonlySet<string>): string | undefined {
+function intendedMeaningHint(
+  command: Operand,
+  sentWords: () => ReadonlySet<string>,
+): string | undefined {
   if (command.kind === 'list')
     return `for the terms of a log, use \`NODE.log is ${operandText(command)}\`.`;
   if (command.kind === 'number')
@@ -70,17 +73,17 @@ function meantBy(command: Operand, sentWords: () => ReadonlySet<string>): string
     return 'for the next change of leader, write `eventually event elected`.';
   const stage = nearest(command.text, STAGES);
   if (stage !== undefined) return `did you mean \`has ${stage} COMMAND\`?`;
-  if (sentWords().has(keyMark(command.text)))
+  if (sentWords().has(taggedKey(command.text)))
     return `for the key, compare \`NODE.stateMachine.${command.text}\`.`;
-  return OF_NODES.test(command.text)
+  return DESCRIBES_NODE.test(command.text)
     ? 'to ask about the node, compare a property such as `NODE.state`, or name an `event`.'
     : undefined;
 }
 
 /** Adds the key and the commands that a statement may send to `sentWords`, in lower case. */
-export function addSpoken(action: Action, sentWords: Set<string>): void {
-  if ('key' in action) sentWords.add(keyMark(valueText(action.key)));
-  if ('statement' in action) addSpoken(action.statement.action, sentWords);
+export function addSentWords(action: Action, sentWords: Set<string>): void {
+  if ('key' in action) sentWords.add(taggedKey(valueText(action.key)));
+  if ('statement' in action) addSentWords(action.statement.action, sentWords);
   for (const command of possibleCommands(action)) sentWords.add(operandText(command).toLowerCase());
 }
 
@@ -91,11 +94,11 @@ function possibleCommands(action: Action): readonly Operand[] {
   return 'arguments' in action ? action.arguments : [];
 }
 
-/** Like `addSpoken`, for earlier input of the REPL, which is only available as text. */
-export function addSpokenIn(text: string, sentWords: Set<string>): void {
+/** Like `addSentWords`, for earlier input of the REPL, which is only available as text. */
+export function addSentWordsFromText(text: string, sentWords: Set<string>): void {
   for (const line of text.toLowerCase().split('\n')) {
     const key = /\b(?:writes|reads|cas|deletes) (\S+)/.exec(line)?.[1];
-    if (key !== undefined) sentWords.add(keyMark(key));
+    if (key !== undefined) sentWords.add(taggedKey(key));
     else if (!/\b(?:check|eventually|always|never|tick|cluster|elect)\b/.test(line))
       for (const word of line.match(/"[^"]*"|\[.*?]|[^\s:]+/g) ?? []) sentWords.add(word);
   }

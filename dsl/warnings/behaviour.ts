@@ -6,7 +6,7 @@ import { type Listener, RollingHash, type WorldView } from '../../sim/index.ts';
 /** Ticks between two checkpoints. */
 export const CHECKPOINT_TICKS = 32;
 
-export class Behaviour {
+export class BehaviourDigest {
   /** The digest after every `CHECKPOINT_TICKS` ticks, so that a run that differs can be stopped early. */
   readonly checkpoints: string[] = [];
   private readonly hash = new RollingHash();
@@ -43,7 +43,7 @@ export class Behaviour {
   }
 
   /** Whether another run had the same digest at the last checkpoint of this one. */
-  follows(other: Behaviour): boolean {
+  follows(other: BehaviourDigest): boolean {
     const last = this.checkpoints.length - 1;
     return this.checkpoints[last] === other.checkpoints[last];
   }

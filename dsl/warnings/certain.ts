@@ -3,24 +3,31 @@
 // change.
 
 import { predicatesOf } from '../conditions/condition.ts';
-import { isWithin } from '../conditions/count.ts';
-import { compares, isOfCluster, kindOf, propertyText } from '../conditions/readings.ts';
+import { satisfiesCountBound } from '../conditions/count.ts';
+import {
+  comparisonHolds,
+  isClusterWidePath,
+  kindOf,
+  propertyText,
+} from '../conditions/readings.ts';
 import { numberOf, type Scope } from '../run/scope.ts';
 import type { Condition, Path, Predicate } from '../syntax/ast.ts';
-import { operandText, resolved } from '../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
 
 /** The only value that a predicate can have, and why. */
-export interface Constant {
+export interface ConstantTruth {
   readonly value: boolean;
   readonly reason: string;
 }
 
-type Comparing = Extract<Predicate, { kind: 'compare' }>;
+type ComparisonPredicate = Extract<Predicate, { kind: 'compare' }>;
 
 /** The most independent predicates whose combinations are tried. */
-const TERMS_MAX = 8;
-const OPPOSITES: Partial<Record<Comparing['comparison'], Comparing['comparison']>> = {
+const TRUTH_TABLE_VARIABLES_MAX = 8;
+const OPPOSITES: Partial<
+  Record<ComparisonPredicate['comparison'], ComparisonPredicate['comparison']>
+> = {
   'is not': 'is',
   '<': '>=',
   '<=': '>',
@@ -31,23 +38,26 @@ const OPPOSITES: Partial<Record<Comparing['comparison'], Comparing['comparison']
  * every truth assignment of the predicates that are not constant. `known` can declare further predicates
  * constant.
  */
-export function whyCertain(
+export function whyConstant(
   condition: Condition,
   wanted: boolean,
   scope: Scope,
-  known: (predicate: Predicate) => Constant | undefined,
+  known: (predicate: Predicate) => ConstantTruth | undefined,
 ): string | undefined {
   const predicates = predicatesOf(condition);
   const constants = new Map(
-    predicates.map((predicate) => [predicate, byForm(predicate, scope) ?? known(predicate)]),
+    predicates.map((predicate) => [
+      predicate,
+      constantByForm(predicate, scope) ?? known(predicate),
+    ]),
   );
   const atoms = new Map(
     predicates
       .filter((predicate) => constants.get(predicate) === undefined)
-      .map((predicate) => [predicate, atomOf(predicate, scope)]),
+      .map((predicate) => [predicate, booleanVariableOf(predicate, scope)]),
   );
   const keys = [...new Set([...atoms.values()].map(({ key }) => key))];
-  if (keys.length > TERMS_MAX) return undefined;
+  if (keys.length > TRUTH_TABLE_VARIABLES_MAX) return undefined;
   for (let bits = 0; bits < 1 << keys.length; bits += 1) {
     const valueOf = (predicate: Predicate): boolean => {
       const atom = atoms.get(predicate);
@@ -70,7 +80,7 @@ function evaluate(condition: Condition, valueOf: (predicate: Predicate) => boole
 }
 
 /** A text that two conditions share if they are written alike. */
-export function keyOf(condition: Condition): string {
+export function conditionKey(condition: Condition): string {
   return JSON.stringify(condition, (name, value: unknown) => (name === 'span' ? undefined : value));
 }
 
@@ -78,35 +88,35 @@ export function keyOf(condition: Condition): string {
  * Maps a predicate to a boolean variable of the truth table. `0.term < 2` and `0.term >= 2` share one, negated
  * for the first. Opposite predicates about several nodes do not, because both can be false.
  */
-function atomOf(predicate: Predicate, scope: Scope): { key: string; isDenied: boolean } {
+function booleanVariableOf(predicate: Predicate, scope: Scope): { key: string; isDenied: boolean } {
   if (predicate.kind === 'has' && isOneNode(predicate, scope))
-    return { key: keyOf({ ...predicate, not: null }), isDenied: predicate.not !== null };
+    return { key: conditionKey({ ...predicate, not: null }), isDenied: predicate.not !== null };
   if (
     predicate.kind === 'compare' &&
     predicate.right.kind !== 'path' &&
-    (isOneNode(predicate, scope) || isOfCluster(predicate))
+    (isOneNode(predicate, scope) || isClusterWidePath(predicate))
   ) {
     const comparison = OPPOSITES[predicate.comparison];
     if (comparison !== undefined)
-      return { key: keyOf({ ...predicate, comparison }), isDenied: true };
+      return { key: conditionKey({ ...predicate, comparison }), isDenied: true };
   }
-  return { key: keyOf(predicate), isDenied: false };
+  return { key: conditionKey(predicate), isDenied: false };
 }
 
 /** The selector of a predicate as text, in lower case. */
 export function selectorText({ selector }: Pick<Path, 'selector'>, { variables }: Scope): string {
-  return operandText(resolved(selector, variables)).toLowerCase();
+  return operandText(withVariablesResolved(selector, variables)).toLowerCase();
 }
 
 function isOneNode(predicate: Pick<Path, 'selector'>, scope: Scope): boolean {
   return nodeIndex(selectorText(predicate, scope)) !== undefined;
 }
 
-function byForm(predicate: Predicate, scope: Scope): Constant | undefined {
+function constantByForm(predicate: Predicate, scope: Scope): ConstantTruth | undefined {
   if (predicate.kind === 'match' && isOneNode(predicate, scope))
     return { value: true, reason: 'it compares a log with itself' };
   if (predicate.kind === 'bounded' || predicate.kind === 'numbered')
-    return bySize(predicate, scope);
+    return constantByClusterSize(predicate, scope);
   if (predicate.kind !== 'compare') return undefined;
   const { comparison, right } = predicate;
   if (right.kind === 'path') {
@@ -115,7 +125,10 @@ function byForm(predicate: Predicate, scope: Scope): Constant | undefined {
       selectorText(predicate, scope) === selectorText(right, scope) &&
       propertyText(predicate) === propertyText(right);
     return isSame
-      ? { value: compares('number', 0, comparison, 0), reason: 'it compares a value with itself' }
+      ? {
+          value: comparisonHolds('number', 0, comparison, 0),
+          reason: 'it compares a value with itself',
+        }
       : undefined;
   }
   const isSign =
@@ -127,14 +140,14 @@ function byForm(predicate: Predicate, scope: Scope): Constant | undefined {
     : undefined;
 }
 
-function bySize(
+function constantByClusterSize(
   predicate: Extract<Predicate, { kind: 'bounded' | 'numbered' }>,
   scope: Scope,
-): Constant | undefined {
+): ConstantTruth | undefined {
   const { length } = scope.world.nodes;
   const fits = (nodes: number): boolean =>
     predicate.kind === 'bounded'
-      ? isWithin(nodes, predicate, scope)
+      ? satisfiesCountBound(nodes, predicate, scope)
       : nodes === numberOf(predicate.amount, scope);
   const value = fits(0);
   const isConstant = scope.world.nodes.every((_, id) => fits(id + 1) === value);

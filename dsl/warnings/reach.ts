@@ -3,18 +3,25 @@
 
 import type { Listener, Server, World } from '../../sim/index.ts';
 import { nodeProperty } from '../conditions/properties.ts';
-import { compares, propertyText } from '../conditions/readings.ts';
+import { comparisonHolds, propertyText } from '../conditions/readings.ts';
 import { numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Predicate } from '../syntax/ast.ts';
-import { type Constant, selectorText } from './certain.ts';
+import { type ConstantTruth, selectorText } from './certain.ts';
 
 /** A bound is out of reach if it is more than this many times the highest value of any node. */
-const MARGIN = 10;
+const OUT_OF_REACH_FACTOR = 10;
 /** Node properties that are a term or a log index. */
-const COUNTERS = ['term', 'commitIndex', 'lastApplied', 'lastIndex', 'firstIndex', 'snapshotIndex'];
+const COUNTER_PROPERTIES = [
+  'term',
+  'commitIndex',
+  'lastApplied',
+  'lastIndex',
+  'firstIndex',
+  'snapshotIndex',
+];
 
 /** The states and values that any node had in some runs. */
-export class Reach {
+export class ReachedValues {
   private highestTerm = 1;
   private highestIndex = 1;
   private hasStopped = false;
@@ -55,7 +62,7 @@ export class Reach {
   }
 
   /** The value of a predicate, if the other value is out of reach. */
-  constantOf(predicate: Predicate, scope: Scope): Constant | undefined {
+  constantOf(predicate: Predicate, scope: Scope): ConstantTruth | undefined {
     if (predicate.kind !== 'compare' || predicate.right.kind === 'path') return undefined;
     const { comparison, right } = predicate;
     const name = nodeProperty(propertyText(predicate))?.name ?? '';
@@ -65,8 +72,9 @@ export class Reach {
     const what = name === 'term' ? 'term' : 'index';
     const highest = name === 'term' ? this.highestTerm : this.highestIndex;
     const bound = numberOf(right, scope);
-    if (!COUNTERS.includes(name) || bound <= MARGIN * highest) return undefined;
+    if (!COUNTER_PROPERTIES.includes(name) || bound <= OUT_OF_REACH_FACTOR * highest)
+      return undefined;
     const reason = `no node gets beyond ${what} ${highest}, even with a line left out`;
-    return { value: compares('number', highest, comparison, bound), reason };
+    return { value: comparisonHolds('number', highest, comparison, bound), reason };
   }
 }

@@ -1,38 +1,38 @@
 // A strict run: a test that has passed runs again without each of its lines, and every warning is a failure.
 
 import { predicatesOf } from '../conditions/condition.ts';
-import type { Place } from '../run/frames.ts';
+import type { StatementContext } from '../run/frames.ts';
 import type { TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { Scope } from '../run/scope.ts';
 import { explores } from '../run/shows.ts';
 import { TestRun } from '../run/test-run.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
-import { reachable } from '../syntax/each-statement.ts';
+import { reachableStatements } from '../syntax/each-statement.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 import { pathText } from '../syntax/values.ts';
-import { Behaviour, CHECKPOINT_TICKS } from './behaviour.ts';
-import { whyCertain } from './certain.ts';
+import { BehaviourDigest, CHECKPOINT_TICKS } from './behaviour.ts';
+import { whyConstant } from './certain.ts';
 import {
-  ambiguityOf,
+  ambiguityWarning,
   cannotFail,
   type Warning,
   warningAt,
-  isKept,
+  hasKeepComment,
   noEffect,
-  noteOf,
+  warningAsNote,
 } from './warning.ts';
-import { Reach } from './reach.ts';
+import { ReachedValues } from './reach.ts';
 
 /**
  * How many other seeds to try before a line is reported as useless. Many lines matter only with unlucky seeds.
  */
-const OTHER_SEEDS = 100;
+const OTHER_SEED_COUNT = 100;
 /** No further seed is tried for a line after this many ticks. */
 const TICKS_PER_LINE = 100_000;
 
 /** Work that pauses every few ticks, so that its caller can show progress or stop. */
-type Work<Result> = Generator<undefined, Result>;
+type PausableTask<Result> = Generator<undefined, Result>;
 
 /**
  * Turns a test's ordinary result into its strict one. Only a pass can change, and recorded runs never do.
@@ -43,27 +43,29 @@ export function* strictResult(
   all: readonly TestCase[],
   result: TestResult,
   options: RunOptions,
-): Work<TestResult> {
+): PausableTask<TestResult> {
   if (result.verdict !== 'passed' || test.plan || options.plan === true) return result;
   const known = result.doubts ?? [];
   const siblings = all.filter((other) => other !== test && other.line === test.line);
   // Do not rerun a test with `explore`: each removed line would cost a whole exploration.
-  const found = explores(test) ? [] : yield* new Reruns(test, siblings, options).warnings(known);
-  const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityOf(one, test));
+  const found = explores(test)
+    ? []
+    : yield* new StrictReruns(test, siblings, options).warnings(known);
+  const ambiguous = (test.ambiguities ?? []).map((one) => ambiguityWarning(one, test));
   const warnings = [...ambiguous, ...known, ...found].sort(
     (one, other) => one.span.line - other.span.line,
   );
   const [first, ...others] = warnings;
   if (first === undefined) return result;
   const { kind, file, span, statement, message, hint } = first;
-  const noted = known.map((warning) => noteOf(warning, test));
+  const noted = known.map((warning) => warningAsNote(warning, test));
   return {
     ...result,
     verdict: 'failed',
     doubts: warnings,
     notes: [
       ...result.notes.filter((note) => !noted.includes(note)),
-      ...others.map((warning) => noteOf(warning, test)),
+      ...others.map((warning) => warningAsNote(warning, test)),
     ],
     failure: {
       level: 'expectation',
@@ -82,29 +84,32 @@ export function* strictResult(
 }
 
 /** A test and a seed to rerun. `whole` caches the digest of the run with no line removed. */
-interface Variant {
+interface RerunVariant {
   readonly test: TestCase;
   readonly seed: string;
-  whole?: Behaviour;
+  whole?: BehaviourDigest;
 }
 
-class Reruns {
+class StrictReruns {
   private readonly test: TestCase;
   private readonly options: RunOptions;
-  private readonly own: Variant;
-  private readonly others: readonly Variant[];
-  private readonly reach = new Reach();
+  private readonly own: RerunVariant;
+  private readonly others: readonly RerunVariant[];
+  private readonly reach = new ReachedValues();
   /**
    * The statements that the unchanged test executed, each with its first place and every binding of its
    * variables.
    */
-  private readonly executed = new Map<Statement, { place: Place; scopes: Map<unknown, Scope> }>();
+  private readonly executed = new Map<
+    Statement,
+    { place: StatementContext; scopes: Map<unknown, Scope> }
+  >();
   private ticks = 0;
 
   constructor(test: TestCase, siblings: readonly TestCase[], options: RunOptions) {
     const { seed = '1' } = options;
     const seeds = Array.from(
-      { length: test.seed === null ? OTHER_SEEDS : 0 },
+      { length: test.seed === null ? OTHER_SEED_COUNT : 0 },
       (_, at) => `${at + 1}`,
     );
     this.test = test;
@@ -117,24 +122,27 @@ class Reruns {
   }
 
   /** The warnings that only reruns show. */
-  *warnings(known: readonly Warning[]): Work<readonly Warning[]> {
+  *warnings(known: readonly Warning[]): PausableTask<readonly Warning[]> {
     this.own.whole = yield* this.run(this.own);
     const idle = new Set<Statement>();
     for (const [statement, { place }] of this.executed) {
       const warning = known.find(
         ({ file, span }) => file === place.file && span.line === statement.span.line,
       );
-      if (warning !== undefined || isKept(place, this.test)) this.executed.delete(statement);
+      if (warning !== undefined || hasKeepComment(place, this.test))
+        this.executed.delete(statement);
       if (warning?.kind === 'no-effect') idle.add(statement);
     }
     // Other tests may need every line of a definition, so only calls are left out.
     const places = [...this.executed.values()].map(({ place }) => place);
-    const own = new Set(reachable(this.test.statements));
+    const own = new Set(reachableStatements(this.test.statements));
     const lines = places.filter(
       ({ statement, isInside }) =>
         own.has(statement) &&
         isInside !== true &&
-        reachable([statement], this.test.define).every(({ action }) => mayBeIdle(action)),
+        reachableStatements([statement], this.test.define).every(({ action }) =>
+          shouldAffectRun(action),
+        ),
     );
     const warnings: Warning[] = [];
     for (const place of lines.reverse()) {
@@ -150,7 +158,7 @@ class Reruns {
     return [...warnings, ...this.certainChecks()];
   }
 
-  private *isSameWithout(without: ReadonlySet<Statement>): Work<boolean> {
+  private *isSameWithout(without: ReadonlySet<Statement>): PausableTask<boolean> {
     const until = this.ticks + TICKS_PER_LINE;
     for (const variant of [this.own, ...this.others]) {
       variant.whole ??= yield* this.run(variant);
@@ -163,14 +171,14 @@ class Reruns {
 
   /** Runs a variant to its end, or until it differs from `whole`. */
   private *run(
-    { test, seed }: Variant,
+    { test, seed }: RerunVariant,
     without: ReadonlySet<Statement> = new Set(),
-    whole?: Behaviour,
-  ): Work<Behaviour> {
-    const behaviour = new Behaviour();
-    const onStatement = (place: Place): void => {
+    whole?: BehaviourDigest,
+  ): PausableTask<BehaviourDigest> {
+    const behaviour = new BehaviourDigest();
+    const onStatement = (place: StatementContext): void => {
       // A line also has an effect if it changes the moment of a check.
-      if (dependsOnMoment(place.statement.action))
+      if (isTimingSensitiveCheck(place.statement.action))
         behaviour.add(place.statement.span.line, world.now);
       if (this.own.whole !== undefined) return;
       const { statement, variables } = place;
@@ -202,7 +210,7 @@ class Reruns {
       const reasons = [...scopes.values()].map((scope) => {
         const role = this.reach.missingRole(predicatesOf(action.condition), scope);
         if (role !== undefined) return `\`${role}\` never matches a node`;
-        return whyCertain(action.condition, action.kind !== 'never', scope, (predicate) =>
+        return whyConstant(action.condition, action.kind !== 'never', scope, (predicate) =>
           this.reach.constantOf(predicate, scope),
         );
       });
@@ -222,7 +230,7 @@ function isCheck(action: Action): boolean {
   );
 }
 
-function dependsOnMoment(action: Action): boolean {
+function isTimingSensitiveCheck(action: Action): boolean {
   return isCheck(action) && !('within' in action && action.within === null);
 }
 
@@ -230,7 +238,7 @@ function dependsOnMoment(action: Action): boolean {
  * Whether to warn if the statement does not change the run. Checks are not meant to, and a test that damages a
  * disk may want to show that the damage is harmless.
  */
-function mayBeIdle(action: Action): boolean {
+function shouldAffectRun(action: Action): boolean {
   // Like `within`, a client's timeout is a limit that need not be reached.
   if (action.kind === 'set') return pathText(action.target).toLowerCase() !== 'client.timeout';
   return !isCheck(action) && !/^(corrupt|diskLoses|wipe|mark)/.test(action.kind);

@@ -10,10 +10,13 @@ import type { Action } from '../syntax/ast.ts';
 /**
  * A function that reads the affected state as plain data, and the warning's reason if that state is unchanged.
  */
-type Target = readonly [read: (world: World) => unknown, reason: string];
+type AffectedState = readonly [read: (world: World) => unknown, reason: string];
 
-const network = (world: World): unknown => [world.network.settings, world.shuffle === null];
-const nodes = (world: World): unknown =>
+const readNetworkState = (world: World): unknown => [
+  world.network.settings,
+  world.shuffle === null,
+];
+const readNodeFaults = (world: World): unknown =>
   faults
     .everyNode(world)
     .map((id) => world.node(id))
@@ -24,78 +27,78 @@ const nodes = (world: World): unknown =>
       [disk.latency, disk.fullSince, disk.failingSince],
       [disk.failsNextSync, disk.failsNextSave, disk.failsNextLoad],
     ]);
-const settings = (world: World): unknown => [
-  network(world),
+const readAllSettings = (world: World): unknown => [
+  readNetworkState(world),
   world.settings,
   world.nodes.map(({ options }) => options),
 ];
-const progress = (world: World): unknown => [world.hash.toString(), world.eventOrdinal];
-const nothing = (): null => null;
+const readRunProgress = (world: World): unknown => [world.hash.toString(), world.eventOrdinal];
+const readNothing = (): null => null;
 
-const CUT: Target = [network, 'no link was left to cut'];
-const NETWORK: Target = [network, 'the network already behaved this way'];
-const DISK: Target = [nodes, 'the disk already behaved this way'];
-const CLOCK: Target = [nodes, 'the clock already behaved this way'];
+const AFFECTS_CUTS: AffectedState = [readNetworkState, 'no link was left to cut'];
+const AFFECTS_NETWORK: AffectedState = [readNetworkState, 'the network already behaved this way'];
+const AFFECTS_DISK: AffectedState = [readNodeFaults, 'the disk already behaved this way'];
+const AFFECTS_CLOCK: AffectedState = [readNodeFaults, 'the clock already behaved this way'];
 
 /** A statement that is not listed either fails when it can do nothing, or is left to the reruns of `--strict`. */
-const TARGETS: Partial<Record<Action['kind'], Target>> = {
-  partition: CUT,
-  isolate: CUT,
-  cut: CUT,
-  lose: NETWORK,
-  duplicate: NETWORK,
-  reorder: NETWORK,
-  replay: NETWORK,
-  delay: NETWORK,
-  shuffle: NETWORK,
-  diskSlow: DISK,
-  diskFails: DISK,
-  diskErrsOnWrites: DISK,
-  diskFull: DISK,
-  diskWorks: DISK,
-  applyLags: [nodes, 'the state machine already lagged this way'],
-  clockRuns: CLOCK,
-  clockStops: CLOCK,
-  heal: [network, 'none of these links was cut'],
-  release: [network, 'no `hold` was in effect'],
+const AFFECTED_STATE_BY_KIND: Partial<Record<Action['kind'], AffectedState>> = {
+  partition: AFFECTS_CUTS,
+  isolate: AFFECTS_CUTS,
+  cut: AFFECTS_CUTS,
+  lose: AFFECTS_NETWORK,
+  duplicate: AFFECTS_NETWORK,
+  reorder: AFFECTS_NETWORK,
+  replay: AFFECTS_NETWORK,
+  delay: AFFECTS_NETWORK,
+  shuffle: AFFECTS_NETWORK,
+  diskSlow: AFFECTS_DISK,
+  diskFails: AFFECTS_DISK,
+  diskErrsOnWrites: AFFECTS_DISK,
+  diskFull: AFFECTS_DISK,
+  diskWorks: AFFECTS_DISK,
+  applyLags: [readNodeFaults, 'the state machine already lagged this way'],
+  clockRuns: AFFECTS_CLOCK,
+  clockStops: AFFECTS_CLOCK,
+  heal: [readNetworkState, 'none of these links was cut'],
+  release: [readNetworkState, 'no `hold` was in effect'],
   calm: [
-    (world) => [network(world), nodes(world), world.chaos, world.busyClients],
+    (world) => [readNetworkState(world), readNodeFaults(world), world.chaos, world.busyClients],
     'there was no fault to end',
   ],
-  wipe: [nodes, 'the disk was already wiped'],
-  settle: [progress, 'there was nothing to deliver or to write'],
+  wipe: [readNodeFaults, 'the disk was already wiped'],
+  settle: [readRunProgress, 'there was nothing to deliver or to write'],
   reseed: [({ seed }) => seed, 'that was already the seed'],
 };
 
 /** What a statement that is about to run should change; undefined if that is not known. */
-export function targetOf(action: Action, scope: Scope): Target | undefined {
+export function affectedStateOf(action: Action, scope: Scope): AffectedState | undefined {
   switch (action.kind) {
     case 'tick':
     case 'tickNode':
     case 'repeat':
       return action.count !== null && numberOf(action.count, scope) === 0
-        ? [nothing, 'its count is 0']
+        ? [readNothing, 'its count is 0']
         : undefined;
     case 'tickTo':
       return numberOf(action.time, scope) === scope.world.now
-        ? [nothing, 'that tick was already reached']
+        ? [readNothing, 'that tick was already reached']
         : undefined;
     case 'compact':
       // A library may drop its log later, such as after a write, so only the log before the line counts.
       return nodesOf(action.node, scope).every((id) => isCompacted(id, action.to, scope))
-        ? [nothing, 'these entries were already dropped']
+        ? [readNothing, 'these entries were already dropped']
         : undefined;
     case 'set':
       // Do not warn: the election timer may have had this value only by chance.
       if (nodeProperty(action.target.names[0]?.text ?? '')?.name === 'leaderTimeout')
         return undefined;
-      return [settings, 'it already had this value'];
+      return [readAllSettings, 'it already had this value'];
     default:
-      return TARGETS[action.kind];
+      return AFFECTED_STATE_BY_KIND[action.kind];
   }
 }
 
 /** Whether a node has a fault that waits for its next write. */
-export function awaitsWrite({ crashesBeforeSync, disk }: Server): boolean {
+export function hasFaultAtNextWrite({ crashesBeforeSync, disk }: Server): boolean {
   return crashesBeforeSync || disk.failsNextSync;
 }

@@ -5,32 +5,36 @@ import { holds } from '../conditions/evaluate.ts';
 import { propertyText } from '../conditions/readings.ts';
 import { type Scope, textOf } from '../run/scope.ts';
 import type { Operand, Predicate } from '../syntax/ast.ts';
-import { resolved } from '../syntax/operands.ts';
-import { NOTHING, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
-import type { Constant } from './certain.ts';
+import { withVariablesResolved } from '../syntax/operands.ts';
+import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
+import type { ConstantTruth } from './certain.ts';
 
 /**
  * The constant result of a predicate about unsent data, or undefined. `sent` returns all requests, one on each
  * line.
  */
-export function byCommands(
+export function constantIfNeverSent(
   predicate: Predicate,
   scope: Scope,
   sent: () => string,
-): Constant | undefined {
+): ConstantTruth | undefined {
   return (
-    byCommand(predicate, scope, sent) ??
-    byKey(predicate, scope, sent) ??
-    byValue(predicate, scope, sent)
+    constantIfCommandUnsent(predicate, scope, sent) ??
+    constantIfKeyUnused(predicate, scope, sent) ??
+    constantIfValueUnsent(predicate, scope, sent)
   );
 }
 
 /** Handles predicates about an unsent command, such as `0 has committed foo` or `2 nodes have applied foo`. */
-function byCommand(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+function constantIfCommandUnsent(
+  predicate: Predicate,
+  scope: Scope,
+  sent: () => string,
+): ConstantTruth | undefined {
   const asked = 'which' in predicate ? predicate.which : predicate;
   if (asked === null || !('command' in asked)) return undefined;
   const text = textOf(asked.command, scope);
-  if (isOfFirstLogs(text) || hasWords(sent(), text)) return undefined;
+  if (isInitialLogCommand(text) || hasWords(sent(), text)) return undefined;
   const reason = `no client sends \`${text}\``;
   if (!('which' in predicate)) return { value: asked.not !== null, reason };
   // A negated count of a role, such as followers that lack the command, still varies with the number of
@@ -40,7 +44,11 @@ function byCommand(predicate: Predicate, scope: Scope, sent: () => string): Cons
 }
 
 /** A comparison with a key that no request names. */
-function byKey(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+function constantIfKeyUnused(
+  predicate: Predicate,
+  scope: Scope,
+  sent: () => string,
+): ConstantTruth | undefined {
   if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
   const key = /^stateMachine\.(?!data$)(.+)/i.exec(propertyText(predicate))?.[1];
   if (key === undefined || scope.world.setup.machine !== undefined) return undefined;
@@ -50,15 +58,19 @@ function byKey(predicate: Predicate, scope: Scope, sent: () => string): Constant
 }
 
 /** Handles comparisons with an unsent value, such as `0.stateMachine.x is foo` or `client 1 got foo`. */
-function byValue(predicate: Predicate, scope: Scope, sent: () => string): Constant | undefined {
+function constantIfValueUnsent(
+  predicate: Predicate,
+  scope: Scope,
+  sent: () => string,
+): ConstantTruth | undefined {
   const asked =
     scope.world.setup.machine === undefined ? valuesAskedFor(predicate, scope) : undefined;
   const texts = asked?.values.map((value) => textOf(value, scope)) ?? [];
   const mayOccur = (text: string): boolean =>
     !/^[\w-]+$/.test(text) ||
-    isOfFirstLogs(text) ||
-    NOTHING.includes(text.toLowerCase()) ||
-    mayBeComposed(text, sent());
+    isInitialLogCommand(text) ||
+    UNSET_VALUE_WORDS.includes(text.toLowerCase()) ||
+    mayHaveBeenWritten(text, sent());
   if (asked === undefined || texts.length === 0 || texts.some(mayOccur)) return undefined;
   return { value: asked.isDenied, reason: `no client sends \`${texts.join('` or `')}\`` };
 }
@@ -69,7 +81,7 @@ function valuesAskedFor(
 ): { values: readonly Operand[]; isDenied: boolean } | undefined {
   if (predicate.kind === 'client') {
     if (predicate.asked.kind !== 'got') return undefined;
-    const answer = resolved(predicate.asked.answer, variables);
+    const answer = withVariablesResolved(predicate.asked.answer, variables);
     const isOutcome =
       answer.kind === 'word' && ['ok', ...REQUEST_ERRORS].includes(answer.text.toLowerCase());
     return isOutcome ? undefined : { values: [answer], isDenied: false };
@@ -77,7 +89,7 @@ function valuesAskedFor(
   if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
   if (!/^(stateMachine\.|data$)/i.test(propertyText(predicate))) return undefined;
   if (predicate.kind === 'among') {
-    const set = resolved(predicate.values, variables);
+    const set = withVariablesResolved(predicate.values, variables);
     return { values: set.kind === 'set' ? set.items : [set], isDenied: predicate.not };
   }
   const { right, comparison } = predicate;
@@ -86,7 +98,7 @@ function valuesAskedFor(
 }
 
 /** Whether a command is one of `e1`, `e2`, …, which `cluster of … with logs` creates without any client. */
-function isOfFirstLogs(text: string): boolean {
+function isInitialLogCommand(text: string): boolean {
   return /^e\d+$/i.test(text);
 }
 
@@ -97,7 +109,7 @@ function hasWords(sent: string, text: string): boolean {
 }
 
 /** Whether a client has sent this value, or appends could have built it from parts. */
-function mayBeComposed(text: string, sent: string): boolean {
+function mayHaveBeenWritten(text: string, sent: string): boolean {
   if (hasWords(sent, text)) return true;
   return (
     /\bappend\b|\+=/.test(sent) &&

@@ -1,7 +1,7 @@
 // Warnings about lines that test less than they appear to, such as a fault with no effect or a check that
 // cannot fail.
 
-import type { Place } from '../run/frames.ts';
+import type { StatementContext } from '../run/frames.ts';
 import { type Diagnostic, type Span, textAt } from '../syntax/diagnostics.ts';
 import type { TestCase } from '../syntax/test-case.ts';
 
@@ -25,7 +25,7 @@ export interface Warning extends Remark {
 
 /** A remark, with the place and text of its statement. */
 export function warningAt(
-  { file, statement: { span } }: Place,
+  { file, statement: { span } }: StatementContext,
   remark: Remark,
   test: TestCase,
 ): Warning {
@@ -33,7 +33,7 @@ export function warningAt(
 }
 
 /** The strict run's warning about an ambiguous line. `# keep:` does not suppress it. */
-export function ambiguityOf(
+export function ambiguityWarning(
   { file, span, message, hint = '' }: Diagnostic,
   test: TestCase,
 ): Warning {
@@ -50,7 +50,10 @@ export function ambiguityOf(
 }
 
 /** A warning as a note in the report of a test. */
-export function noteOf({ file, span, statement, message, hint }: Warning, test: TestCase): string {
+export function warningAsNote(
+  { file, span, statement, message, hint }: Warning,
+  test: TestCase,
+): string {
   const place = file === test.file ? `line ${span.line}` : `${file}:${span.line}`;
   return `${place}: \`${statement}\` ${message}; ${hint}`;
 }
@@ -68,7 +71,7 @@ export function noEffect(reason: string): Remark {
  * A warning that a statement got another node, method or value than it names. `change` says how to prevent
  * that.
  */
-export function substitute(message: string, change: string): Remark {
+export function substitutionRemark(message: string, change: string): Remark {
   return { kind: 'substitute', message, hint: `${change}, or add \`# keep: REASON\`` };
 }
 
@@ -78,7 +81,10 @@ export function cannotFail(reason: string, hint = 'correct or delete it'): Remar
 }
 
 /** Whether the line ends in a `# keep:` comment, which suppresses warnings about it. */
-export function isKept({ file, statement: { span } }: Place, test: TestCase): boolean {
+export function hasKeepComment(
+  { file, statement: { span } }: StatementContext,
+  test: TestCase,
+): boolean {
   const rest = { ...span, line: span.endLine, column: span.endColumn, endColumn: Infinity };
   return /^\s*#\s*keep:/i.test(textAt(test.sources.get(file) ?? '', rest));
 }

@@ -3,30 +3,37 @@
 
 import { askText, type Rule, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
-import { holds, markEvents } from '../conditions/evaluate.ts';
-import type { Place } from '../run/frames.ts';
+import { holds, snapshotEventCounts } from '../conditions/evaluate.ts';
+import type { StatementContext } from '../run/frames.ts';
 import type { Verdict } from '../run/results/result.ts';
 import type { Run, RunState } from '../run/run.ts';
 import { ticksOf } from '../run/scope.ts';
 import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { StatementKind } from '../syntax/statement-kind.ts';
-import { keyOf, selectorText, whyCertain } from './certain.ts';
-import { FaultWatch, type Noted } from './effects/fault-watch.ts';
+import { conditionKey, selectorText, whyConstant } from './certain.ts';
+import { FaultWatch, type StatementRemark } from './effects/fault-watch.ts';
 import type { Effect } from './effects/probe.ts';
-import { cannotFail, type Warning, warningAt, isKept, noEffect, type Remark } from './warning.ts';
+import {
+  cannotFail,
+  type Warning,
+  warningAt,
+  hasKeepComment,
+  noEffect,
+  type Remark,
+} from './warning.ts';
 import { LaterMeanings } from './later-meanings.ts';
-import { oneOfSeveral } from './substitutes/of-variables.ts';
+import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
-import { awaitsWrite, targetOf } from './targets.ts';
-import { byCommands } from './unsent.ts';
+import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';
+import { constantIfNeverSent } from './unsent.ts';
 
 /**
  * One execution of a statement, in a linked list. `remark` is evaluated only when warnings are listed, because
  * later events decide it. It takes the collector as a parameter, since copies of a run share the list.
  */
 interface Execution {
-  readonly place: Place;
+  readonly place: StatementContext;
   readonly remark: (warnings: Warnings) => Remark | undefined;
   readonly before: Execution | null;
 }
@@ -49,13 +56,13 @@ export class Warnings {
   /** How often statements in blocks and after colons have run. */
   private counts = new Map<Statement, number>();
   /** Warnings for which one execution is enough. */
-  private certain = new Map<Statement, Noted>();
+  private certain = new Map<Statement, StatementRemark>();
   /**
    * The `drop` and `hold` rules that statements have added. The key is the filter, which survives copying a
    * run.
    */
   private rules = new Map<Rule['filter'], Rule>();
-  private previous: Place | null = null;
+  private previous: StatementContext | null = null;
   /** Whether there is a `whenever`, which `calm` may end. */
   private hasWhenever = false;
   /** `momentOf` the world when the last statement ended. Empty until then. */
@@ -65,7 +72,7 @@ export class Warnings {
    * A note on the last wait for a new leader that ended at once, because the leader had already changed
    * earlier.
    */
-  private misread: Noted | null = null;
+  private misread: StatementRemark | null = null;
   /** Watches whether faults take effect. Null until the test injects one. */
   private faults: FaultWatch | null = null;
   /** Watches whether a line gets another node or method than it names. Null until that is possible. */
@@ -96,7 +103,10 @@ export class Warnings {
   }
 
   /** Call this before a statement. If the statement succeeds, call the returned function afterwards. */
-  begin(place: Place, schedule: { readonly isEmpty: boolean }): (() => void) | undefined {
+  begin(
+    place: StatementContext,
+    schedule: { readonly isEmpty: boolean },
+  ): (() => void) | undefined {
     const { isPlan, frames } = this.state;
     if (isPlan || place.isGenerated === true) return undefined;
     const { statement } = place;
@@ -142,13 +152,16 @@ export class Warnings {
   ): (() => void) | undefined {
     const { place, world } = run;
     if (this.state.isPlan || place.isGenerated === true) return undefined;
-    const probes = [...oneOfSeveral(action, run), ...(kind?.substitutes?.(action, run) ?? [])];
+    const probes = [
+      ...multiNodeVariableProbes(action, run),
+      ...(kind?.substitutes?.(action, run) ?? []),
+    ];
     if (probes.length === 0) return undefined;
     return () => (this.substitutes ??= new FaultWatch(world)).add(place, probes, 0);
   }
 
   /** Notes that the outcome of an operation is not known. */
-  addUnknown(place: Place, reason: string, hint: () => string): void {
+  addUnknown(place: StatementContext, reason: string, hint: () => string): void {
     if (this.certain.has(place.statement) || this.certain.size >= WARNINGS_MAX) return;
     const message = `has an unknown outcome: ${reason}`;
     this.certain.set(place.statement, {
@@ -158,16 +171,16 @@ export class Warnings {
   }
 
   /** Notes that a check could not be made. Returns false if its statement is exempt from warnings. */
-  addSkipped(place: Place, reason: string): boolean {
+  addSkipped(place: StatementContext, reason: string): boolean {
     const { isPlan, test } = this.state;
-    if (isPlan || place.isGenerated === true || isKept(place, test)) return false;
+    if (isPlan || place.isGenerated === true || hasKeepComment(place, test)) return false;
     const remark = cannotFail(`it is skipped, because ${reason}`);
     if (!this.certain.has(place.statement)) this.certain.set(place.statement, { place, remark });
     return true;
   }
 
   /** Notes an `always` or `never` whose condition was unknown after every event. */
-  addNeverKnown(place: Place, observed: string): void {
+  addNeverKnown(place: StatementContext, observed: string): void {
     if (this.state.isPlan || place.isGenerated === true) return;
     const remark = cannotFail(
       `its condition was never known (at the end, ${observed})`,
@@ -190,7 +203,7 @@ export class Warnings {
     const { test } = this.state;
     const notes = misread !== null && verdict === 'failed' ? [misread] : [];
     if (faults !== null && verdict !== 'skipped')
-      notes.push(...faults.caveats().filter(({ place }) => !isKept(place, test)));
+      notes.push(...faults.caveats().filter(({ place }) => !hasKeepComment(place, test)));
     if (verdict === 'passed') notes.push(...this.substituted());
     if (verdict !== 'skipped') notes.push(...this.standIns.list(), ...this.laterMeanings.list());
     const caveats = notes
@@ -227,12 +240,15 @@ export class Warnings {
   }
 
   /** The lines that got another node or method than they name, in at least one execution. */
-  private substituted(): readonly Noted[] {
-    return this.substitutes?.caveats().filter(({ place }) => !isKept(place, this.state.test)) ?? [];
+  private substituted(): readonly StatementRemark[] {
+    return (
+      this.substitutes?.caveats().filter(({ place }) => !hasKeepComment(place, this.state.test)) ??
+      []
+    );
   }
 
   /** Converts remarks to warnings, sorted by line, without those that `# keep:` suppresses. */
-  private warningsOf(noted: readonly Noted[]): readonly Warning[] {
+  private warningsOf(noted: readonly StatementRemark[]): readonly Warning[] {
     const { test } = this.state;
     return noted
       .toSorted((one, other) => one.place.statement.span.line - other.place.statement.span.line)
@@ -242,7 +258,7 @@ export class Warnings {
         // A `for` line often includes a value that is meant to have no effect, such as a loss of 0%.
         const isVaried = test.variables.size > 0 && warning.statement.includes('$');
         const isCertain = remark.kind === 'substitute' || this.certain.has(place.statement);
-        return isKept(place, test) || (isVaried && !isCertain) ? [] : warning;
+        return hasKeepComment(place, test) || (isVaried && !isCertain) ? [] : warning;
       });
   }
 
@@ -254,21 +270,24 @@ export class Warnings {
     return this.state.randomRuns > 0 && this.state.test.seed === null;
   }
 
-  private add(place: Place, remark: Execution['remark']): void {
+  private add(place: StatementContext, remark: Execution['remark']): void {
     this.last = { place, remark, before: this.last };
   }
 
-  private beginAction(place: Place, schedule: { readonly isEmpty: boolean }): () => void {
+  private beginAction(
+    place: StatementContext,
+    schedule: { readonly isEmpty: boolean },
+  ): () => void {
     const { world } = this.state;
     const [read, reason = ''] =
-      targetOf(place.statement.action, { world, variables: place.variables }) ?? [];
+      affectedStateOf(place.statement.action, { world, variables: place.variables }) ?? [];
     // A statement that changes nothing now can still make a timed fault permanent, or cancel a scheduled one.
     const mayActLater =
       !schedule.isEmpty || (this.hasWhenever && place.statement.action.kind === 'calm');
     const isCompared = read !== undefined && !mayActLater && !this.dependsOnSeed;
     const before = isCompared ? JSON.stringify(read(world)) : '';
     const { length } = world.network.rules;
-    const alreadyArmed = world.nodes.filter(awaitsWrite);
+    const alreadyArmed = world.nodes.filter(hasFaultAtNextWrite);
     return () => {
       if (isCompared && JSON.stringify(read(world)) === before)
         return this.add(place, () => noEffect(reason));
@@ -276,7 +295,7 @@ export class Warnings {
         this.addRule(place, world.network.rules[length]);
       if (!['crash', 'diskFails'].includes(place.statement.action.kind)) return;
       const armedNodes = world.nodes
-        .filter((server) => awaitsWrite(server) && !alreadyArmed.includes(server))
+        .filter((server) => hasFaultAtNextWrite(server) && !alreadyArmed.includes(server))
         .map(({ id, incarnation }) => ({ id, incarnation }));
       if (armedNodes.length === 0) return;
       this.add(place, ({ state }) => {
@@ -289,7 +308,7 @@ export class Warnings {
     };
   }
 
-  private addRule(place: Place, rule: Rule | undefined): void {
+  private addRule(place: StatementContext, rule: Rule | undefined): void {
     if (rule === undefined) return;
     this.rules.set(rule.filter, rule);
     this.add(place, ({ rules }) =>
@@ -298,9 +317,9 @@ export class Warnings {
   }
 
   private remarkOn(
-    place: Place,
+    place: StatementContext,
     condition: Condition,
-    previous: Place | null,
+    previous: StatementContext | null,
   ): Execution['remark'] {
     const { action } = place.statement;
     if ('statement' in action) {
@@ -308,16 +327,16 @@ export class Warnings {
         counts.has(action.statement) ? undefined : noEffect('its condition never became true');
     }
     let remark: Remark | undefined;
-    if (action.kind === 'check') remark = repetition(place, condition, previous);
-    else if ('within' in action && action.kind !== 'aim' && !isInstant(action.within))
+    if (action.kind === 'check') remark = redundantCheckRemark(place, condition, previous);
+    else if ('within' in action && action.kind !== 'aim' && !isWithinZero(action.within))
       remark = this.alreadyTrue(place, condition);
     const since =
       action.kind === 'always' || action.kind === 'never' ? momentOf(this.state.world) : null;
     return (warnings) => {
       const scope = { world: warnings.state.world, variables: place.variables };
-      const sent = (): string => (warnings.sent ??= commandsOf(scope.world));
-      const reason = whyCertain(condition, action.kind !== 'never', scope, (predicate) =>
-        byCommands(predicate, scope, sent),
+      const sent = (): string => (warnings.sent ??= allRequestsText(scope.world));
+      const reason = whyConstant(condition, action.kind !== 'never', scope, (predicate) =>
+        constantIfNeverSent(predicate, scope, sent),
       );
       if (reason !== undefined) return cannotFail(reason);
       return since === warnings.endedAt
@@ -326,14 +345,16 @@ export class Warnings {
     };
   }
 
-  private alreadyTrue(place: Place, condition: Condition): Remark | undefined {
+  private alreadyTrue(place: StatementContext, condition: Condition): Remark | undefined {
     const { world } = this.state;
     const { variables } = place;
     const isOfNewLeader = predicatesOf(condition).some(
       (one) => 'selector' in one && selectorText(one, { world, variables }) === 'old-leader',
     );
     if (this.dependsOnSeed && !isOfNewLeader) return undefined;
-    if (!holds(condition, { world, variables }, 'eventually', markEvents(condition, world)))
+    if (
+      !holds(condition, { world, variables }, 'eventually', snapshotEventCounts(condition, world))
+    )
       return undefined;
     const [check] = printStatements([
       { action: { kind: 'check', condition }, span: condition.span },
@@ -354,15 +375,15 @@ export class Warnings {
 }
 
 /** `within 0` says that the condition is meant to be true already. */
-function isInstant(within: Operand | null): boolean {
+function isWithinZero(within: Operand | null): boolean {
   return within?.kind === 'number' && within.value === 0;
 }
 
 /** The remark that a check only repeats the wait or check before it. */
-function repetition(
-  place: Place,
+function redundantCheckRemark(
+  place: StatementContext,
   condition: Condition,
-  previous: Place | null,
+  previous: StatementContext | null,
 ): Remark | undefined {
   if (
     previous?.variables !== place.variables ||
@@ -373,7 +394,7 @@ function repetition(
   const { action, span } = previous.statement;
   if (action.kind !== 'check' && !('within' in action)) return undefined;
   const parts = (whole: Condition): string[] =>
-    (whole.kind === 'and' ? whole.terms : [whole]).map(keyOf);
+    (whole.kind === 'and' ? whole.terms : [whole]).map(conditionKey);
   const known = parts(action.condition);
   return parts(condition).every((part) => known.includes(part))
     ? cannotFail(`line ${span.line} has just required the same`)
@@ -386,7 +407,7 @@ function momentOf(world: World): string {
 }
 
 /** Everything that clients have asked for, as one text. */
-function commandsOf(world: World): string {
+function allRequestsText(world: World): string {
   return [...world.clients.values()]
     .flatMap(({ ended, outstanding, queue }) => [
       ...ended,

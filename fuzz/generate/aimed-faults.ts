@@ -4,34 +4,40 @@
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { type NodeEvent, type NodeEventKind, presumedLeader } from '../../sim/index.ts';
-import { type Context, group, ids, leaderAndOthers, present } from './context.ts';
-import type { Step } from './context.ts';
-import { change, operation } from './fault-sequences/crossed-operations.ts';
-import { betweenWrites, leaderAndVoters } from './fault-sequences/interruptions.ts';
 import {
-  burst,
-  burstTo,
+  type GeneratorContext,
+  nodeSetText,
+  ids,
+  leaderAndOthers,
+  everStartedNodes,
+} from './context.ts';
+import type { GeneratorStep } from './context.ts';
+import { drawMembershipChange, drawOperation } from './fault-sequences/crossed-operations.ts';
+import { failBetweenWrites, leaderAndVoters } from './fault-sequences/interruptions.ts';
+import {
+  writeBurst,
+  writeBurstTo,
   election,
-  exposure,
-  nextTerm,
-  outrun,
+  exposeDamage,
+  leadNewTerm,
+  compactPastNode,
   readFrom,
-  recoveryAround,
-  recoveryOf,
+  checkRecoveryRelyingOn,
+  checkMajorityRecovers,
   requestsToLeader,
-  timeoutOf,
-  wait,
+  minElectionTimeoutOf,
+  drawWait,
   waitUntil,
 } from './fault-sequences/parts.ts';
 import { partialWritesOf } from './host-faults.ts';
-import { outsidersOf, reconfigurations } from './operations.ts';
-import { callAt } from './own-operations.ts';
+import { nonMembersOf, reconfigurations } from './operations.ts';
+import { maybeCustomCall } from './own-operations.ts';
 
 /**
  * The chance that an event triggers a fault, in percent. Rare events have a higher one, to get a similar
  * share.
  */
-const PERCENTS: Partial<Record<NodeEventKind, number>> = {
+const FAULT_PERCENT_BY_EVENT: Partial<Record<NodeEventKind, number>> = {
   'campaign-started': 1,
   'term-raised': 1,
   'vote-requested': 3,
@@ -58,7 +64,7 @@ const PERCENTS: Partial<Record<NodeEventKind, number>> = {
 };
 
 /** The kind of message that is in flight right after each event. */
-const MESSAGES: Partial<Record<NodeEventKind, string>> = {
+const MESSAGE_SENT_AT_EVENT: Partial<Record<NodeEventKind, string>> = {
   'vote-requested': 'vote-request',
   'vote-granted': 'vote-response',
   'snapshot-sent': 'snapshot-request',
@@ -66,24 +72,24 @@ const MESSAGES: Partial<Record<NodeEventKind, string>> = {
 };
 
 /** Multiplies the chance of a fault while the node has a disk write pending, because that window is short. */
-const WRITING_FACTOR = 2;
+const PENDING_WRITE_FAULT_FACTOR = 2;
 
 /** The reaction to an event: `lines` run at once, and later steps try to expose any damage. */
-export interface Strike {
+export interface AimedFault {
   readonly lines: readonly string[];
   /** Runs right after the current statement. */
-  readonly next?: Step;
+  readonly next?: GeneratorStep;
   /** Runs after the current fault sequence. */
-  readonly sequel: Step;
+  readonly sequel: GeneratorStep;
 }
 
 /** Draws a fault or request to inject at this event. Returns null for most events. */
-export function strikeAt(context: Context, event: NodeEvent): Strike | null {
+export function drawAimedFault(context: GeneratorContext, event: NodeEvent): AimedFault | null {
   const { dice, world } = context;
   const { kind, node } = event;
-  const factor = world.node(node).disk.pending.length > 0 ? WRITING_FACTOR : 1;
-  const percent = PERCENTS[kind] ?? 0;
-  const call = kind === 'node-crashed' ? null : callAt(context, node, factor * percent);
+  const factor = world.node(node).disk.pending.length > 0 ? PENDING_WRITE_FAULT_FACTOR : 1;
+  const percent = FAULT_PERCENT_BY_EVENT[kind] ?? 0;
+  const call = kind === 'node-crashed' ? null : maybeCustomCall(context, node, factor * percent);
   if (call !== null) return { lines: [call], sequel: null };
   if (!dice.chance(factor * percent)) {
     // No fault this time, but perhaps a read. Reads do not disturb the run, so they can be far more frequent.
@@ -101,23 +107,23 @@ export function strikeAt(context: Context, event: NodeEvent): Strike | null {
   // If the event sent a message, prefer the receiver, whose first write for that message can still fail.
   const isOnPeer = dice.chance(event.peer === NOBODY ? 25 : 55);
   const [id, other] = isOnPeer ? [peer, node] : [node, peer];
-  const request = dice.chance(35) ? [operation(context, node, peer)] : [];
+  const request = dice.chance(35) ? [drawOperation(context, node, peer)] : [];
   const fault = request.length > 0 && dice.chance(40) ? [] : faultOn(context, event, id, other);
   return {
     lines: [...request, ...fault],
     // The recovery check runs on a copy of the cluster, so the fault stays active in the real run.
-    next: dice.chance(12) && [burst(1), 'tick 4', recoveryAround(id)],
-    sequel: dice.chance(40) && exposure(dice.pick([id, node])),
+    next: dice.chance(12) && [writeBurst(1), 'tick 4', checkRecoveryRelyingOn(id)],
+    sequel: dice.chance(40) && exposeDamage(dice.pick([id, node])),
   };
 }
 
 /** The other node that an event involves: the receiver of its message, the leader, or else any node. */
-function peerOf(context: Context, { node, peer }: NodeEvent): NodeId {
+function peerOf(context: GeneratorContext, { node, peer }: NodeEvent): NodeId {
   const { dice, world } = context;
   const leader = presumedLeader(world)?.id ?? node;
   const hasPeer = peer !== NOBODY && peer < world.nodes.length;
   if (hasPeer && (leader === node || dice.chance(50))) return peer;
-  const others = ids(present(context)).filter((id) => id !== node);
+  const others = ids(everStartedNodes(context)).filter((id) => id !== node);
   return leader !== node || others.length === 0 ? leader : dice.pick(others);
 }
 
@@ -125,10 +131,15 @@ function peerOf(context: Context, { node, peer }: NodeEvent): NodeId {
  * Draws the lines of a fault on node `id`. Each fault ends by itself, so the interrupted sequence can
  * continue.
  */
-function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId): readonly string[] {
+function faultOn(
+  context: GeneratorContext,
+  event: NodeEvent,
+  id: NodeId,
+  other: NodeId,
+): readonly string[] {
   const { dice, world } = context;
   const { can } = world.raft.about;
-  const timeout = timeoutOf(context);
+  const timeout = minElectionTimeoutOf(context);
   const duration = `for ${dice.pick([2, timeout, 2 * timeout, 4 * timeout])}`;
   const isWriting = world.node(id).disk.pending.length > 0;
   // One request may take several disk writes. Let up to two of them complete before the fault.
@@ -136,11 +147,11 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
     `disk ${id} completes 1 write`,
   );
   const stored = can.has('late-write-errors') && dice.chance(40) ? ' after storing it' : '';
-  const rest = ids(present(context)).filter((one) => one !== id);
+  const rest = ids(everStartedNodes(context)).filter((one) => one !== id);
   const links = id === other ? 0 : 1;
   const link = dice.pick([`from ${id} to ${other}`, `from ${other} to ${id}`]);
   const parts = partialWritesOf(context, world.node(id));
-  const message = MESSAGES[event.kind] ?? '';
+  const message = MESSAGE_SENT_AT_EVENT[event.kind] ?? '';
   // Favour storage errors that fit the event: of snapshots during a snapshot, and of the log during log
   // repair.
   const isOfSnapshot = event.kind.startsWith('snapshot');
@@ -178,14 +189,17 @@ function faultOn(context: Context, event: NodeEvent, id: NodeId, other: NodeId):
     [[`pause apply on ${id} ${duration}`], 1],
     [[`pause ${id} ${duration}`], 3],
     [[`isolate ${id} ${duration}`], 5 * links],
-    [[`cut ${id} ${dice.pick(['->', '<->'])} ${group(dice.some(rest))} ${duration}`], 2 * links],
+    [
+      [`cut ${id} ${dice.pick(['->', '<->'])} ${nodeSetText(dice.some(rest))} ${duration}`],
+      2 * links,
+    ],
     [[`drop next ${link}`], 2 * links],
     [[`delay next ${link} by ${dice.between(timeout, 5 * timeout)}`], 2 * links],
   ]);
 }
 
 /** Makes the node's next read, write or snapshot load fail, among those that the adapter supports. */
-function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
+function storageError({ dice, world }: GeneratorContext, id: NodeId): readonly string[] {
   const { can } = world.raft.about;
   const own = world.node(id).disk;
   const leaders = world.leader()?.disk;
@@ -205,7 +219,7 @@ function storageError({ dice, world }: Context, id: NodeId): readonly string[] {
  * Provokes a log repair, a snapshot installation or a failed write, so that aimed faults have these rare
  * events to hit.
  */
-export function rareSteps(context: Context): Step {
+export function provokeRareEvents(context: GeneratorContext): GeneratorStep {
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
@@ -213,20 +227,28 @@ export function rareSteps(context: Context): Step {
   // With small batches, a log repair has more steps, so it gets a higher weight.
   const repairs = leader.options.batchEntriesMax <= 3 ? 9 : 4;
   const steps = context.dice.weighted([
-    [logRepair, voters > 1 ? repairs : 0],
+    [provokeLogRepair, voters > 1 ? repairs : 0],
     [snapshotInstallation, others.length > 1 ? 5 : 1],
-    [failedOperation, 2],
+    [failLeaderWrite, 2],
   ]);
   return steps(context, leader.id, others);
 }
 
-const progress: Step = ({ dice }) => [burst(dice.between(1, 4)), 'settle', 'tick 1'];
+const commitSomeWrites: GeneratorStep = ({ dice }) => [
+  writeBurst(dice.between(1, 4)),
+  'settle',
+  'tick 1',
+];
 
-function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Step {
+function provokeLogRepair(
+  context: GeneratorContext,
+  id: NodeId,
+  others: readonly NodeId[],
+): GeneratorStep {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const heal = `heal ${id}`;
-  const timeout = timeoutOf(context);
+  const timeout = minElectionTimeoutOf(context);
   const afterTruncation = [
     `disk ${id} slow 2 for ${4 * timeout}`,
     heal,
@@ -238,41 +260,45 @@ function logRepair(context: Context, id: NodeId, others: readonly NodeId[]): Ste
   ];
   return [
     `isolate ${id}`,
-    dice.chance(30) && operation(context, id, dice.pick(others)),
-    burstTo(id, dice.pick([1, 2, 4, 10])),
+    dice.chance(30) && drawOperation(context, id, dice.pick(others)),
+    writeBurstTo(id, dice.pick([1, 2, 4, 10])),
     'settle',
     election(others, 85),
-    dice.chance(75) ? progress : outrun(id),
+    dice.chance(75) ? commitSomeWrites : compactPastNode(id),
     // Sometimes elect yet another leader, which knows nothing about the isolated node's log.
     dice.chance(20) && election(others, 85),
-    dice.weighted<Step>([
+    dice.weighted<GeneratorStep>([
       [[slowDisk(context, id), heal], 2],
       // The node reads its storage before it raises any event to aim at, so inject the error in advance.
       [[`disk ${id} fails next read`, heal], can.has('read-errors') ? 8 : 0],
       [afterTruncation, 3],
-      [betweenWrites(id, heal), 1],
+      [failBetweenWrites(id, heal), 1],
     ]),
     catchUp(context, id),
-    dice.chance(30) && exposure(id),
+    dice.chance(30) && exposeDamage(id),
   ];
 }
 
-function snapshotInstallation(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+function snapshotInstallation(
+  context: GeneratorContext,
+  leader: NodeId,
+  others: readonly NodeId[],
+): GeneratorStep {
   const { dice } = context;
   // Prefer a voter. A learner neither votes nor leads, so less of its damage would show.
   const id = dice.pick((dice.chance(80) && leaderAndVoters(context)?.voters) || others);
-  const timeout = timeoutOf(context);
+  const timeout = minElectionTimeoutOf(context);
   const heal = `heal ${id}`;
   const afterAbsence = [
     `isolate ${id}`,
-    dice.chance(40) && [progress, reconfigurations, 'settle', 'tick 2'],
-    outrun(id),
+    dice.chance(40) && [commitSomeWrites, reconfigurations, 'settle', 'tick 2'],
+    compactPastNode(id),
     dice.chance(50) && requestsToLeader,
     dice.chance(15)
-      ? betweenWrites(id, heal)
+      ? failBetweenWrites(id, heal)
       : [
           slowDisk(context, id),
-          (later: Context) => later.dice.chance(45) && storageError(later, id),
+          (later: GeneratorContext) => later.dice.chance(45) && storageError(later, id),
           heal,
         ],
   ];
@@ -281,15 +307,15 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
   // later one of the leader, or another operation.
   const afterStall = [
     `disk ${id} full`,
-    outrun(id),
-    burst(1),
+    compactPastNode(id),
+    writeBurst(1),
     arrival,
     // Often wait long enough for the leader to time out and resend the snapshot.
-    wait(context, [0, timeout, timeout, 2 * timeout]),
-    dice.weighted<Step>([
+    drawWait(context, [0, timeout, timeout, 2 * timeout]),
+    dice.weighted<GeneratorStep>([
       [`snapshot ${id}`, 5],
-      [[`isolate ${id}`, progress, `compact ${leader}`, heal, arrival], 4],
-      [operation(context, id, leader), 1],
+      [[`isolate ${id}`, commitSomeWrites, `compact ${leader}`, heal, arrival], 4],
+      [drawOperation(context, id, leader), 1],
     ]),
     'tick 1',
     `disk ${id} works`,
@@ -297,16 +323,16 @@ function snapshotInstallation(context: Context, leader: NodeId, others: readonly
   ];
   const isStalled = dice.chance(50);
   return [
-    [progress, 'tick 3'],
+    [commitSomeWrites, 'tick 3'],
     isStalled ? afterStall : afterAbsence,
     catchUp(context, id),
-    dice.chance(isStalled ? 75 : 40) ? newcomerOf(id) : dice.chance(40) && exposure(id),
+    dice.chance(isStalled ? 75 : 40) ? leadAndAddMember(id) : dice.chance(40) && exposeDamage(id),
   ];
 }
 
 /** Waits for the node's next event of this kind, for at most `ticks` ticks. Stops early if there is no leader. */
-function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
-  const count = ({ world }: Context): number => {
+function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): GeneratorStep {
+  const count = ({ world }: GeneratorContext): number => {
     const counts: ReadonlyMap<NodeEventKind, number> = world.node(id).eventCounts;
     return counts.get(kind) ?? 0;
   };
@@ -317,44 +343,51 @@ function untilEvent(kind: NodeEventKind, id: NodeId, ticks: number): Step {
 }
 
 /** Fails the leader's write of a request. The node may still have the entry in memory when it leads again. */
-function failedOperation(context: Context, id: NodeId, others: readonly NodeId[]): Step {
+function failLeaderWrite(
+  context: GeneratorContext,
+  id: NodeId,
+  others: readonly NodeId[],
+): GeneratorStep {
   const { dice, world } = context;
   const isChange = world.raft.about.can.has('changes') && dice.chance(65);
-  const request = isChange ? change(context, id, dice.pick(others)) : burstTo(id, 2);
+  const request = isChange
+    ? drawMembershipChange(context, id, dice.pick(others))
+    : writeBurstTo(id, 2);
   return [
-    betweenWrites(id, request, [0, 0, 0, 0, 1]),
+    failBetweenWrites(id, request, [0, 0, 0, 0, 1]),
     'tick 2',
-    dice.chance(75) ? nextTerm(id) : exposure(id),
+    dice.chance(75) ? leadNewTerm(id) : exposeDamage(id),
   ];
 }
 
-function slowDisk(context: Context, id: NodeId): Step {
-  return context.dice.chance(70) && `disk ${id} slow 1 for ${3 * timeoutOf(context)}`;
+function slowDisk(context: GeneratorContext, id: NodeId): GeneratorStep {
+  return context.dice.chance(70) && `disk ${id} slow 1 for ${3 * minElectionTimeoutOf(context)}`;
 }
 
 /**
  * Gives a node time to catch up, allowing for the leader's back-off. If the node is still behind, checks that
  * a majority which includes it can recover.
  */
-function catchUp(context: Context, id: NodeId): Step {
-  const hasCaughtUp = ({ world }: Context): boolean =>
+function catchUp(context: GeneratorContext, id: NodeId): GeneratorStep {
+  const hasCaughtUp = ({ world }: GeneratorContext): boolean =>
     world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
     world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm;
   return [
-    waitUntil(hasCaughtUp, 3 * timeoutOf(context)),
+    waitUntil(hasCaughtUp, 3 * minElectionTimeoutOf(context)),
     (later) =>
       later.world.leader() !== undefined &&
       !hasCaughtUp(later) &&
-      recoveryOf((some) => some.includes(id)),
-    wait(context),
+      checkMajorityRecovers((some) => some.includes(id)),
+    drawWait(context),
   ];
 }
 
 /** Elects node `id` and adds a new member, so that the node must replicate everything that it has stored. */
-function newcomerOf(id: NodeId): Step {
+function leadAndAddMember(id: NodeId): GeneratorStep {
   return (context) => {
-    const newcomer = outsidersOf(context).at(0);
-    if (newcomer === undefined || !context.world.raft.about.can.has('changes')) return exposure(id);
+    const newcomer = nonMembersOf(context).at(0);
+    if (newcomer === undefined || !context.world.raft.about.can.has('changes'))
+      return exposeDamage(id);
     const addition = ['tick 2', `add ${newcomer}`, 'tick 2', catchUp(context, newcomer)];
     return [election([id], 100), ({ world }) => world.leader()?.id === id && addition];
   };

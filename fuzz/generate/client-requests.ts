@@ -1,74 +1,76 @@
 // Generates the client requests of a random run, and their retries.
 
 import { quoted } from '../../dsl/index.ts';
-import { type Context, ids, present, type Step } from './context.ts';
+import { type GeneratorContext, ids, everStartedNodes, type GeneratorStep } from './context.ts';
 import { presumedLeader } from '../../sim/index.ts';
 
 /** A request by a random client, sometimes sent to a random node. */
-function request(context: Context, words: string): string {
+function clientRequestLine(context: GeneratorContext, words: string): string {
   const { dice, profile } = context;
   const client = dice.between(1, profile.clients);
   const isAimed = dice.chance(30);
-  const to = isAimed ? dice.pick(ids(present(context))) : null;
+  const to = isAimed ? dice.pick(ids(everStartedNodes(context))) : null;
   const redirects = to === null ? '' : drawRedirects(context);
   return `client ${client} ${words}${to === null ? '' : ` to ${to}`}${redirects}`;
 }
 
-function drawRedirects({ dice, profile }: Context): string {
+function drawRedirects({ dice, profile }: GeneratorContext): string {
   return dice.chance(profile.noRedirectPercent) ? ' without redirects' : '';
 }
 
 /** One of the keys that clients use. */
-export function key({ dice, profile }: Context): string {
+export function drawKey({ dice, profile }: GeneratorContext): string {
   return ['x', 'y', 'z'][dice.between(0, profile.keys - 1)] ?? 'x';
 }
 
 /** A client sends an opaque command, which writes no key. */
-export function commands(context: Context): string {
+export function drawCommand(context: GeneratorContext): string {
   const { dice, newValue } = context;
   // Some commands are longer, so that batches reach their size limit.
   const size = dice.chance(15) ? `-${'long'.repeat(dice.between(1, 4))}` : '';
-  return request(context, `sends ${newValue()}${size}`);
+  return clientRequestLine(context, `sends ${newValue()}${size}`);
 }
 
-export function writes(context: Context): string {
-  return request(context, `writes ${key(context)} = ${context.newValue()}`);
+export function drawWrite(context: GeneratorContext): string {
+  return clientRequestLine(context, `writes ${drawKey(context)} = ${context.newValue()}`);
 }
 
 /** A read. Lease and stale reads name a node, because others would reject or redirect them. */
-export function reads(by: 'index' | 'lease' | 'stale'): (context: Context) => string {
+export function readGenerator(
+  by: 'index' | 'lease' | 'stale',
+): (context: GeneratorContext) => string {
   const manner = { index: '', lease: ' by lease', stale: ' stale' }[by];
   return (context) => {
     const { dice, profile, world } = context;
-    const words = `reads ${key(context)}${manner}`;
+    const words = `reads ${drawKey(context)}${manner}`;
     const client = dice.between(1, profile.clients);
     const isAimed = by !== 'index' || dice.chance(60);
     const leader = presumedLeader(world)?.id;
     const node =
-      leader !== undefined && dice.chance(50) ? leader : dice.pick(ids(present(context)));
+      leader !== undefined && dice.chance(50) ? leader : dice.pick(ids(everStartedNodes(context)));
     const from = isAimed ? ` from ${node}` : '';
     return `client ${client} ${words}${from}${drawRedirects(context)}`;
   };
 }
 
 /** A compare-and-set that mostly expects the key's current value. Whole servers get a delete or put instead. */
-export function cas(context: Context): string {
+export function cas(context: GeneratorContext): string {
   const { dice, world, newValue } = context;
   const { server } = world.raft.about;
   if (server !== undefined)
     return server.functions.includes('delete')
-      ? request(context, `deletes ${key(context)}`)
-      : writes(context);
-  const name = key(context);
+      ? clientRequestLine(context, `deletes ${drawKey(context)}`)
+      : drawWrite(context);
+  const name = drawKey(context);
   const value = presumedLeader(world)?.machine.valueOf(name) ?? '';
   // Quote a value that the generator did not write: the scenario may have stored any text before `run random`.
   const current = /^v[\w-]+$/.test(value) ? value : quoted(value);
   const expected = value === '' || dice.chance(20) ? 'v0' : current;
-  return request(context, `cas ${name} from ${expected} to ${newValue()}`);
+  return clientRequestLine(context, `cas ${name} from ${expected} to ${newValue()}`);
 }
 
 /** A client repeats its last request under the same number. */
-export function retries({ dice, world, profile }: Context): Step {
+export function drawClientRetry({ dice, world, profile }: GeneratorContext): GeneratorStep {
   const able: number[] = [];
   for (let client = 1; client <= profile.clients; client++) {
     const known = world.clients.get(client);
@@ -78,12 +80,12 @@ export function retries({ dice, world, profile }: Context): Step {
 }
 
 /** Keeps clients busy for a limited time, because each request costs as much CPU as several idle ticks. */
-export function steadyLoad({ dice }: Context): string {
+export function steadyLoad({ dice }: GeneratorContext): string {
   return `keep ${dice.between(2, 4)} clients busy for ${dice.pick([20, 40, 80, 150])}`;
 }
 
 /** A node asks again for the reads that are not confirmed yet. */
-export function retriedReads({ dice, world }: Context): Step {
+export function retriedReads({ dice, world }: GeneratorContext): GeneratorStep {
   const waiting = world.nodes.filter(
     ({ isLive, reads }) => isLive && reads.some(({ readIndex }) => readIndex < 0),
   );

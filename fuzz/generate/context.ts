@@ -11,7 +11,7 @@ import { tuningOf } from './tuning.ts';
  * The inputs of a fault generator. A generator must only read `world`, and take all randomness from `dice`. It
  * acts by returning scenario lines, so that the recorded lines alone reproduce the run.
  */
-export interface Context {
+export interface GeneratorContext {
   readonly world: World;
   readonly dice: Dice;
   readonly profile: Profile;
@@ -28,23 +28,27 @@ export interface Context {
  * the list is built, even alternatives that are not chosen. So reordering expressions, or making one lazy,
  * changes the runs of existing seeds.
  */
-export type Step = string | null | false | readonly Step[] | ((context: Context) => Step);
+export type GeneratorStep =
+  string | null | false | readonly GeneratorStep[] | ((context: GeneratorContext) => GeneratorStep);
 
 /** Generates the steps of one fault or operation. Returns null or false if that is not possible now. */
-export type Fault = (context: Context) => Step;
+export type FaultGenerator = (context: GeneratorContext) => GeneratorStep;
 
 /** Nodes that were started at some time, in whatever condition they are. */
-export function present({ world }: Context): Server[] {
+export function everStartedNodes({ world }: GeneratorContext): Server[] {
   return world.nodes.filter(({ condition }) => condition !== 'absent');
 }
 
 /** Nodes that run and are not paused. */
-export function running({ world }: Context): Server[] {
+export function liveNodes({ world }: GeneratorContext): Server[] {
   return world.nodes.filter(({ isLive }) => isLive);
 }
 
 /** Whether this run uses a kind of fault or operation. */
-export function isOn({ profile }: Pick<Context, 'profile'>, fault: RandomFault): boolean {
+export function isFaultEnabled(
+  { profile }: Pick<GeneratorContext, 'profile'>,
+  fault: RandomFault,
+): boolean {
   return profile.faults.some(([{ name }]) => name === fault);
 }
 
@@ -53,10 +57,10 @@ export function ids(servers: readonly Server[]): NodeId[] {
 }
 
 /** The running leader, and the ids of the other running nodes. Null if either is missing. */
-export function leaderAndOthers(context: Context) {
+export function leaderAndOthers(context: GeneratorContext) {
   const leader = presumedLeader(context.world);
   if (leader?.isLive !== true) return null;
-  const others = ids(running(context)).filter((id) => id !== leader.id);
+  const others = ids(liveNodes(context)).filter((id) => id !== leader.id);
   if (others.length === 0) return null;
   // Prefer members. Removed nodes keep running, but a fault on one of them tests little.
   const members = membersOf(leader.core.configuration);
@@ -66,22 +70,22 @@ export function leaderAndOthers(context: Context) {
 }
 
 /** Prints nodes as one operand of a statement: `{0 1}`, or `0` for a single node. */
-export function group(nodes: readonly NodeId[]): string {
+export function nodeSetText(nodes: readonly NodeId[]): string {
   return nodes.length === 1 ? nodes.join() : `{${nodes.join(' ')}}`;
 }
 
 /** Draws a running node to inject a fault on, with a bias towards the leader. Null if none runs. */
-export function victim(context: Context): NodeId | null {
+export function drawVictim(context: GeneratorContext): NodeId | null {
   const leader = presumedLeader(context.world);
   if (leader?.isLive === true && context.dice.chance(35)) return leader.id;
-  const alive = running(context);
+  const alive = liveNodes(context);
   return alive.length === 0 ? null : context.dice.pick(alive).id;
 }
 
 /** Draws two different nodes, often including the leader. Null if there are fewer than two. */
-export function pair(context: Context): readonly [NodeId, NodeId] | null {
+export function drawNodePair(context: GeneratorContext): readonly [NodeId, NodeId] | null {
   const { dice, world } = context;
-  const all = ids(present(context));
+  const all = ids(everStartedNodes(context));
   if (all.length < 2) return null;
   const leader = presumedLeader(world)?.id;
   const first = leader !== undefined && dice.chance(35) ? leader : dice.pick<NodeId>(all);
@@ -90,7 +94,7 @@ export function pair(context: Context): readonly [NodeId, NodeId] | null {
 }
 
 /** Whether the cluster still recovers when this node, too, loses what is on its disk. */
-export function canLoseDisk({ world, profile }: Context, id: NodeId): boolean {
+export function canLoseDisk({ world, profile }: GeneratorContext, id: NodeId): boolean {
   if (profile.unrestricted) return true;
   const newest = presumedLeader(world)?.core?.configuration ?? newestConfiguration(world);
   return [newest.voters, newest.outgoing].every((half) => {

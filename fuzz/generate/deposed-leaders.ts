@@ -3,9 +3,15 @@
 // every statement.
 
 import { hasMajority, type Server, type World } from '../../sim/index.ts';
-import { key } from './client-requests.ts';
-import { type Context, group, ids, isOn, type Step } from './context.ts';
-import { freeClient, timeoutOf, waitUntil } from './fault-sequences/parts.ts';
+import { drawKey } from './client-requests.ts';
+import {
+  type GeneratorContext,
+  nodeSetText,
+  ids,
+  isFaultEnabled,
+  type GeneratorStep,
+} from './context.ts';
+import { freeClient, minElectionTimeoutOf, waitUntil } from './fault-sequences/parts.ts';
 
 /** A node that acts as the leader of an earlier term than `world.leader()`. */
 export function deposedLeader(world: World): Server | undefined {
@@ -29,31 +35,31 @@ export function isLeaderCutOff(world: World): boolean {
  * Stops the clock of a leader that is cut off, so that it steps down later. Never with lease reads,
  * because a stopped clock breaks a lease.
  */
-export function delayedStepDown(context: Context): Step {
+export function delayedStepDown(context: GeneratorContext): GeneratorStep {
   const leader = context.world.leader();
   if (leader === undefined || leader.options.leaseReads || !context.dice.chance(35)) return null;
-  return `clock ${leader.id} stops ${6 * timeoutOf(context)}`;
+  return `clock ${leader.id} stops ${6 * minElectionTimeoutOf(context)}`;
 }
 
-export function requestsToBothLeaders(context: Context): Step {
+export function requestsToBothLeaders(context: GeneratorContext): GeneratorStep {
   const { dice, world, newValue } = context;
   const old = deposedLeader(world);
   const leader = world.leader();
   if (old === undefined || leader === undefined) return null;
   const isStopped = old.clock.stoppedUntil > world.now;
   if (dice.chance(isStopped ? 10 : 30)) return null;
-  const name = key(context);
-  const timeout = timeoutOf(context);
+  const name = drawKey(context);
+  const timeout = minElectionTimeoutOf(context);
   const lease = old.options.leaseReads && dice.chance(80) ? ' by lease' : '';
   const request =
-    (words: string): Step =>
+    (words: string): GeneratorStep =>
     (later) =>
       `client ${freeClient(later)} ${words} without redirects`;
   return [
     request(`writes ${name} = ${newValue()} to ${leader.id}`),
     'settle',
     request(`reads ${name}${lease} from ${old.id}`),
-    isOn(context, 'stale-reads') &&
+    isFaultEnabled(context, 'stale-reads') &&
       world.raft.about.can.has('inner-state') &&
       request(`reads ${name} stale from ${old.id}`),
     dice.chance(40) && request(`writes ${name} = ${newValue()} to ${old.id}`),
@@ -62,7 +68,7 @@ export function requestsToBothLeaders(context: Context): Step {
     dice.chance(isStopped ? 70 : 25) && [
       `drop all append-request to ${old.id} with entries for ${timeout}`,
       `heal ${old.id}`,
-      `cut ${old.id} -> ${group(ids(world.nodes).filter((id) => id !== old.id))} for ${timeout}`,
+      `cut ${old.id} -> ${nodeSetText(ids(world.nodes).filter((id) => id !== old.id))} for ${timeout}`,
       waitUntil((later) => later.world.node(old.id).state !== 'leader', timeout),
       request(`writes ${name} = ${newValue()} to ${old.id}`),
       'settle',

@@ -4,13 +4,13 @@
 import { drawBetween, foldText, type Salt, saltOf } from '../../sim/index.ts';
 
 /** Returns the random stream with a given name. Streams are independent of each other. */
-export type Streams = (name: string) => Dice;
+export type RandomStreams = (name: string) => Dice;
 
 /**
  * The streams that decide one thing, such as the profile of a run. The names are part of all draws:
  * renaming a stream changes random runs and their hashes.
  */
-export function streamsOf(seed: string, purpose: string): Streams {
+export function streamsOf(seed: string, purpose: string): RandomStreams {
   const salt = saltOf(seed, purpose);
   return (name) => new Dice(foldText(salt, name));
 }
@@ -85,6 +85,6 @@ export class Dice {
 const EXPONENTIAL_SIXTEENTHS = [1, 2, 3, 3, 4, 5, 6, 7, 9, 10, 12, 14, 17, 21, 27, 44];
 
 /** Draws the ticks until the next event: at least 1, and about 0.72 times `scale` on average. */
-export function gapAround(dice: Dice, scale: number): number {
+export function drawExponentialGap(dice: Dice, scale: number): number {
   return Math.max(1, Math.round((scale * dice.pick(EXPONENTIAL_SIXTEENTHS)) / 16));
 }

@@ -12,31 +12,31 @@ import {
   asOfEdition,
   type ExcludableFault,
   type Implementation,
-  lackOf,
-  isBeyond,
-  isNewer,
-  leavesOut,
-  stageLack,
+  firstUnmetRequirement,
+  isTopicBeyondStage,
+  isNewerVersion,
+  excludesFault,
+  stageSkipReason,
   topicOfCapability,
   type World,
 } from '../../sim/index.ts';
-import { rareSteps } from './aimed-faults.ts';
+import { provokeRareEvents } from './aimed-faults.ts';
 import {
   cas,
-  commands,
-  reads,
+  drawCommand,
+  readGenerator,
   retriedReads,
-  retries,
+  drawClientRetry,
   steadyLoad,
-  writes,
+  drawWrite,
 } from './client-requests.ts';
-import type { Fault } from './context.ts';
+import type { FaultGenerator } from './context.ts';
 import * as sequences from './fault-sequences/index.ts';
 import * as hosts from './host-faults.ts';
 import * as network from './network-faults.ts';
 import * as nodes from './node-faults.ts';
 import * as operations from './operations.ts';
-import { ownOperations } from './own-operations.ts';
+import { customOperationCalls } from './own-operations.ts';
 
 /** One kind of fault or operation. */
 export interface FaultKind {
@@ -46,12 +46,12 @@ export interface FaultKind {
   readonly likelihood: number;
   /** How often this kind is drawn in a run that uses it, relative to the other kinds. */
   readonly weight: number;
-  readonly choose: Fault;
+  readonly choose: FaultGenerator;
   /** Whether this kind is several faults in a row. */
   readonly isSequence?: boolean;
 }
 
-const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
+const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
   losses: network.messageFaults('lose'),
   duplicates: network.messageFaults('duplicate'),
   reorderings: network.messageFaults('reorder'),
@@ -95,14 +95,14 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   snapshots: operations.snapshots,
   compactions: operations.compactions,
   'read-only-peers': operations.readOnlyPeers,
-  recoveries: operations.recoveries,
-  commands,
-  writes,
-  reads: reads('index'),
-  'lease-reads': reads('lease'),
-  'stale-reads': reads('stale'),
+  recoveries: operations.disasterRecoveries,
+  commands: drawCommand,
+  writes: drawWrite,
+  reads: readGenerator('index'),
+  'lease-reads': readGenerator('lease'),
+  'stale-reads': readGenerator('stale'),
   cas,
-  retries,
+  retries: drawClientRetry,
   'lagging-followers': sequences.laggingFollowers,
   'stale-leaders': sequences.staleLeaders,
   'repeated-crashes': sequences.repeatedCrashes,
@@ -113,43 +113,43 @@ const CHOOSERS: Readonly<Record<RandomFault, Fault>> = {
   'retried-reads': retriedReads,
   'paused-leaders': sequences.pausedLeaders,
   'sole-voters': sequences.soleVoters,
-  'damaged-records': sequences.withLeader(sequences.damagedRecords),
-  'near-timeouts': sequences.withLeader(sequences.nearTimeouts),
-  'lost-acknowledgements': sequences.withLeader(sequences.lostAcknowledgements),
-  'mid-tick-cuts': sequences.withLeader(sequences.midTickCuts),
+  'damaged-records': sequences.electingLeaderFirst(sequences.damagedRecords),
+  'near-timeouts': sequences.electingLeaderFirst(sequences.nearTimeouts),
+  'lost-acknowledgements': sequences.electingLeaderFirst(sequences.lostAcknowledgements),
+  'mid-tick-cuts': sequences.electingLeaderFirst(sequences.midTickCuts),
   'busy-phases': sequences.busyPhases,
   'degraded-leaders': sequences.degradedLeaders,
   'lagging-apply': hosts.laggingApply,
-  'unapplied-changes': sequences.withLeader(sequences.unappliedChanges),
+  'unapplied-changes': sequences.electingLeaderFirst(sequences.unappliedChanges),
   'partial-writes': hosts.partialWrites,
   'storage-errors': hosts.storageErrors,
   'unreachable-peers': hosts.unreachablePeers,
-  'other-options': hosts.otherOptions,
-  'joint-stays': sequences.withLeader(sequences.jointStays),
-  'bad-requests': sequences.withLeader(sequences.badRequests),
-  'overtaken-writes': sequences.withLeader(sequences.overtakenWrites),
-  'second-terms': sequences.withLeader(sequences.secondTerms),
+  'other-options': hosts.restartWithOtherOptions,
+  'joint-stays': sequences.electingLeaderFirst(sequences.stayInJointConfiguration),
+  'bad-requests': sequences.electingLeaderFirst(sequences.badRequests),
+  'overtaken-writes': sequences.electingLeaderFirst(sequences.writesAcrossTerms),
+  'second-terms': sequences.electingLeaderFirst(sequences.reelectFormerLeader),
   shutdowns: hosts.shutdowns,
   'snapshot-errors': hosts.snapshotErrors,
   'steady-load': steadyLoad,
-  'errors-under-load': sequences.withLeader(hosts.errorsUnderLoad),
-  'long-absences': sequences.withLeader(sequences.longAbsences),
-  'interrupted-changes': sequences.withLeader(sequences.interruptedChanges),
-  'aimed-faults': sequences.withLeader(rareSteps),
-  'crossed-operations': sequences.withLeader(sequences.crossedOperations),
-  'missed-changes': sequences.withLeader(sequences.missedChanges),
-  'overdue-messages': sequences.withLeader(sequences.overdueMessages),
-  'long-backlogs': sequences.withLeader(sequences.longBacklogs),
-  'strained-leases': sequences.withLeader(sequences.strainedLeases),
-  'own-operations': ownOperations,
-  'interrupted-elections': sequences.withLeader(sequences.interruptedElections),
-  'silent-followers': sequences.withLeader(sequences.silentFollowers),
+  'errors-under-load': sequences.electingLeaderFirst(hosts.errorsUnderLoad),
+  'long-absences': sequences.electingLeaderFirst(sequences.longAbsences),
+  'interrupted-changes': sequences.electingLeaderFirst(sequences.interruptedChanges),
+  'aimed-faults': sequences.electingLeaderFirst(provokeRareEvents),
+  'crossed-operations': sequences.electingLeaderFirst(sequences.overlappingOperations),
+  'missed-changes': sequences.electingLeaderFirst(sequences.missedChanges),
+  'overdue-messages': sequences.electingLeaderFirst(sequences.overdueMessages),
+  'long-backlogs': sequences.electingLeaderFirst(sequences.longBacklogs),
+  'strained-leases': sequences.electingLeaderFirst(sequences.leaseAttacks),
+  'own-operations': customOperationCalls,
+  'interrupted-elections': sequences.electingLeaderFirst(sequences.interruptedElections),
+  'silent-followers': sequences.electingLeaderFirst(sequences.silentFollowers),
 };
 
 /** Whether the runs of an edition draw a kind. */
-export function isDrawnIn(edition: World['edition'], fault: RandomFault): boolean {
+export function isDrawnInEdition(edition: World['edition'], fault: RandomFault): boolean {
   const { since } = FAULT_RECORDS[fault];
-  return since === undefined || !isNewer(since, edition.name);
+  return since === undefined || !isNewerVersion(since, edition.name);
 }
 
 /**
@@ -161,7 +161,7 @@ export function isDrawnFor(
   fault: RandomFault,
   edition: World['edition'],
 ): boolean {
-  if (!isDrawnIn(edition, fault)) return false;
+  if (!isDrawnInEdition(edition, fault)) return false;
   if (FAULT_RECORDS[fault].isDrawnOnlyIfPossible !== true) return true;
   return about !== undefined && canDoFault(about, fault, edition);
 }
@@ -174,21 +174,27 @@ export function canDoFault(
 ): boolean {
   const { needs = [] } = FAULT_RECORDS[fault];
   const known = asOfEdition(about, edition);
-  return typeof needs === 'function' ? needs(known, edition) : lackOf(needs, known) === undefined;
+  return typeof needs === 'function'
+    ? needs(known, edition)
+    : firstUnmetRequirement(needs, known) === undefined;
 }
 
 /** Whether the implementation's fault model and stage allow this kind of fault. */
-export function isInModel(about: Implementation, fault: RandomFault): boolean {
-  const { family, causes = CAUSED_BY_FAMILY[family] ?? [], needs = [] } = FAULT_RECORDS[fault];
+export function isInFaultModel(about: Implementation, fault: RandomFault): boolean {
+  const {
+    family,
+    causes = DEFAULT_CAUSES_BY_FAMILY[family] ?? [],
+    needs = [],
+  } = FAULT_RECORDS[fault];
   const isLater = (need: string): boolean =>
-    stageLack(about, topicOfCapability(need)) !== undefined;
+    stageSkipReason(about, topicOfCapability(need)) !== undefined;
   if (about.stage !== undefined && typeof needs !== 'function' && needs.some(isLater)) return false;
   // This fault changes options across a restart, so the stage must include restarts.
-  if (fault === 'other-options' && isBeyond(about, 'restarts')) return false;
-  return !causes.some((caused) => leavesOut(about, caused));
+  if (fault === 'other-options' && isTopicBeyondStage(about, 'restarts')) return false;
+  return !causes.some((caused) => excludesFault(about, caused));
 }
 
-const CAUSED_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>> = {
+const DEFAULT_CAUSES_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>> = {
   disks: ['disk-faults'],
   clocks: ['timing-faults'],
   clients: ['clients'],
@@ -196,11 +202,11 @@ const CAUSED_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>>
 
 export const FAULT_KINDS: readonly FaultKind[] = RANDOM_FAULTS.map((name) => {
   const { family, likelihood, weight, isSequence = false } = FAULT_RECORDS[name];
-  return { name, family, likelihood, weight, choose: CHOOSERS[name], isSequence };
+  return { name, family, likelihood, weight, choose: FAULT_GENERATORS[name], isSequence };
 });
 
 /** Which families a profile may use. */
-export const PROFILES: Readonly<Record<RandomProfile, readonly FaultFamily[]>> = {
+export const FAMILIES_BY_PROFILE: Readonly<Record<RandomProfile, readonly FaultFamily[]>> = {
   clients: ['clients'],
   network: ['clients', 'network'],
   crash: ['clients', 'nodes'],

@@ -1,59 +1,69 @@
 // The generator of random runs chooses one step after another, with the current state of the
 // cluster in view. The generator never learns whether a bug is planted, or which.
 
-import { lackForStatement, type RandomFault } from '../../dsl/index.ts';
+import { whyGeneratedUnsupported, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
 import {
   CAPABILITIES,
-  checkGap,
-  countExcuse,
+  notCheckedGap,
+  recordStallExemption,
   drawIsolatedQuorum,
   isReported,
-  modelGap,
+  faultModelGap,
   type NodeEvent,
-  reportsLess,
+  omitsSomeReport,
   saltOf,
   SITUATIONS,
   type World,
 } from '../../sim/index.ts';
-import { strikeAt } from './aimed-faults.ts';
+import { drawAimedFault } from './aimed-faults.ts';
 import { steadyLoad } from './client-requests.ts';
 import { coldStart } from './cold-start.ts';
-import { type Context, isOn, type Step } from './context.ts';
+import { type GeneratorContext, isFaultEnabled, type GeneratorStep } from './context.ts';
 import {
   delayedStepDown,
   deposedLeader,
   isLeaderCutOff,
   requestsToBothLeaders,
 } from './deposed-leaders.ts';
-import { type Dice, gapAround, streamsOf } from './dice.ts';
+import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
-import { afterFreshStart } from './fresh-start.ts';
+import { afterClusterRepair } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
 import { repairNetwork } from './network-faults.ts';
 import { repairNodes } from './node-faults.ts';
-import { earlyPeer } from './operations.ts';
+import { initialReadOnlyPeer } from './operations.ts';
 import { drawProfile, type Profile, type ProfileOverrides } from './profile.ts';
 import { statementOf, tickTo } from './statements.ts';
-import { isLeftOut, keepingOrder, profileWithin } from './within-model.ts';
-import { aimed, isUnreported, load, opening, withinReports } from './unreported.ts';
+import {
+  isOutsideModelOrStage,
+  withoutReordering,
+  profileWithinFaultModel,
+} from './within-model.ts';
+import {
+  withPresumedLeader,
+  needsMissingReport,
+  blackBoxWrites,
+  blackBoxOpening,
+  withoutUnreportedFaults,
+} from './unreported.ts';
 import { tuningOf } from './tuning.ts';
-import { unlikeNodes } from './unlike-nodes.ts';
+import { diversifyNodes } from './unlike-nodes.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
-const TRIES = 4;
+const FAULT_DRAW_TRIES = 4;
 /** `run random until covered` ends after this many ticks in any case. */
-const COVERED_TICKS_MAX = 20_000;
+const UNTIL_COVERED_TICKS_MAX = 20_000;
 /** `run random until covered` also ends after this many ticks without a new coverage point. */
-const NOTHING_NEW_TICKS = 2_000;
+const COVERAGE_PLATEAU_TICKS = 2_000;
 
 /** The waits in which another fault may begin. `tick 1` is left out: it polls a condition. */
-const WAIT = /^(settle|tick (?!1$)\d+)$/;
+const OVERLAPPABLE_WAIT = /^(settle|tick (?!1$)\d+)$/;
 
 /** While the leader is cut off, waits are split into steps of this many ticks, to notice a successor in time. */
-const SHORT_WAIT = 2;
+const SUCCESSOR_POLL_TICKS = 2;
 
 /** Called with the kind of every fault and operation that a random run carries out. */
 export type FaultListener = (fault: RandomFault) => void;
@@ -72,11 +82,11 @@ export function createRandomPort(
       const { about } = world.raft;
       const chosen = { ...overrides, pace };
       const profile = drawProfile(seed, order.words, length, chosen, world.edition, about);
-      const gap = modelGap(about);
+      const gap = faultModelGap(about);
       if (gap !== undefined) world.noteGap(gap);
-      const possible = profileWithin(
+      const possible = profileWithinFaultModel(
         about,
-        withinReports(profile, world, order.words),
+        withoutUnreportedFaults(profile, world, order.words),
         order.words,
       );
       const avoids = avoidsInvalidRequests(seed, order.words, world);
@@ -116,7 +126,7 @@ export class Generator implements RandomStream {
   /** How many unique values have been generated for client writes. */
   private values = 0;
   /** The steps to come. A number is a tick to wait for. */
-  private queue: (Step | number)[] = [];
+  private queue: (GeneratorStep | number)[] = [];
   private hasEnded = false;
   /** The last term in which requests were queued for both the leader and a deposed leader. */
   private successorTerm = 0;
@@ -146,7 +156,7 @@ export class Generator implements RandomStream {
     this.overlap = dice('overlap');
     this.aim = dice('aim');
     this.extra = dice('extra faults');
-    this.aims = isOn({ profile }, 'aimed-faults');
+    this.aims = isFaultEnabled({ profile }, 'aimed-faults');
   }
 
   get isAiming(): boolean {
@@ -158,21 +168,21 @@ export class Generator implements RandomStream {
    * that does not succeed.
    */
   private get isBusyPhase(): boolean {
-    return this.decisions === 1 && isOn({ profile: this.profile }, 'busy-phases');
+    return this.decisions === 1 && isFaultEnabled({ profile: this.profile }, 'busy-phases');
   }
 
   aimAt(event: NodeEvent, world: World): readonly Statement[] {
     this.events += 1;
-    const aimedFault = strikeAt(this.context(world, this.aim.at(this.events)), event);
+    const aimedFault = drawAimedFault(this.context(world, this.aim.at(this.events)), event);
     if (aimedFault === null) return [];
     const { about } = world.raft;
     const { action: when, span } = statementOf(`when event ${event.kind} on ${event.node}: calm`);
     if (when.kind !== 'when' || about.unreported.has(event.kind)) return [];
     const reactions = aimedFault.lines
       .flatMap((line) => this.allowed(line, world) ?? [])
-      .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined)
+      .filter(({ action }) => whyGeneratedUnsupported(action, about, world.edition) === undefined)
       .map((statement) => ({ action: { ...when, statement }, span }))
-      .filter(({ action }) => lackForStatement(action, about, world.edition) === undefined);
+      .filter(({ action }) => whyGeneratedUnsupported(action, about, world.edition) === undefined);
     if (reactions.length === 0) return [];
     this.onFault('aimed-faults');
     const { next = null, sequel } = aimedFault;
@@ -194,11 +204,11 @@ export class Generator implements RandomStream {
         this.decide(world);
       } else if (typeof step === 'string' || typeof step === 'number') {
         const end = watchesLeaders ? endOfWait(step, world) : 0;
-        if (end > world.now + SHORT_WAIT && isLeaderCutOff(world)) {
+        if (end > world.now + SUCCESSOR_POLL_TICKS && isLeaderCutOff(world)) {
           this.queue.unshift(
-            typeof step === 'number' ? end : `tick ${end - world.now - SHORT_WAIT}`,
+            typeof step === 'number' ? end : `tick ${end - world.now - SUCCESSOR_POLL_TICKS}`,
           );
-          return statementOf(`tick ${SHORT_WAIT}`);
+          return statementOf(`tick ${SUCCESSOR_POLL_TICKS}`);
         }
         this.statements += 1;
         if (typeof step === 'number') return tickTo(step);
@@ -236,13 +246,13 @@ export class Generator implements RandomStream {
    * nothing is left.
    */
   private allowed(line: string, world: World): Statement | null {
-    const drawn = statementOf(aimed(line, world));
+    const drawn = statementOf(withPresumedLeader(line, world));
     const statement =
       this.profile.avoidsInvalidRequests === true ? validPartOf(drawn, world) : drawn;
     if (statement === null) return null;
-    if (isUnreported(statement, world, this.order.words)) return null;
-    if (isLeftOut(statement, world, this.order.words)) return null;
-    return this.profile.keepsOrder ? keepingOrder(statement) : statement;
+    if (needsMissingReport(statement, world, this.order.words)) return null;
+    if (isOutsideModelOrStage(statement, world, this.order.words)) return null;
+    return this.profile.keepsOrder ? withoutReordering(statement) : statement;
   }
 
   copy(): Generator {
@@ -268,12 +278,13 @@ export class Generator implements RandomStream {
     this.decisions += 1;
     this.hasOverlapped = false;
     this.hasSequel = false;
-    const until = this.order.until ?? this.order.from + COVERED_TICKS_MAX;
+    const until = this.order.until ?? this.order.from + UNTIL_COVERED_TICKS_MAX;
     if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
       if (this.decisions === 1) this.queue.push(this.initialVariation(world));
-      if (reportsLess(world.raft.about)) this.queue.push(this.decisions === 1 ? opening : load);
+      if (omitsSomeReport(world.raft.about))
+        this.queue.push(this.decisions === 1 ? blackBoxOpening : blackBoxWrites);
       // A steady load begins at once, so that it meets the first faults.
-      if (this.decisions === 1 && isOn({ profile: this.profile }, 'steady-load'))
+      if (this.decisions === 1 && isFaultEnabled({ profile: this.profile }, 'steady-load'))
         this.queue.push(steadyLoad);
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions);
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
@@ -284,8 +295,8 @@ export class Generator implements RandomStream {
       if (this.order.until === null) noteCoverage(world);
       const majority = drawIsolatedQuorum(world, saltOf(this.seed, 'isolated quorum'), 0);
       if (majority === null) {
-        world.noteGap(checkGap('recover-alone', 'no-intact-majority'));
-        countExcuse(world, 'no-intact-majority');
+        world.noteGap(notCheckedGap('recover-alone', 'no-intact-majority'));
+        recordStallExemption(world, 'no-intact-majority');
       } else this.queue.push(`check {${majority.join(' ')}} recover alone`);
       if (tuningOf(world).hasColdStarts) this.queue.push(coldStart);
     }
@@ -295,13 +306,13 @@ export class Generator implements RandomStream {
    * Optional first steps: different settings for each node, and a read-only peer. Only at tick 0 of an
    * `everything` run.
    */
-  private initialVariation(world: World): Step {
+  private initialVariation(world: World): GeneratorStep {
     const { words, from } = this.order;
     const hasEverything = words.length === 0 || words.includes('everything');
     if (from > 0 || !hasEverything || this.isBusyPhase) return null;
     const dice = streamsOf(this.seed, 'random run');
-    const unlike = unlikeNodes(this.context(world, dice('unlike nodes')));
-    const peer = earlyPeer(this.context(world, dice('early peer')));
+    const unlike = diversifyNodes(this.context(world, dice('unlike nodes')));
+    const peer = initialReadOnlyPeer(this.context(world, dice('early peer')));
     return peer === null ? unlike : [unlike, peer];
   }
 
@@ -313,7 +324,8 @@ export class Generator implements RandomStream {
     const { overlapPercent = 0 } = this.profile;
     // Require two queued steps, because the last one is the wait after the sequence, and no part of it.
     if (overlapPercent === 0 || this.hasOverlapped || this.queue.length < 2) return false;
-    if (!WAIT.test(step) || !this.overlap.at(this.statements).chance(overlapPercent)) return false;
+    if (!OVERLAPPABLE_WAIT.test(step) || !this.overlap.at(this.statements).chance(overlapPercent))
+      return false;
     this.hasOverlapped = true;
     this.decisions += 1;
     return true;
@@ -330,7 +342,7 @@ export class Generator implements RandomStream {
       this.covered = covered;
       this.coveredAt = world.now;
     }
-    return covered === SITUATIONS.length || world.now - this.coveredAt >= NOTHING_NEW_TICKS;
+    return covered === SITUATIONS.length || world.now - this.coveredAt >= COVERAGE_PLATEAU_TICKS;
   }
 
   /** A stepwise run need not let time pass, so its limit on ticks also limits its statements. */
@@ -340,13 +352,13 @@ export class Generator implements RandomStream {
     );
   }
 
-  private context(world: World, dice: Dice): Context {
+  private context(world: World, dice: Dice): GeneratorContext {
     const newValue = (): string => `v${(this.values += 1)}`;
     return { world, dice, profile: this.profile, newValue };
   }
 
   /** Sometimes draws an additional single fault, with no wait after it. */
-  private extraFault(world: World): Step {
+  private extraFault(world: World): GeneratorStep {
     const { extraFaultPercent = 0, faults } = this.profile;
     if (this.isBusyPhase || !this.extra.at(this.decisions).chance(extraFaultPercent)) return null;
     const singles = faults.filter(
@@ -359,12 +371,13 @@ export class Generator implements RandomStream {
       return null;
     const { name, choose } = this.extra.weighted(singles);
     const steps = choose(this.context(world, this.extra));
-    if (steps !== null && steps !== false && isCarriedOut(world, name, steps)) this.onFault(name);
+    if (steps !== null && steps !== false && isFaultSupported(world, name, steps))
+      this.onFault(name);
     return steps;
   }
 
   /** The steps of a fault, or of a repair. */
-  private fault(world: World): Step {
+  private fault(world: World): GeneratorStep {
     const { profile, choice } = this;
     const context = this.context(world, this.steps.at(this.decisions));
     if (world.nodes.every(({ condition }) => condition === 'absent')) return null;
@@ -382,24 +395,24 @@ export class Generator implements RandomStream {
       if (repair) return repair;
     }
     if (profile.faults.length === 0) return null;
-    for (let tries = 0; tries < TRIES; tries += 1) {
+    for (let tries = 0; tries < FAULT_DRAW_TRIES; tries += 1) {
       const { name, choose, isSequence } = choice.weighted(profile.faults);
       // Without leases, this kind would only elect a leader.
       if (name === 'strained-leases' && !world.nodes[0].options.leaseReads) continue;
       const hasFreshStarts = profile.freshStartPercent !== undefined;
       const isFresh = hasFreshStarts && isSequence === true && !this.hasOverlapped;
-      const steps = isFresh ? afterFreshStart(context, choose) : choose(context);
+      const steps = isFresh ? afterClusterRepair(context, choose) : choose(context);
       if (steps === null || steps === false) continue;
-      if (isCarriedOut(world, name, steps)) this.onFault(name);
+      if (isFaultSupported(world, name, steps)) this.onFault(name);
       // Redraw an unsupported fault, but keep the last try, so that the report lists it as skipped.
-      else if (tuningOf(world).redrawsImpossibleFaults && tries < TRIES - 1) continue;
+      else if (tuningOf(world).redrawsImpossibleFaults && tries < FAULT_DRAW_TRIES - 1) continue;
       return steps;
     }
     return null;
   }
 
   /** The time until the next fault. */
-  private wait(world: World, until: number): Step | number {
+  private wait(world: World, until: number): GeneratorStep | number {
     const { profile, time, order } = this;
     time.at(this.decisions);
     if (profile.pace === 'stepwise') {
@@ -408,7 +421,7 @@ export class Generator implements RandomStream {
       const ticks = time.pick([1, 1, 1, 2, 2, 3, 5, 10, 25, 45]);
       return `tick ${Math.min(ticks, Math.max(1, until - order.from))}`;
     }
-    let to = world.now + gapAround(time, profile.gap);
+    let to = world.now + drawExponentialGap(time, profile.gap);
     if (profile.quiet > 0) {
       const since = (to - order.from) % (profile.quietEvery + profile.quiet);
       if (since >= profile.quietEvery) to += profile.quietEvery + profile.quiet - since;
@@ -430,16 +443,16 @@ const CAPABILITY_COUNT = Object.keys(CAPABILITIES).length;
  * Whether the implementation supports a drawn fault. Unsupported ones are drawn too, so other draws do not
  * shift.
  */
-function isCarriedOut(
+function isFaultSupported(
   { raft: { about }, edition }: World,
   fault: RandomFault,
-  steps: Step,
+  steps: GeneratorStep,
 ): boolean {
   if (about.can.size === CAPABILITY_COUNT) return true;
   if (!canDoFault(about, fault, edition)) return false;
   return (
     typeof steps !== 'string' ||
-    lackForStatement(statementOf(steps).action, about, edition) === undefined
+    whyGeneratedUnsupported(statementOf(steps).action, about, edition) === undefined
   );
 }
 

@@ -3,12 +3,12 @@
 
 import { quoted } from '../../dsl/index.ts';
 import type { World } from '../../sim/index.ts';
-import { group, ids, type Step } from './context.ts';
+import { nodeSetText, ids, type GeneratorStep } from './context.ts';
 import { streamsOf } from './dice.ts';
 
 /** The share of runs with pauses. The rest have none, so that the timing rules apply without an exemption. */
-const RUNS_PERCENT = 50;
-const DECISIONS_PERCENT = 40;
+const RUNS_WITH_PAUSES_PERCENT = 50;
+const PAUSE_PER_DECISION_PERCENT = 40;
 
 /** The lengths of a pause, from about a heartbeat interval to two elections. */
 export const PAUSE_TICKS = [2, 4, 8, 15, 30, 60];
@@ -19,15 +19,19 @@ export function goroutinePause(
   seed: string,
   words: readonly string[],
   decision: number,
-): Step {
+): GeneratorStep {
   const { places = [] } = raft.about;
   if (places.length === 0 || edition.pausesGoroutines !== true) return null;
   if (words.length > 0 && !words.includes('everything')) return null;
   const dice = streamsOf(seed, 'random run')('goroutine pauses');
-  if (!dice.chance(RUNS_PERCENT) || !dice.at(decision).chance(DECISIONS_PERCENT)) return null;
+  if (
+    !dice.chance(RUNS_WITH_PAUSES_PERCENT) ||
+    !dice.at(decision).chance(PAUSE_PER_DECISION_PERCENT)
+  )
+    return null;
   const place = quoted(dice.pick(places).name);
   const ticks = dice.pick(PAUSE_TICKS);
   return dice.chance(50)
-    ? `pause next goroutine at ${place} on ${group(ids(nodes))} for ${ticks}`
+    ? `pause next goroutine at ${place} on ${nodeSetText(ids(nodes))} for ${ticks}`
     : `pause goroutines at ${place} on ${dice.pick(nodes).id} for ${ticks}`;
 }

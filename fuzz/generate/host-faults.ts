@@ -5,40 +5,40 @@ import type { NodeId } from '../../core/index.ts';
 import { VARIED_OPTIONS } from '../../dsl/index.ts';
 import {
   asOfEdition,
-  canLeave,
+  canCrashLeaveParts,
   HELLO_DEFAULTS,
   type Implementation,
-  partsOf,
+  pendingWriteParts,
   presumedLeader,
   type Server,
   type World,
   type WriteParts,
 } from '../../sim/index.ts';
 import {
-  type Context,
+  type GeneratorContext,
   ids,
   leaderAndOthers,
-  pair,
-  present,
-  running,
-  type Step,
-  victim,
+  drawNodePair,
+  everStartedNodes,
+  liveNodes,
+  type GeneratorStep,
+  drawVictim,
 } from './context.ts';
 import {
   compaction,
   election,
-  outrun,
+  compactPastNode,
   requestsToLeader,
-  wait,
+  drawWait,
   waitUntil,
   writeThenRead,
 } from './fault-sequences/parts.ts';
 import { drawSettingValue } from './own-settings.ts';
 import { tuningOf } from './tuning.ts';
 
-export function laggingApply(context: Context): Step {
+export function laggingApply(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const id = victim(context);
+  const id = drawVictim(context);
   if (id === null) return null;
   const { applier, core } = world.node(id);
   const waiting = (core?.commitIndex ?? 0) - applier.limit;
@@ -52,25 +52,26 @@ export function laggingApply(context: Context): Step {
 }
 
 /** Crashes a node so that only part of a write survives. Provokes a write first if none is pending. */
-export function partialWrites(context: Context): Step {
+export function partialWrites(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
-  const writing = running(context).filter(({ disk }) => partsOf(disk) !== undefined);
+  const writing = liveNodes(context).filter(({ disk }) => pendingWriteParts(disk) !== undefined);
   if (writing.length > 0) return crashKeeping(context, dice.pick(writing));
-  const id = victim(context);
+  const id = drawVictim(context);
   if (id === null) return null;
-  const isWriting = ({ world }: Context): boolean => world.node(id).disk.pending.length > 0;
+  const isWriting = ({ world }: GeneratorContext): boolean =>
+    world.node(id).disk.pending.length > 0;
   return [
     `disk ${id} full`,
-    dice.chance(60) ? requestsToLeader(context) : election(ids(running(context))),
+    dice.chance(60) ? requestsToLeader(context) : election(ids(liveNodes(context))),
     waitUntil(isWriting, 6),
-    wait(context, [0, 0, 1, 3]),
+    drawWait(context, [0, 0, 1, 3]),
     dice.chance(30) && `disk ${id} completes 1 write`,
     (later) => crashKeeping(later, later.world.node(id)),
     `disk ${id} works`,
   ];
 }
 
-function crashKeeping(context: Context, server: Server): Step {
+function crashKeeping(context: GeneratorContext, server: Server): GeneratorStep {
   const { dice } = context;
   const choices = partialWritesOf(context, server);
   if (choices.length === 0) return null;
@@ -81,8 +82,11 @@ function crashKeeping(context: Context, server: Server): Step {
 }
 
 /** The parts of a node's oldest pending write that can survive a crash, as arguments for `crash … keeping`. */
-export function partialWritesOf({ dice, world }: Context, { disk }: Server): readonly string[] {
-  const all = partsOf(disk);
+export function partialWritesOf(
+  { dice, world }: GeneratorContext,
+  { disk }: Server,
+): readonly string[] {
+  const all = pendingWriteParts(disk);
   if (all === undefined) return [];
   const counts = [...new Set([0, dice.between(0, all.entries), all.entries])];
   return [0, 1, 2, 3, 4, 5, 6, 7]
@@ -94,25 +98,27 @@ export function partialWritesOf({ dice, world }: Context, { disk }: Server): rea
         entries,
       })),
     )
-    .filter((kept) => NAMES.every((name) => all[name] || !kept[name]))
-    .filter((kept) => canLeave(world.raft.about.writeOrder ?? HELLO_DEFAULTS.writeOrder, all, kept))
+    .filter((kept) => HARD_STATE_FIELDS.every((name) => all[name] || !kept[name]))
+    .filter((kept) =>
+      canCrashLeaveParts(world.raft.about.writeOrder ?? HELLO_DEFAULTS.writeOrder, all, kept),
+    )
     .map(partsText)
     .filter((text) => text !== '');
 }
 
-const NAMES = ['term', 'vote', 'commit'] as const;
+const HARD_STATE_FIELDS = ['term', 'vote', 'commit'] as const;
 
 function partsText(kept: WriteParts): string {
   const entries = kept.entries === 0 ? [] : [`${kept.entries} entries`];
-  return [...NAMES.filter((name) => kept[name]), ...entries].join(', ');
+  return [...HARD_STATE_FIELDS.filter((name) => kept[name]), ...entries].join(', ');
 }
 
-export function storageErrors(context: Context): Step {
+export function storageErrors(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const accesses = (['write', 'read'] as const).filter((one) =>
-    drawable(world).can.has(`${one}-errors`),
+    capabilitiesInEdition(world).can.has(`${one}-errors`),
   );
-  const id = victim(context);
+  const id = drawVictim(context);
   if (id === null || accesses.length === 0) return false;
   const access = dice.pick(accesses);
   const percents = tuningOf(world).diskErrorPercents;
@@ -121,12 +127,12 @@ export function storageErrors(context: Context): Step {
 
 /** A disk that fails is often slow first, so that more work piles up behind the error. */
 function diskError(
-  { dice, world }: Context,
+  { dice, world }: GeneratorContext,
   id: NodeId,
   access: 'write' | 'read',
   percents = { slow: 70, stored: 30 },
-): Step {
-  const mayStore = access === 'write' && drawable(world).can.has('late-write-errors');
+): GeneratorStep {
+  const mayStore = access === 'write' && capabilitiesInEdition(world).can.has('late-write-errors');
   return [
     dice.chance(percents.slow) && `disk ${id} slow ${dice.between(2, 8)} for 30`,
     `disk ${id} fails next ${access}${mayStore && dice.chance(percents.stored) ? ' after storing it' : ''}`,
@@ -137,10 +143,10 @@ function diskError(
  * Fails a write while pipelines and queues are full. Mostly on a follower, since a failed leader discards that
  * state.
  */
-export function errorsUnderLoad(context: Context): Step {
+export function errorsUnderLoad(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
-  if (cluster === null || !drawable(world).can.has('write-errors')) return null;
+  if (cluster === null || !capabilitiesInEdition(world).can.has('write-errors')) return null;
   const { leader, others } = cluster;
   return [
     `keep ${dice.between(3, 6)} clients busy for 25`,
@@ -151,16 +157,16 @@ export function errorsUnderLoad(context: Context): Step {
 }
 
 /** Makes the next snapshot save or load fail, and mostly provokes such a snapshot. */
-export function snapshotErrors(context: Context): Step {
+export function snapshotErrors(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const id = victim(context);
-  if (id === null || !drawable(world).can.has('snapshot-errors')) return null;
-  const others = ids(running(context)).filter((other) => other !== id);
-  const progress = [requestsToLeader(context), wait(context, [-1, 5, 8])];
+  const id = drawVictim(context);
+  if (id === null || !capabilitiesInEdition(world).can.has('snapshot-errors')) return null;
+  const others = ids(liveNodes(context)).filter((other) => other !== id);
+  const progress = [requestsToLeader(context), drawWait(context, [-1, 5, 8])];
   if (id === presumedLeader(world)?.id || dice.chance(30))
     return [`disk ${id} fails next snapshot save`, dice.chance(80) && [progress, compaction([id])]];
   const absence = tuningOf(world).outrunsKeptEntries
-    ? outrun(id)
+    ? compactPastNode(id)
     : [progress, progress, compaction(others)];
   return [
     `disk ${id} fails next snapshot load`,
@@ -168,13 +174,13 @@ export function snapshotErrors(context: Context): Step {
   ];
 }
 
-export function shutdowns(context: Context): Step {
+export function shutdowns(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const id = victim(context);
-  if (id === null || !drawable(world).can.has('shutdown')) return null;
+  const id = drawVictim(context);
+  if (id === null || !capabilitiesInEdition(world).can.has('shutdown')) return null;
   return [
     dice.chance(30) && `disk ${id} slow ${dice.between(2, 12)} for 30`,
-    dice.chance(60) && [requestsToLeader(context), wait(context, [1, 2, 3])],
+    dice.chance(60) && [requestsToLeader(context), drawWait(context, [1, 2, 3])],
     // First unblock the disk and the state machine, or the shutdown would just wait until the host kills the
     // node.
     ({ world: later }) => later.node(id).disk.fullSince >= 0 && `disk ${id} works`,
@@ -185,38 +191,38 @@ export function shutdowns(context: Context): Step {
 }
 
 /** Reports a peer as unreachable, mostly to the leader, and often while entries are in flight. */
-export function unreachablePeers(context: Context): Step {
+export function unreachablePeers(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const two = pair(context);
+  const two = drawNodePair(context);
   if (two === null) return null;
   const id = (dice.chance(70) ? presumedLeader(world)?.id : undefined) ?? two[0];
   const peer = id === two[1] ? two[0] : two[1];
   return [
     dice.chance(30) && `cut ${id} -> ${peer} for ${dice.between(2, 12)}`,
-    dice.chance(50) && [requestsToLeader(context), wait(context, [1, 1, 2, 3])],
+    dice.chance(50) && [requestsToLeader(context), drawWait(context, [1, 1, 2, 3])],
     `report ${peer} unreachable to ${id}`,
   ];
 }
 
 /** Nodes restart one after the other with another option or setting, as in an upgrade. */
-export function otherOptions(context: Context): Step {
+export function restartWithOtherOptions(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
-  const id = victim(context);
+  const id = drawVictim(context);
   if (id === null) return null;
   const changes = optionChanges(context, id);
   if (changes.length === 0) return null;
   const change = dice.pick(changes);
-  const nodes = dice.chance(70) ? [id] : dice.some(ids(running(context)));
-  return nodes.map((node) => [`crash ${node}`, change(node), `restart ${node}`, wait(context)]);
+  const nodes = dice.chance(70) ? [id] : dice.some(ids(liveNodes(context)));
+  return nodes.map((node) => [`crash ${node}`, change(node), `restart ${node}`, drawWait(context)]);
 }
 
 /** For each option or setting in which nodes may differ, the line that gives a node another value than `id` has. */
-export function optionChanges(context: Context, id: NodeId): ((node: NodeId) => string)[] {
+export function optionChanges(context: GeneratorContext, id: NodeId): ((node: NodeId) => string)[] {
   const { dice, world } = context;
-  const { options, settings = [] } = drawable(world);
+  const { options, settings = [] } = capabilitiesInEdition(world);
   const now = world.node(id).options;
   // Leases rely on the check-quorum of all nodes.
-  const hasLeases = present(context).some((server) => server.options.leaseReads);
+  const hasLeases = everStartedNodes(context).some((server) => server.options.leaseReads);
   const other = (value: boolean | number): string | number => {
     if (typeof value === 'number') return dice.pick([1, 2, 5, 64]);
     return value ? 'off' : 'on';
@@ -241,6 +247,6 @@ export function optionChanges(context: Context, id: NodeId): ((node: NodeId) => 
   ];
 }
 
-function drawable({ raft, edition }: World): Implementation {
+function capabilitiesInEdition({ raft, edition }: World): Implementation {
   return asOfEdition(raft.about, edition);
 }

@@ -3,79 +3,79 @@
 import type { NodeId } from '../../core/index.ts';
 import {
   canLoseDisk,
-  type Context,
-  type Fault,
+  type GeneratorContext,
+  type FaultGenerator,
   ids,
-  present,
-  running,
-  type Step,
-  victim,
+  everStartedNodes,
+  liveNodes,
+  type GeneratorStep,
+  drawVictim,
 } from './context.ts';
 
 /** Crashes one or two nodes. Prefers a node with a pending write, where a crash can do the most damage. */
-export function crashes(context: Context): Step {
+export function crashes(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const writing = world.nodes.filter(({ isLive, disk }) => isLive && disk.pending.length > 0);
-  const id = writing.length > 0 && dice.chance(60) ? dice.pick(writing).id : victim(context);
+  const id = writing.length > 0 && dice.chance(60) ? dice.pick(writing).id : drawVictim(context);
   if (id === null) return null;
-  const others = running(context).filter((server) => server.id !== id);
+  const others = liveNodes(context).filter((server) => server.id !== id);
   const second = others.length > 0 && dice.chance(12) ? ` ${dice.pick(others).id}` : '';
   return [`crash ${id}${second}`, dice.chance(60) && restart(context, `${id}${second}`)];
 }
 
-function restart({ dice }: Context, nodes: string): string {
+function restart({ dice }: GeneratorContext, nodes: string): string {
   return `restart ${nodes}${dice.chance(45) ? '' : ` after ${dice.between(1, 40)}`}`;
 }
 
-export function unsyncedCrashes(context: Context): Step {
-  const id = victim(context);
+export function unsyncedCrashes(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && `crash ${id} before next sync`;
 }
 
-export function tornCrashes(context: Context): Step {
-  const id = victim(context);
+export function tornCrashes(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && [`crash ${id} with torn tail`, restart(context, String(id))];
 }
 
-export function outages(context: Context): Step {
-  const id = victim(context);
+export function outages(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && [`crash ${id}`, `restart ${id} after ${context.dice.between(60, 300)}`];
 }
 
-export function pauses(context: Context): Step {
-  const id = victim(context);
+export function pauses(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && `pause ${id}`;
 }
 
 /** Paused nodes continue. They may read their connections in any order. */
-export function resumption({ dice }: Context, nodes: string): string {
+export function resumeLine({ dice }: GeneratorContext, nodes: string): string {
   return `resume ${nodes}${dice.chance(60) ? ' in any order' : ''}`;
 }
 
-export function leaderCrashes({ dice, world }: Context): Step {
+export function leaderCrashes({ dice, world }: GeneratorContext): GeneratorStep {
   if (world.chaos !== null) return null;
   const low = dice.between(20, 80);
   return `chaos leader dies every ${low}..${low + dice.between(0, 60)} ticks`;
 }
 
-export function stepDowns({ world }: Context): Step {
+export function stepDowns({ world }: GeneratorContext): GeneratorStep {
   const leader = world.leader();
   return leader?.isLive === true && `step down ${leader.id}`;
 }
 
 /** One or two nodes campaign, whether or not they have a leader. */
-export function campaigns(words: '' | ' by force'): Fault {
+export function campaigns(words: '' | ' by force'): FaultGenerator {
   return (context) => {
-    const able = ids(running(context).filter(({ core }) => core?.role.kind !== 'leader'));
+    const able = ids(liveNodes(context).filter(({ core }) => core?.role.kind !== 'leader'));
     if (able.length === 0) return null;
     const count = context.dice.chance(20) ? 2 : 1;
     return `campaign ${context.dice.take(able, count).join(' ')}${words}`;
   };
 }
 
-export function forgottenLeaders(context: Context): Step {
+export function forgottenLeaders(context: GeneratorContext): GeneratorStep {
   const followers = ids(
-    running(context).filter(
+    liveNodes(context).filter(
       ({ core, state }) => (core?.leaderId ?? -1) >= 0 && state === 'follower',
     ),
   );
@@ -84,9 +84,9 @@ export function forgottenLeaders(context: Context): Step {
   return `forget leader ${context.dice.take(followers, count).join(' ')}`;
 }
 
-export function triggeredFaults(context: Context): Step {
+export function triggeredFaults(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
-  const all = ids(present(context));
+  const all = ids(everStartedNodes(context));
   const watched = dice.pick(all);
   const affected = dice.chance(70) ? watched : dice.pick(all);
   const role = dice.pick(['candidate', 'leader', 'leader', 'follower', 'pre-candidate']);
@@ -100,30 +100,30 @@ export function triggeredFaults(context: Context): Step {
   return `when ${watched}.state is ${role}: ${fault}`;
 }
 
-export function slowDisks(context: Context): Step {
+export function slowDisks(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
-  const id = dice.pick(ids(present(context)));
+  const id = dice.pick(ids(everStartedNodes(context)));
   const low = dice.between(0, 3);
   return `disk ${id} slow ${low}..${low + dice.between(0, 15)}`;
 }
 
-export function failingSyncs(context: Context): Step {
-  const id = victim(context);
+export function failingSyncs(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && `disk ${id} fails next sync`;
 }
 
-export function fullDisks(context: Context): Step {
-  const id = victim(context);
+export function fullDisks(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && `disk ${id} full`;
 }
 
-export function wipes(context: Context): Step {
-  const id = expendable(context);
+export function wipes(context: GeneratorContext): GeneratorStep {
+  const id = drawNodeThatCanLoseDisk(context);
   return id !== null && `wipe ${id}`;
 }
 
-export function corruptions(context: Context): Step {
-  const id = expendable(context);
+export function corruptions(context: GeneratorContext): GeneratorStep {
+  const id = drawNodeThatCanLoseDisk(context);
   if (id === null) return null;
   const { disk } = context.world.node(id);
   if (disk.snapshot !== null && context.dice.chance(30)) return `corrupt ${id} snapshot`;
@@ -133,8 +133,8 @@ export function corruptions(context: Context): Step {
   );
 }
 
-export function lostEntries(context: Context): Step {
-  const id = expendable(context);
+export function lostEntries(context: GeneratorContext): GeneratorStep {
+  const id = drawNodeThatCanLoseDisk(context);
   if (id === null) return null;
   const { disk } = context.world.node(id);
   const count = disk.lastIndex - disk.base.index;
@@ -142,25 +142,25 @@ export function lostEntries(context: Context): Step {
 }
 
 /** A node whose data the cluster can do without; null when there is none. */
-export function expendable(context: Context): NodeId | null {
-  const able = ids(present(context)).filter((id) => canLoseDisk(context, id));
+export function drawNodeThatCanLoseDisk(context: GeneratorContext): NodeId | null {
+  const able = ids(everStartedNodes(context)).filter((id) => canLoseDisk(context, id));
   return able.length === 0 ? null : context.dice.pick(able);
 }
 
-export function skewedClocks(context: Context): Step {
-  const id = victim(context);
+export function skewedClocks(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   if (id === null) return null;
   return `clock ${id} runs ${context.dice.pick([50, 75, 90, 95, 105, 110, 125, 150, 200, 300])}%`;
 }
 
-export function stoppedClocks(context: Context): Step {
-  const id = victim(context);
+export function stoppedClocks(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   return id !== null && `clock ${id} stops ${context.dice.between(5, 60)}`;
 }
 
 /** Moves only this node's clock forward, or shortens what is left of its election timeout. */
-export function earlyTimers(context: Context): Step {
-  const id = victim(context);
+export function earlyTimers(context: GeneratorContext): GeneratorStep {
+  const id = drawVictim(context);
   if (id === null) return null;
   const { dice, world } = context;
   if (dice.chance(40)) return `tick ${id} ${dice.between(1, 25)} times`;
@@ -168,7 +168,7 @@ export function earlyTimers(context: Context): Step {
 }
 
 /** Ends one of the present faults of nodes, disks and clocks. */
-export function repairNodes(context: Context): Step {
+export function repairNodes(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const repairs: string[] = [];
   const down = world.nodes.filter(({ core, condition }) => core === null && condition === 'down');
@@ -178,7 +178,7 @@ export function repairNodes(context: Context): Step {
     if (down.length > 1) repairs.push(`restart ${ids(down).join(' ')}`);
   }
   for (const { id, pausedSince, disk, clock, applier } of world.nodes) {
-    if (pausedSince >= 0) repairs.push(resumption(context, String(id)));
+    if (pausedSince >= 0) repairs.push(resumeLine(context, String(id)));
     if (disk.fullSince >= 0 || disk.latency !== null) repairs.push(`disk ${id} works`);
     if (applier.isSlow) repairs.push(`resume apply on ${id}`);
     if (clock.ratePercent !== 100) repairs.push(`clock ${id} runs 100%`);

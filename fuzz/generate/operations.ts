@@ -3,18 +3,24 @@
 
 import { membersOf, type NodeId } from '../../core/index.ts';
 import { newestConfiguration } from '../../sim/index.ts';
-import { type Context, ids, present, running, type Step } from './context.ts';
+import {
+  type GeneratorContext,
+  ids,
+  everStartedNodes,
+  liveNodes,
+  type GeneratorStep,
+} from './context.ts';
 import { tuningOf } from './tuning.ts';
 
-const IDS_MAX = 9;
+const NODE_IDS_MAX = 9;
 
 /** A change of the configuration, mostly one that makes sense. */
-export function reconfigurations(context: Context): Step {
+export function reconfigurations(context: GeneratorContext): GeneratorStep {
   const { dice, profile, world } = context;
   const members = membersOf(newestConfiguration(world));
-  const outsiders = outsidersOf(context);
+  const outsiders = nonMembersOf(context);
   // Sometimes ask a specific node, so that the change can reach a deposed leader.
-  const through = dice.chance(20) ? ` through ${dice.pick(ids(present(context)))}` : '';
+  const through = dice.chance(20) ? ` through ${dice.pick(ids(everStartedNodes(context)))}` : '';
   const wiped = ids(world.nodes.filter(({ condition }) => condition === 'wiped'));
   const returns = wiped.length > 0 && dice.chance(40);
   const strangers = returns ? wiped : outsiders;
@@ -39,30 +45,30 @@ export function reconfigurations(context: Context): Step {
 }
 
 /** Nodes that are no members, including some that have never been started. */
-export function outsidersOf({ world, profile }: Context): readonly NodeId[] {
+export function nonMembersOf({ world, profile }: GeneratorContext): readonly NodeId[] {
   const members = membersOf(newestConfiguration(world));
   const all = Array.from({ length: profile.nodesMax }, (_, id) => id);
   const outsiders = all.filter((id) => !members.includes(id));
   if (!tuningOf(world).avoidsRemovedIds || world.raft.about.can.has('reused-ids')) return outsiders;
   // A removed node cannot come back, so a long run needs more ids.
   const unused = outsiders.filter((id) => (world.nodes.at(id)?.condition ?? 'absent') === 'absent');
-  return unused.length > 0 || world.nodes.length >= IDS_MAX ? unused : [world.nodes.length];
+  return unused.length > 0 || world.nodes.length >= NODE_IDS_MAX ? unused : [world.nodes.length];
 }
 
-export function transfers(context: Context): Step {
+export function transfers(context: GeneratorContext): GeneratorStep {
   const leader = context.world.leader()?.id;
-  const able = ids(present(context)).filter((id) => id !== leader);
+  const able = ids(everStartedNodes(context)).filter((id) => id !== leader);
   return able.length > 0 && `transfer leadership to ${context.dice.pick(able)}`;
 }
 
-export function snapshots(context: Context): Step {
-  const able = running(context).filter(({ core }) => (core?.lastApplied ?? 0) > 0);
+export function snapshots(context: GeneratorContext): GeneratorStep {
+  const able = liveNodes(context).filter(({ core }) => (core?.lastApplied ?? 0) > 0);
   return able.length > 0 && `snapshot ${context.dice.pick(able).id}`;
 }
 
-export function compactions(context: Context): Step {
+export function compactions(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const able = running(context).filter(({ core }) => (core?.lastApplied ?? 0) > 0);
+  const able = liveNodes(context).filter(({ core }) => (core?.lastApplied ?? 0) > 0);
   if (able.length === 0) return null;
   const leader = world.leader();
   const isOfLeader = leader !== undefined && able.includes(leader) && dice.chance(50);
@@ -70,11 +76,11 @@ export function compactions(context: Context): Step {
   return `compact ${id} to ${Math.max(1, (core?.lastApplied ?? 1) - dice.between(0, 3))}`;
 }
 
-export function readOnlyPeers(context: Context): Step {
-  const outsiders = outsidersOf(context);
+export function readOnlyPeers(context: GeneratorContext): GeneratorStep {
+  const outsiders = nonMembersOf(context);
   if (outsiders.length === 0) return null;
   const node = context.dice.pick(outsiders);
-  const sources = ids(running(context)).filter((id) => id !== node);
+  const sources = ids(liveNodes(context)).filter((id) => id !== node);
   if (sources.length === 0) return false;
   const attach = `attach ${node} to ${context.dice.pick(sources)}`;
   // Separately drawn operations would hardly ever chain two read-only peers, or add a peer to the
@@ -84,7 +90,7 @@ export function readOnlyPeers(context: Context): Step {
     context.world,
   );
   if (context.dice.chance(peerFetchesSnapshotPercent))
-    return fetchedSnapshot(context, node, sources);
+    return disturbSnapshotFetch(context, node, sources);
   if (context.dice.chance(peerJoinsPercent)) return [attach, 'tick 8', `add ${node}`, 'tick 8'];
   const next = outsiders.find((id) => id !== node);
   return next !== undefined && context.dice.chance(peerChainPercent)
@@ -96,28 +102,28 @@ export function readOnlyPeers(context: Context): Step {
  * Some runs begin with a read-only peer that fetches a snapshot. Later, under faults, two sources would seldom
  * have the same state.
  */
-export function earlyPeer(context: Context): Step {
+export function initialReadOnlyPeer(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   if (!world.raft.about.can.has('core') || !dice.chance(tuningOf(world).earlyPeerPercent))
     return null;
-  const peer = outsidersOf(context).at(0);
-  const sources = ids(running(context)).filter((id) => id !== peer);
+  const peer = nonMembersOf(context).at(0);
+  const sources = ids(liveNodes(context)).filter((id) => id !== peer);
   if (peer === undefined || sources.length === 0) return null;
-  return ['set snapshot.padding to 1', 'tick 40', fetchedSnapshot(context, peer, sources)];
+  return ['set snapshot.padding to 1', 'tick 40', disturbSnapshotFetch(context, peer, sources)];
 }
 
 /**
  * Attaches a read-only peer that needs a snapshot. During the transfer, its source compacts again, or is
  * replaced.
  */
-function fetchedSnapshot(
-  { dice, newValue }: Context,
+function disturbSnapshotFetch(
+  { dice, newValue }: GeneratorContext,
   peer: NodeId,
   sources: readonly NodeId[],
-): Step {
+): GeneratorStep {
   const [first, second = first] = dice.take(sources, 2);
   const compact =
-    (id: NodeId): Step =>
+    (id: NodeId): GeneratorStep =>
     ({ world }) => {
       const { core, isLive } = world.node(id);
       return (
@@ -135,7 +141,7 @@ function fetchedSnapshot(
   return [start, load];
 }
 
-export function recoveries({ dice, world }: Context): Step {
+export function disasterRecoveries({ dice, world }: GeneratorContext): GeneratorStep {
   const able = world.nodes.filter(({ condition }) => condition === 'up' || condition === 'down');
   if (able.length === 0) return null;
   const voters = ids(dice.some(able));

@@ -2,14 +2,14 @@
 // log and snapshot. In a usual random run, a pause seldom meets both a goroutine and such a change.
 
 import { quoted, seedText } from '../../dsl/index.ts';
-import { type Implementation, isOutside, NEWEST_EDITION } from '../../sim/index.ts';
+import { type Implementation, isOutsideFaultModel, NEWEST_EDITION } from '../../sim/index.ts';
 import { type Dice, streamsOf } from './dice.ts';
 import { PAUSE_TICKS } from './goroutine-pauses.ts';
 
 /** The pause points are spread over this many scenarios, or more if there are too many of them. */
-const ROUND = 4;
+const SCENARIOS_PER_ROUND = 4;
 /** The most pause points in one scenario. With more, one pause keeps goroutines from reaching the next. */
-const PLACES_MAX = 12;
+const PAUSE_POINTS_MAX = 12;
 
 /**
  * Generates scenario number `index` for a seed. The implementation must declare pause points (`about.places`).
@@ -17,11 +17,11 @@ const PLACES_MAX = 12;
 export function pauseScenario(seed: string, index: number, about: Implementation): string {
   const own = `${seed}.${index}`;
   const dice = streamsOf(own, 'pause scenario');
-  const plot = new Plot(dice('plot'), about);
+  const plot = new PauseScenarioBuilder(dice('plot'), about);
   const episodes = plot.episodes();
-  const pauses = placesOf(seed, index, about).map((place) => ({
-    line: pauseOf(place, plot.victim, dice(place)),
-    before: startOf(episodes, dice(`start of ${place}`)),
+  const pauses = pausePointsFor(seed, index, about).map((place) => ({
+    line: drawPauseLine(place, plot.victim, dice(place)),
+    before: drawPausePosition(episodes, dice(`start of ${place}`)),
   }));
   const lines = episodes
     .flat()
@@ -34,8 +34,8 @@ export function pauseScenario(seed: string, index: number, about: Implementation
 }
 
 /** The pause points of scenario `index`. Each round of scenarios covers all points, in a new random order. */
-function placesOf(seed: string, index: number, { places = [] }: Implementation): string[] {
-  const count = Math.min(Math.ceil(places.length / ROUND), PLACES_MAX);
+function pausePointsFor(seed: string, index: number, { places = [] }: Implementation): string[] {
+  const count = Math.min(Math.ceil(places.length / SCENARIOS_PER_ROUND), PAUSE_POINTS_MAX);
   const perRound = Math.ceil(places.length / count);
   const dice = streamsOf(seed, 'pause scenario')('places').at(Math.floor(index / perRound));
   const first = (index % perRound) * count;
@@ -50,7 +50,7 @@ function placesOf(seed: string, index: number, { places = [] }: Implementation):
  * Draws a pause line. It mostly pauses one goroutine, because pausing all often freezes the node's state.
  * Without `for`, the pause lasts to the end.
  */
-function pauseOf(place: string, node: number, dice: Dice): string {
+function drawPauseLine(place: string, node: number, dice: Dice): string {
   const which = dice.chance(75) ? 'next goroutine' : 'goroutines';
   const duration = dice.chance(60) ? '' : ` for ${dice.pick(PAUSE_TICKS)}`;
   return `pause ${which} at ${quoted(place)} on ${node}${duration}`;
@@ -60,18 +60,18 @@ function pauseOf(place: string, node: number, dice: Dice): string {
  * The position at which to insert a pause. Mostly the start of an episode, whose activity then runs into the
  * pause.
  */
-function startOf(episodes: readonly Episode[], dice: Dice): number {
+function drawPausePosition(episodes: readonly EpisodeLines[], dice: Dice): number {
   if (dice.chance(25)) return dice.between(0, episodes.flat().length - 1);
   return episodes.slice(0, dice.between(0, episodes.length - 1)).flat().length;
 }
 
-type Episode = readonly string[];
+type EpisodeLines = readonly string[];
 
 /**
  * Writes a scenario's elections, writes and faults without running them. It assumes that each election ends as
  * planned. If one does not, the run skips the lines that no longer apply.
  */
-class Plot {
+class PauseScenarioBuilder {
   readonly size: number;
   /** The node whose goroutines are paused. */
   readonly victim: number;
@@ -86,12 +86,12 @@ class Plot {
     this.dice = dice;
     this.size = dice.chance(85) ? 3 : 5;
     this.victim = dice.chance(60) ? 0 : 1;
-    this.hasClients = !isOutside(about, 'clients');
-    this.hasCrashes = !isOutside(about, 'crashes');
+    this.hasClients = !isOutsideFaultModel(about, 'clients');
+    this.hasCrashes = !isOutsideFaultModel(about, 'crashes');
     this.hasSnapshots = about.can.has('snapshots');
   }
 
-  episodes(): Episode[] {
+  episodes(): EpisodeLines[] {
     const { dice, victim } = this;
     const kinds = [
       [() => [...this.replication(), ...this.replication()], this.hasClients ? 2 : 0],
@@ -118,21 +118,21 @@ class Plot {
    * Sends commands, and stops at a random phase: while they replicate, after they commit, or after a
    * compaction.
    */
-  private replication(): Episode {
+  private replication(): EpisodeLines {
     const commands = this.commands();
     if (this.dice.chance(35)) return [...commands, ...this.shortWait()];
     const compacts = this.hasSnapshots && this.dice.chance(50);
     return [...commands, 'tick 7', ...(compacts ? [`compact ${this.victim}`] : [])];
   }
 
-  private handover(): Episode {
+  private handover(): EpisodeLines {
     const { dice, leader, victim } = this;
     const next = leader !== victim && dice.chance(60) ? victim : this.otherThan(leader);
     return [...this.replication(), this.elect(next), ...this.replication()];
   }
 
   /** A node misses entries, and perhaps a term and a snapshot. As a leader, it gets entries that are then replaced. */
-  private isolation(id: number): Episode {
+  private isolation(id: number): EpisodeLines {
     const { dice } = this;
     const leads = id === this.leader;
     return [
@@ -149,7 +149,7 @@ class Plot {
   }
 
   /** Cuts links so that candidates who cannot reach each other compete for the same voter. */
-  private rivalCandidates(): Episode {
+  private rivalCandidates(): EpisodeLines {
     const { dice, victim } = this;
     const voter = dice.chance(70) ? victim : this.otherThan(victim);
     const lonely = this.otherThan(voter);
@@ -157,7 +157,7 @@ class Plot {
     return [...cuts, `tick ${dice.between(15, 30)}`, 'heal', this.elect(this.leader)];
   }
 
-  private restart(): Episode {
+  private restart(): EpisodeLines {
     const { victim, leader } = this;
     return [`crash ${victim}`, `restart ${victim}`, this.elect(leader), ...this.replication()];
   }

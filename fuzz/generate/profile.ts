@@ -5,8 +5,8 @@
 
 import { currentName, RANDOM_PROFILES, type RandomFault } from '../../dsl/index.ts';
 import { DEFAULT_EDITION, EDITIONS, type Implementation, type World } from '../../sim/index.ts';
-import { type Streams, streamsOf } from './dice.ts';
-import { FAULT_KINDS, type FaultKind, isDrawnFor, PROFILES } from './fault-kinds.ts';
+import { type RandomStreams, streamsOf } from './dice.ts';
+import { FAULT_KINDS, type FaultKind, isDrawnFor, FAMILIES_BY_PROFILE } from './fault-kinds.ts';
 import { TUNINGS } from './tuning.ts';
 
 /**
@@ -120,7 +120,7 @@ export function drawProfile(
  * profiles.
  */
 function drawFaults(
-  dice: Streams,
+  dice: RandomStreams,
   words: readonly string[],
   edition: World['edition'],
   about: Implementation | undefined,
@@ -128,7 +128,7 @@ function drawFaults(
   const profiles = RANDOM_PROFILES.filter((profile) => words.includes(profile));
   if (words.length === 0) profiles.push('everything');
   if (profiles.length === 0) profiles.push('clients');
-  const families = new Set(profiles.flatMap((profile) => PROFILES[profile]));
+  const families = new Set(profiles.flatMap((profile) => FAMILIES_BY_PROFILE[profile]));
   // Scales the likelihood of all kinds, so that some runs have almost every kind, and others almost none.
   const width = dice('width').pick([30, 60, 100, 100, 160]);
   const kinds = dice('faults');

@@ -4,14 +4,14 @@
 import { NOWHERE, parseStatement, type Statement } from '../../dsl/index.ts';
 
 const NUMBERS = /\d+/g;
-const WRITE = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/;
-const REMEMBERED_MAX = 4_000;
+const WRITE_LINE_PATTERN = /^(client \d+ (?:writes \w =|sends) )(v[\w-]+)(.*)$/;
+const GENERATED_LINE_CACHE_MAX = 4_000;
 
-const remembered = new Map<string, Statement>();
+const generatedLineCache = new Map<string, Statement>();
 
 /** Parses a generated line, or takes it from the cache. Throws if the line is not a statement. */
 export function statementOf(line: string): Statement {
-  return remembered.get(line) ?? writeOf(line) ?? remember(line);
+  return generatedLineCache.get(line) ?? parseWriteLine(line) ?? parseAndCache(line);
 }
 
 /**
@@ -28,8 +28,8 @@ export function tickTo(value: number): Statement {
  * Parses a write by way of a cached line with a placeholder, since every value is new. Undefined for other
  * lines.
  */
-function writeOf(line: string): Statement | undefined {
-  const write = WRITE.exec(line);
+function parseWriteLine(line: string): Statement | undefined {
+  const write = WRITE_LINE_PATTERN.exec(line);
   if (write === null) return undefined;
   const { action, span } = statementOf(`${write[1]}x${write[3]}`);
   const value = { kind: 'word', text: write[2], span } as const;
@@ -39,16 +39,16 @@ function writeOf(line: string): Statement | undefined {
     : undefined;
 }
 
-function remember(line: string): Statement {
-  const statement = line.includes('"') ? parseStatement(line) : fromPattern(line);
+function parseAndCache(line: string): Statement {
+  const statement = line.includes('"') ? parseStatement(line) : parseViaTemplate(line);
   // Clearing the whole cache is good enough, because the common lines soon return.
-  if (remembered.size >= REMEMBERED_MAX) remembered.clear();
-  remembered.set(line, statement);
+  if (generatedLineCache.size >= GENERATED_LINE_CACHE_MAX) generatedLineCache.clear();
+  generatedLineCache.set(line, statement);
   return statement;
 }
 
 /** Parses `clog 3 -> 0 for 15` as `clog 1 -> 2 for 3`, and puts its own numbers back. */
-function fromPattern(line: string): Statement {
+function parseViaTemplate(line: string): Statement {
   const numbers: string[] = [];
   const { action, span } = parseStatement(line.replace(NUMBERS, (one) => `${numbers.push(one)}`));
   return { action: withNumbers(action, numbers), span };

@@ -10,7 +10,7 @@ export interface Distribution {
   readonly weights: readonly number[];
 }
 
-const NEVER = null as number | null;
+const NEVER_DRAWN = null as number | null;
 
 const TUNING_0_5 = {
   voters: { values: [3, 5, 4, 2, 1, 7, 6], weights: [50, 22, 10, 8, 3, 4, 3] },
@@ -28,11 +28,11 @@ const TUNING_0_5 = {
   /** The share of runs with requests that a library must reject, such as removing the last voter. */
   invalidRequestsPercent: 100,
   /** The share of runs in which the nodes begin with different timeouts, settings and terms. */
-  unlikeNodesPercent: NEVER,
+  unlikeNodesPercent: NEVER_DRAWN,
   /** The share of the built-in Raft's runs whose snapshots are padded, and differ from node to node. */
-  paddedSnapshotsPercent: NEVER,
+  paddedSnapshotsPercent: NEVER_DRAWN,
   /** The share of the built-in Raft's runs that begin with a read-only peer which needs a snapshot. */
-  earlyPeerPercent: NEVER,
+  earlyPeerPercent: NEVER_DRAWN,
   /** A run multiplies the weights of all sequences of faults by one of these factors. */
   sequenceFactors: [1],
   /** A run picks one value from each of these three lists for its `Profile`. */
@@ -43,15 +43,15 @@ const TUNING_0_5 = {
   likelihoodFactors: {} as Partial<Record<RandomFault, number>>,
 
   // How often a fault takes one of its optional steps. The fault's function explains the step.
-  likelyWinnerPercent: NEVER,
-  transferBackPercent: NEVER,
-  outrunFollowerPercent: NEVER,
-  peerChainPercent: NEVER,
-  peerJoinsPercent: NEVER,
-  peerFetchesSnapshotPercent: NEVER,
-  hastyDeparturePercent: NEVER,
-  lastVoterLeavesPercent: NEVER,
-  oldLeaderPercents: { catchesUp: 75, leadsAgain: 80, changesAgain: NEVER },
+  likelyWinnerPercent: NEVER_DRAWN,
+  transferBackPercent: NEVER_DRAWN,
+  outrunFollowerPercent: NEVER_DRAWN,
+  peerChainPercent: NEVER_DRAWN,
+  peerJoinsPercent: NEVER_DRAWN,
+  peerFetchesSnapshotPercent: NEVER_DRAWN,
+  hastyDeparturePercent: NEVER_DRAWN,
+  lastVoterLeavesPercent: NEVER_DRAWN,
+  oldLeaderPercents: { catchesUp: 75, leadsAgain: 80, changesAgain: NEVER_DRAWN },
   idleAbsencePercents: { withSpareVoter: 35, without: 35 },
   missedLeadersMin: 1,
   noSpareVoter: { cutsOldLeader: true, firstAheadPercent: 75, laterAheadPercent: 30 },

@@ -2,8 +2,8 @@
 // wins by luck, which hides a bug that keeps one node from winning or from voting.
 
 import type { NodeId } from '../../core/index.ts';
-import { leavesOut } from '../../sim/index.ts';
-import { type Context, ids, running, type Step } from './context.ts';
+import { excludesFault } from '../../sim/index.ts';
+import { type GeneratorContext, ids, liveNodes, type GeneratorStep } from './context.ts';
 import { optionChanges } from './host-faults.ts';
 import { tuningOf } from './tuning.ts';
 
@@ -13,13 +13,13 @@ import { tuningOf } from './tuning.ts';
  */
 const TIMEOUT_PERCENTS = [100, 130, 160, 200];
 
-export function unlikeNodes(context: Context): Step {
+export function diversifyNodes(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
-  const nodes = ids(running(context));
+  const nodes = ids(liveNodes(context));
   if (nodes.length < 2 || !dice.chance(tuningOf(world).unlikeNodesPercent)) return null;
   return [
-    nodes.map((id) => ownOptions(context, id)),
-    dice.take(nodes, nodes.length >> 1).map((id) => higherTerm(context, id)),
+    nodes.map((id) => varyNodeOptions(context, id)),
+    dice.take(nodes, nodes.length >> 1).map((id) => raiseTermUnnoticed(context, id)),
   ];
 }
 
@@ -27,14 +27,14 @@ export function unlikeNodes(context: Context): Step {
  * Restarts a node with different options, since most libraries read them only at a start. If the election
  * timeout cannot be set, slows down the node's clock instead.
  */
-function ownOptions(context: Context, id: NodeId): Step {
+function varyNodeOptions(context: GeneratorContext, id: NodeId): GeneratorStep {
   const { dice, world } = context;
   const { about } = world.raft;
   const { electionTimeoutTicksMin: usual, leaseReads } = world.node(id).options;
   // Leases rely on equal timeouts.
   const percent = leaseReads ? 100 : dice.pick(TIMEOUT_PERCENTS);
   const least = Math.trunc((usual * percent) / 100);
-  const takesOptions = !leavesOut(about, 'mixed-options') && !leavesOut(about, 'crashes');
+  const takesOptions = !excludesFault(about, 'mixed-options') && !excludesFault(about, 'crashes');
   const takesTimeout = takesOptions && (about.options?.has('electionTimeoutTicksMin') ?? true);
   const changes = takesOptions ? optionChanges(context, id) : [];
   const lines = dice.take(changes, 1).map((change) => change(id));
@@ -50,7 +50,7 @@ function ownOptions(context: Context, id: NodeId): Step {
  * Raises a node's term by campaigns that nobody hears, and isolates it while the others elect a leader in a
  * lower term.
  */
-function higherTerm({ dice, world }: Context, id: NodeId): Step {
+function raiseTermUnnoticed({ dice, world }: GeneratorContext, id: NodeId): GeneratorStep {
   const timeout = world.node(id).options.electionTimeoutTicksMax;
   const campaign = world.raft.about.can.has('campaign')
     ? `campaign ${id}`

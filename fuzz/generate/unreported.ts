@@ -2,23 +2,29 @@
 // supported faults, and send more commands, which are then the only way to reveal a bug, find the leader or
 // cause a snapshot.
 
-import { lackForStatement, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
-import { isReported, presumedLeader, REPORTS, reportsLess, type World } from '../../sim/index.ts';
-import type { Context, Step } from './context.ts';
+import { whyGeneratedUnsupported, RANDOM_PROFILES, type Statement } from '../../dsl/index.ts';
+import {
+  isReported,
+  presumedLeader,
+  ADAPTER_REPORTS,
+  omitsSomeReport,
+  type World,
+} from '../../sim/index.ts';
+import type { GeneratorContext, GeneratorStep } from './context.ts';
 import { canDoFault, FAULT_KINDS } from './fault-kinds.ts';
-import { burst, waitUntil } from './fault-sequences/parts.ts';
+import { writeBurst, waitUntil } from './fault-sequences/parts.ts';
 import type { Profile } from './profile.ts';
 
 /** How often a fault is followed by commands, in percent. */
 const LOAD_PERCENT = 35;
 
 /** A profile without the kinds of faults that need more than is reported, unless they are `named`. */
-export function withinReports(
+export function withoutUnreportedFaults(
   profile: Profile,
   { raft: { about }, edition }: World,
   named: readonly string[] = [],
 ): Profile {
-  if (!reportsLess(about)) return profile;
+  if (!omitsSomeReport(about)) return profile;
   const faults = profile.faults.filter(
     ([{ name }]) => named.includes(name) || canDoFault(about, name, edition),
   );
@@ -29,25 +35,25 @@ export function withinReports(
 }
 
 /** The first steps on a black box: mostly waits for an election, and sends a write that reveals the leader. */
-export function opening({ world, dice }: Context): Step {
+export function blackBoxOpening({ world, dice }: GeneratorContext): GeneratorStep {
   if (isReported(world.raft.about, 'status') || dice.chance(15)) return null;
   const { electionTimeoutTicksMax: timeout } = world.nodes[0].options;
-  const hasApplied = (later: Context): boolean =>
+  const hasApplied = (later: GeneratorContext): boolean =>
     (later.world.checks.commands?.all.length ?? 0) > 0;
-  return [`tick ${timeout}`, burst(1), waitUntil(hasApplied, 3 * timeout)];
+  return [`tick ${timeout}`, writeBurst(1), waitUntil(hasApplied, 3 * timeout)];
 }
 
 /** Sometimes adds writes between faults, if the adapter reports no log in which their damage would show. */
-export function load({ world, dice }: Context): Step {
+export function blackBoxWrites({ world, dice }: GeneratorContext): GeneratorStep {
   return (
     !isReported(world.raft.about, 'writes') &&
     dice.chance(LOAD_PERCENT) &&
-    burst(dice.pick([1, 1, 2, 3, 6]))
+    writeBurst(dice.pick([1, 1, 2, 3, 6]))
   );
 }
 
 /** For a black box, rewrites `to leader` to the presumed leader's id, or drops it if there is none. */
-export function aimed(line: string, world: World): string {
+export function withPresumedLeader(line: string, world: World): string {
   if (isReported(world.raft.about, 'status')) return line;
   const id = presumedLeader(world)?.id;
   return line.replace(/ to leader\b( without redirects)?/, id === undefined ? '' : ` to ${id}$1`);
@@ -57,13 +63,16 @@ export function aimed(line: string, world: World): string {
  * Whether to drop a generated statement silently, because it needs a report that the adapter lacks. If `words`
  * name specific faults, the statement stays, so that it is reported as skipped.
  */
-export function isUnreported(
+export function needsMissingReport(
   { action }: Statement,
   { raft: { about }, edition }: World,
   words: readonly string[],
 ): boolean {
-  if (!reportsLess(about) || !words.every((word) => RANDOM_PROFILES.some((one) => one === word)))
+  if (
+    !omitsSomeReport(about) ||
+    !words.every((word) => RANDOM_PROFILES.some((one) => one === word))
+  )
     return false;
-  const code = lackForStatement(action, about, edition)?.code;
-  return REPORTS.some((report) => code === `needs-${report}`);
+  const code = whyGeneratedUnsupported(action, about, edition)?.code;
+  return ADAPTER_REPORTS.some((report) => code === `needs-${report}`);
 }

@@ -1,44 +1,48 @@
 // Keeps a random run within the library's fault model and stage.
 
 import {
-  causes,
-  departureOf,
-  lackForStatement,
+  causesFault,
+  excludedFaultOf,
+  whyGeneratedUnsupported,
   RANDOM_PROFILES,
   type Statement,
 } from '../../dsl/index.ts';
 import {
   type Implementation,
-  isBeyond,
-  isOutside,
-  isStageLack,
+  isTopicBeyondStage,
+  isOutsideFaultModel,
+  isSkippedForStage,
   type World,
 } from '../../sim/index.ts';
-import { isInModel } from './fault-kinds.ts';
+import { isInFaultModel } from './fault-kinds.ts';
 import type { Profile } from './profile.ts';
 import { statementOf } from './statements.ts';
 
 /** A profile without the kinds of faults that are outside the model, unless `words` name them. */
-export function profileWithin(
+export function profileWithinFaultModel(
   about: Implementation,
   profile: Profile,
   words: readonly string[],
 ): Profile {
   const faults = profile.faults.filter(
-    ([{ name }]) => words.includes(name) || isInModel(about, name),
+    ([{ name }]) => words.includes(name) || isInFaultModel(about, name),
   );
   const isAsked = words.includes('reorderings') || words.includes('late-messages');
-  return { ...profile, faults, keepsOrder: isOutside(about, 'reordering') && !isAsked };
+  return { ...profile, faults, keepsOrder: isOutsideFaultModel(about, 'reordering') && !isAsked };
 }
 
 /**
  * Whether a step of a fault sequence is outside the stage or the model. If `words`, the arguments
  * of `random`, name kinds of faults, only the stage counts.
  */
-export function isLeftOut({ action }: Statement, world: World, words: readonly string[]): boolean {
+export function isOutsideModelOrStage(
+  { action }: Statement,
+  world: World,
+  words: readonly string[],
+): boolean {
   const { about } = world.raft;
   if (isBeyondStage(action, world)) return true;
-  if (departureOf(action, about) === undefined) return false;
+  if (excludedFaultOf(action, about) === undefined) return false;
   return words.every((word) => RANDOM_PROFILES.some((profile) => profile === word));
 }
 
@@ -48,13 +52,13 @@ export function isLeftOut({ action }: Statement, world: World, words: readonly s
  */
 function isBeyondStage(action: Statement['action'], { raft: { about }, edition }: World): boolean {
   if (about.stage === undefined) return false;
-  if (causes(action, 'crashes') && isBeyond(about, 'restarts')) return true;
-  if (action.kind === 'diskWorks' && isBeyond(about, 'disks')) return true;
-  return isStageLack(lackForStatement(action, about, edition));
+  if (causesFault(action, 'crashes') && isTopicBeyondStage(about, 'restarts')) return true;
+  if (action.kind === 'diskWorks' && isTopicBeyondStage(about, 'disks')) return true;
+  return isSkippedForStage(whyGeneratedUnsupported(action, about, edition));
 }
 
 /** Removes the message kind from a `hold` or `deliver`, because picking one kind would reorder a FIFO link. */
-export function keepingOrder(statement: Statement): Statement {
+export function withoutReordering(statement: Statement): Statement {
   const { action, span } = statement;
   if (action.kind !== 'hold' && action.kind !== 'deliver') return statement;
   const { message } = action.filter;

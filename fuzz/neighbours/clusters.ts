@@ -4,22 +4,22 @@
 import type { Implementation } from '../../sim/index.ts';
 import {
   actionText,
-  type Option,
-  optionsIn,
+  type ScenarioClusterOption,
+  parseClusterOptions,
   renumbered,
   resized,
-  rewritten,
+  rewriteLines,
   type Scenario,
-  type Sizes,
+  type MemberCounts,
   sizesOf,
-  spliced,
+  spliceLines,
   verbOf,
-  withAdded,
+  withAddedOptions,
   withOptions,
 } from '../scenario/index.ts';
-import { afterElection, type Edit, quote, upTo } from './edit.ts';
+import { indexAfterFirstElection, type ScenarioEdit, quote, upTo } from './edit.ts';
 
-const OPTIONS = [
+const CLUSTER_OPTIONS_TO_TRY = [
   'preVote off',
   'checkQuorum off',
   'noOp off',
@@ -29,7 +29,7 @@ const OPTIONS = [
   'inflightMax 1',
 ];
 
-const FIRST_LINES = [
+const SETUP_LINES_TO_TRY = [
   'set disk.latency to 2',
   'set network.latency to 2',
   'set network.latency to 1..3',
@@ -38,7 +38,7 @@ const FIRST_LINES = [
 ];
 
 /** The verbs of the statements that apply to an added node as well as to the existing node that it imitates. */
-const SHARED = [
+const VERBS_COPIED_TO_NEW_NODE = [
   'crash',
   'restart',
   'pause',
@@ -56,43 +56,49 @@ const SHARED = [
 ];
 
 /** All edits of the cluster, in three lists: its settings, its members' roles, and its size. */
-export function clusterEdits(scenario: Scenario, about: Implementation): Edit[][] {
-  return [settings(scenario, about), roles(scenario), sizes(scenario)];
+export function clusterEdits(scenario: Scenario, about: Implementation): ScenarioEdit[][] {
+  return [settingEdits(scenario, about), roleEdits(scenario), clusterSizeEdits(scenario)];
 }
 
-function settings(scenario: Scenario, about: Implementation): Edit[] {
+function settingEdits(scenario: Scenario, about: Implementation): ScenarioEdit[] {
   const { action } = scenario.cluster;
   const own = (about.settings ?? []).flatMap(({ name, min, max, usual, scripted }) =>
     [min, max].flatMap((value) => (value === usual || scripted ? [] : `setting ${name} ${value}`)),
   );
-  const added = optionsIn([...OPTIONS, ...own, 'durable state machine'].join(', ')).filter(
-    (option) => option.kind !== 'setting' || (about.options?.has(option.name.text) ?? true),
-  );
-  const named = (option: Option): string =>
+  const added = parseClusterOptions(
+    [...CLUSTER_OPTIONS_TO_TRY, ...own, 'durable state machine'].join(', '),
+  ).filter((option) => option.kind !== 'setting' || (about.options?.has(option.name.text) ?? true));
+  const named = (option: ScenarioClusterOption): string =>
     quote(
       actionText({ ...action, options: [option] })
         .split(' with ')
         .slice(1),
     );
-  const without = (option: Option): Edit => {
+  const without = (option: ScenarioClusterOption): ScenarioEdit => {
     const others = action.options.filter((one) => one !== option);
     return { scenario: withOptions(scenario, others), what: `no ${named(option)}` };
   };
   return [
-    ...added.map((option) => ({ scenario: withAdded(scenario, [option]), what: named(option) })),
+    ...added.map((option) => ({
+      scenario: withAddedOptions(scenario, [option]),
+      what: named(option),
+    })),
     ...action.options.filter(({ kind }) => kind !== 'learners').map(without),
-    ...FIRST_LINES.map((line) => ({
-      scenario: spliced(scenario, 0, 0, line),
+    ...SETUP_LINES_TO_TRY.map((line) => ({
+      scenario: spliceLines(scenario, 0, 0, line),
       what: quote([line]),
     })),
   ];
 }
 
 /** Edits in which a node gets its role from a membership change, instead of having it from the start. */
-function roles(scenario: Scenario): Edit[] {
+function roleEdits(scenario: Scenario): ScenarioEdit[] {
   const { voters, learners } = sizesOf(scenario);
-  const changed = (sizes: Partial<Sizes>, line: string): Edit => ({
-    scenario: resized(spliced(scenario, afterElection(scenario), 0, line, 'tick 10'), sizes),
+  const changed = (sizes: Partial<MemberCounts>, line: string): ScenarioEdit => ({
+    scenario: resized(
+      spliceLines(scenario, indexAfterFirstElection(scenario), 0, line, 'tick 10'),
+      sizes,
+    ),
     what: `a role that comes from ${quote([line])}`,
   });
   const last = voters + learners - 1;
@@ -113,21 +119,27 @@ function roles(scenario: Scenario): Edit[] {
  * Edits that add nodes. Each new node gets the same faults as an existing one, its twin, because a healthy
  * extra node would mostly cancel their effect.
  */
-function sizes(scenario: Scenario): Edit[] {
+function clusterSizeEdits(scenario: Scenario): ScenarioEdit[] {
   const ids = upTo(sizesOf(scenario).voters);
   const pairs = ids.flatMap((one) => ids.slice(one + 1).map((other) => [one, other]));
   return [
-    ...[...ids.map((id) => [id]), ...pairs].map((twins) => grown(scenario, 'voters', twins)),
-    ...ids.map((id) => grown(scenario, 'learners', [id])),
+    ...[...ids.map((id) => [id]), ...pairs].map((twins) =>
+      withTwinNodes(scenario, 'voters', twins),
+    ),
+    ...ids.map((id) => withTwinNodes(scenario, 'learners', [id])),
   ];
 }
 
-function grown(scenario: Scenario, role: 'voters' | 'learners', twins: readonly number[]): Edit {
+function withTwinNodes(
+  scenario: Scenario,
+  role: 'voters' | 'learners',
+  twins: readonly number[],
+): ScenarioEdit {
   const { voters, [role]: count } = sizesOf(scenario);
-  const shared = rewritten(scenario, (line) =>
+  const shared = rewriteLines(scenario, (line) =>
     renumbered([line], (id) => {
       if (id >= voters) return id + twins.length;
-      const isShared = twins.includes(id) && SHARED.includes(verbOf(line));
+      const isShared = twins.includes(id) && VERBS_COPIED_TO_NEW_NODE.includes(verbOf(line));
       return isShared ? [id, voters + twins.indexOf(id)] : id;
     }),
   );

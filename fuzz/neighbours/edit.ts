@@ -3,8 +3,8 @@
 import type { Operand } from '../../dsl/index.ts';
 import {
   actionOf,
-  type Line,
-  nodesIn,
+  type ScenarioLine,
+  initialNodeCount,
   nodesNamedBy,
   numberIn,
   partsIn,
@@ -13,7 +13,7 @@ import {
 } from '../scenario/index.ts';
 
 /** A scenario, and how that scenario differs from the original, such as "`demote 0` for `remove 0`". */
-export interface Edit {
+export interface ScenarioEdit {
   readonly scenario: Scenario;
   readonly what: string;
 }
@@ -28,8 +28,11 @@ export function upTo(count: number): number[] {
 }
 
 /** The number of ids in use, which is also the first unused id. */
-export function idsIn(scenario: Scenario): number {
-  return Math.max(nodesIn(scenario), ...scenario.lines.flatMap(nodesNamedBy).map((id) => id + 1));
+export function nodeIdCountOf(scenario: Scenario): number {
+  return Math.max(
+    initialNodeCount(scenario),
+    ...scenario.lines.flatMap(nodesNamedBy).map((id) => id + 1),
+  );
 }
 
 /** Guesses the leader just before line `place`, from the last election or transfer above it. Default: node 0. */
@@ -42,7 +45,7 @@ export function leaderAt({ lines }: Scenario, place: number): number {
   );
 }
 
-function newLeaderOf(line: Line): Operand | undefined {
+function newLeaderOf(line: ScenarioLine): Operand | undefined {
   const awaited = partsIn(actionOf(line, 'aim')?.condition).find((part) => !('terms' in part));
   if (awaited?.kind !== 'compare')
     return actionOf(line, 'elect')?.node ?? actionOf(line, 'transfer')?.to;
@@ -52,8 +55,8 @@ function newLeaderOf(line: Line): Operand | undefined {
 }
 
 /** The index of the line after the first election, or 0 if there is none. */
-export function afterElection({ lines }: Scenario): number {
-  const awaitsLeader = (line: Line): boolean =>
+export function indexAfterFirstElection({ lines }: Scenario): number {
+  const awaitsLeader = (line: ScenarioLine): boolean =>
     verbOf(line) === 'aim' && line.text.includes('leader');
   return lines.findIndex((line) => verbOf(line) === 'elect' || awaitsLeader(line)) + 1;
 }

@@ -3,11 +3,11 @@
 // capabilities.
 
 import {
-  departureOf,
-  lackForStatement,
+  excludedFaultOf,
+  whyGeneratedUnsupported,
   parseFile,
   printStatements,
-  reachable,
+  reachableStatements,
   withoutLacks,
 } from '../../dsl/index.ts';
 import { CORE, EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
@@ -16,28 +16,28 @@ import { drawPace } from '../generate/profile.ts';
 import { specText } from '../run/spec.ts';
 import {
   actionOf,
-  fileOf,
+  scenarioFileText,
   nameOf,
-  type Option,
+  type ScenarioClusterOption,
   optionsOf,
   resized,
   type Scenario,
   scenarioOf,
-  type Script,
-  spliced,
-  withAdded,
+  type RecordedScript,
+  spliceLines,
+  withAddedOptions,
   withLines,
   withOptions,
 } from '../scenario/index.ts';
 import { clusterEdits } from './clusters.ts';
-import type { Edit } from './edit.ts';
-import { placeIn, randomEdit } from './random-edits.ts';
+import type { ScenarioEdit } from './edit.ts';
+import { drawLinePosition, randomEdit } from './random-edits.ts';
 import { relatedFaults } from './related-faults.ts';
-import { siblingEdits } from './siblings.ts';
+import { similarStatementEdits } from './siblings.ts';
 
-export interface Neighbour {
+export interface NeighbourScenario {
   /** The scenario that the neighbour is made from. */
-  readonly script: Script;
+  readonly script: RecordedScript;
   /** How the neighbour differs, in words that can follow "with". */
   readonly what: string;
   /** The neighbour's source text, a file with one test. */
@@ -45,7 +45,7 @@ export interface Neighbour {
 }
 
 /** A sequence ends after so many draws in a row that give no new and valid test. */
-const MISSES_MAX = 200;
+const FRUITLESS_DRAWS_MAX = 200;
 
 /**
  * Edits the scenarios in turn. Every second edit of a scenario is the next one from a fixed list,
@@ -53,20 +53,22 @@ const MISSES_MAX = 200;
  * other edits combine one to three edits of any kind.
  */
 export function editedScenarios(
-  scripts: readonly Script[],
+  scripts: readonly RecordedScript[],
   about = CORE.about,
-): Iterable<Neighbour> {
+): Iterable<NeighbourScenario> {
   const dice = streamsOf('1', 'neighbours')('edits');
-  const scenarios = scripts.map(editableOf);
-  const queues = scenarios.map((scenario) => inTurns(listedEdits(scenario, about), dice));
-  return distinct(scripts, about, (at, round) => {
+  const scenarios = scripts.map(editableScenarioOf);
+  const queues = scenarios.map((scenario) =>
+    shuffleAndInterleave(systematicEdits(scenario, about), dice),
+  );
+  return distinctNeighbours(scripts, about, (at, round) => {
     dice.at(round * scripts.length + at + 1);
     const listed = round % 2 === 0 ? queues[at].shift() : undefined;
     const { scenario, what } = listed ?? stackedEdits(scenarios[at], about, dice);
     const isReseeded = listed === undefined && dice.chance(25);
     return {
       what,
-      text: fileOf(scripts[at], scenario, ...(isReseeded ? [`seed "${round}"`] : [])),
+      text: scenarioFileText(scripts[at], scenario, ...(isReseeded ? [`seed "${round}"`] : [])),
     };
   });
 }
@@ -75,13 +77,16 @@ export function editedScenarios(
  * Random runs with faults that are related to each scenario, in the newest edition. Half continue from some
  * line of the scenario, and half begin with a random cluster.
  */
-export function relatedRuns(scripts: readonly Script[], about = CORE.about): Iterable<Neighbour> {
+export function relatedRuns(
+  scripts: readonly RecordedScript[],
+  about = CORE.about,
+): Iterable<NeighbourScenario> {
   const dice = streamsOf('1', 'neighbours')('random runs');
-  return distinct(scripts, about, (at, round) => {
+  return distinctNeighbours(scripts, about, (at, round) => {
     dice.at(round * scripts.length + at + 1);
     const script = scripts[at];
     const seed = `near.${at}.${round}`;
-    const own = editableOf(script);
+    const own = editableScenarioOf(script);
     const faults = relatedFaults(own, about, dice);
     const ticks = drawPace(seed) === 'steady' ? 150 : dice.pick([15, 40, 70]);
     const words = dice.chance(20) || faults.length === 0 ? ['everything', ...faults] : faults;
@@ -89,26 +94,40 @@ export function relatedRuns(scripts: readonly Script[], about = CORE.about): Ite
     const edition = `edition ${NEWEST_EDITION}`;
     if (round % 2 === 1) {
       const scenario = randomCluster(own, seed, about, random);
-      const text = fileOf(script, scenario, edition, `seed "${seed}"`);
+      const text = scenarioFileText(script, scenario, edition, `seed "${seed}"`);
       return { what: 'random faults in place of its statements', text };
     }
-    const scenario = spliced(own, placeIn(own, dice), Infinity, `reseed "${seed}"`, random);
-    return { what: 'random faults in place of its end', text: fileOf(script, scenario, edition) };
+    const scenario = spliceLines(
+      own,
+      drawLinePosition(own, dice),
+      Infinity,
+      `reseed "${seed}"`,
+      random,
+    );
+    return {
+      what: 'random faults in place of its end',
+      text: scenarioFileText(script, scenario, edition),
+    };
   });
 }
 
-function* distinct(
-  scripts: readonly Script[],
+function* distinctNeighbours(
+  scripts: readonly RecordedScript[],
   about: Implementation,
-  draw: (at: number, round: number) => Omit<Neighbour, 'script'>,
-): Generator<Neighbour> {
-  const seen = new Set(scripts.map((script) => fileOf(script, editableOf(script))));
-  const lacks = scripts.map((script) => lacksIn(fileOf(script, editableOf(script)), about));
+  draw: (at: number, round: number) => Omit<NeighbourScenario, 'script'>,
+): Generator<NeighbourScenario> {
+  const seen = new Set(
+    scripts.map((script) => scenarioFileText(script, editableScenarioOf(script))),
+  );
+  const lacks = scripts.map((script) =>
+    countUnsupported(scenarioFileText(script, editableScenarioOf(script)), about),
+  );
   let misses = 0;
-  for (let turn = 0; scripts.length > 0 && misses < MISSES_MAX; turn += 1) {
+  for (let turn = 0; scripts.length > 0 && misses < FRUITLESS_DRAWS_MAX; turn += 1) {
     const at = turn % scripts.length;
     const { what, text } = draw(at, Math.trunc(turn / scripts.length));
-    const isNew = !seen.has(text) && (lacksIn(text, about) ?? Infinity) <= (lacks[at] ?? 0);
+    const isNew =
+      !seen.has(text) && (countUnsupported(text, about) ?? Infinity) <= (lacks[at] ?? 0);
     seen.add(text);
     misses = isNew ? 0 : misses + 1;
     if (isNew) yield { script: scripts[at], what, text };
@@ -116,15 +135,16 @@ function* distinct(
 }
 
 /** How many statements and options the implementation cannot do, or its model leaves out. Undefined for an invalid text. */
-function lacksIn(text: string, about: Implementation): number | undefined {
+function countUnsupported(text: string, about: Implementation): number | undefined {
   const { tests, diagnostics } = parseFile('neighbour', text, { read: () => undefined });
   const test = tests.at(0);
   if (test === undefined || diagnostics.some(({ severity }) => severity === 'error'))
     return undefined;
   const edition = EDITIONS[test.edition ?? NEWEST_EDITION];
-  const lacking = reachable(test.statements, test.define).filter(
+  const lacking = reachableStatements(test.statements, test.define).filter(
     ({ action }) =>
-      (lackForStatement(action, about, edition) ?? departureOf(action, about)) !== undefined,
+      (whyGeneratedUnsupported(action, about, edition) ?? excludedFaultOf(action, about)) !==
+      undefined,
   );
   const { options } = withoutLacks(test, about).cluster;
   return lacking.length + test.cluster.options.length - options.length;
@@ -134,7 +154,7 @@ function lacksIn(text: string, about: Implementation): number | undefined {
  * Converts a script to a scenario, with `tick N` for each `tick to T`, so that an inserted wait does not
  * shorten it.
  */
-function editableOf(script: Script): Scenario {
+function editableScenarioOf(script: RecordedScript): Scenario {
   const { statements } = script;
   const scenario = scenarioOf(script, (lines, at) => {
     if (actionOf(lines.at(0), 'tickTo') === undefined) return lines;
@@ -144,13 +164,16 @@ function editableOf(script: Script): Scenario {
   return resized(scenario, {});
 }
 
-function listedEdits(scenario: Scenario, about: Implementation): Edit[][] {
-  const lists = [...siblingEdits(scenario, about), ...clusterEdits(scenario, about)];
+function systematicEdits(scenario: Scenario, about: Implementation): ScenarioEdit[][] {
+  const lists = [...similarStatementEdits(scenario, about), ...clusterEdits(scenario, about)];
   return lists.filter((edits) => edits.length > 0);
 }
 
 /** One edit of each list, then another of each, and so on, so that a long list does not crowd out the others. */
-function inTurns(lists: readonly (readonly Edit[])[], dice: Dice): Edit[] {
+function shuffleAndInterleave(
+  lists: readonly (readonly ScenarioEdit[])[],
+  dice: Dice,
+): ScenarioEdit[] {
   return lists
     .flatMap((edits) =>
       edits
@@ -162,13 +185,13 @@ function inTurns(lists: readonly (readonly Edit[])[], dice: Dice): Edit[] {
     .map(({ edit }) => edit);
 }
 
-function stackedEdits(start: Scenario, about: Implementation, dice: Dice): Edit {
+function stackedEdits(start: Scenario, about: Implementation, dice: Dice): ScenarioEdit {
   let scenario = start;
   const descriptions: string[] = [];
   for (let left = dice.pick([1, 1, 2, 2, 2, 3]); left > 0; left -= 1) {
     const isListed = scenario.lines.length === 0 || dice.chance(40);
     const edit = isListed
-      ? dice.pick(dice.pick(listedEdits(scenario, about)))
+      ? dice.pick(dice.pick(systematicEdits(scenario, about)))
       : randomEdit(scenario, dice);
     scenario = edit.scenario;
     descriptions.push(edit.what);
@@ -186,13 +209,13 @@ function randomCluster(
   const spec = { seed, profile: 'everything', overrides: {}, edition: NEWEST_EDITION } as const;
   const [test] = parseFile('neighbour', specText(spec, about)).tests;
   const { cluster, statements } = withoutLacks(test, about);
-  const isOfLeases = (option: Option): boolean =>
+  const isOfLeases = (option: ScenarioClusterOption): boolean =>
     option.kind === 'setting' && nameOf(option).startsWith('lease');
   const kept = optionsOf(own).filter((option) => option.kind === 'own' || isOfLeases(option));
   const drawn = cluster.options.filter(
     (option) =>
       !(kept.some(isOfLeases) && (isOfLeases(option) || nameOf(option) === 'checkquorum')),
   );
-  const scenario = withAdded(withOptions(own, drawn, cluster.size), kept);
+  const scenario = withAddedOptions(withOptions(own, drawn, cluster.size), kept);
   return withLines(scenario, printStatements(statements).with(-1, random));
 }

@@ -3,11 +3,11 @@
 import { RANDOM_FAULTS, type RandomFault } from '../../dsl/index.ts';
 import { EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
 import type { Dice } from '../generate/dice.ts';
-import { canDoFault, isInModel } from '../generate/fault-kinds.ts';
+import { canDoFault, isInFaultModel } from '../generate/fault-kinds.ts';
 import type { Scenario } from '../scenario/index.ts';
 
-/** For each topic: the keywords that indicate it in a scenario (see `termsIn`), and its kinds of faults. */
-const TOPICS: readonly (readonly [readonly string[], readonly RandomFault[]])[] = [
+/** For each topic: the keywords that indicate it in a scenario (see `keywordsIn`), and its kinds of faults. */
+const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFault[]])[] = [
   [
     ['add', 'remove', 'promote', 'demote', 'replace', 'reconfigure', 'learners'],
     [
@@ -102,14 +102,14 @@ export function relatedFaults(
 ): RandomFault[] {
   const possible = (kinds: readonly RandomFault[]): RandomFault[] =>
     kinds.filter(
-      (kind) => canDoFault(about, kind, EDITIONS[NEWEST_EDITION]) && isInModel(about, kind),
+      (kind) => canDoFault(about, kind, EDITIONS[NEWEST_EDITION]) && isInFaultModel(about, kind),
     );
-  const terms = termsIn([scenario.cluster, ...scenario.lines].map(({ action }) => action));
+  const terms = keywordsIn([scenario.cluster, ...scenario.lines].map(({ action }) => action));
   if (terms.filter((term) => term === 'elect').length > 1) terms.push('reelection');
-  const own = TOPICS.filter(
+  const own = FAULTS_BY_TOPIC.filter(
     ([signs]) => signs.some((sign) => terms.includes(sign)) && dice.chance(80),
   );
-  const topics = [...own, ...dice.take(TOPICS, dice.between(0, 2))];
+  const topics = [...own, ...dice.take(FAULTS_BY_TOPIC, dice.between(0, 2))];
   const chosen = [
     ...topics.flatMap(([, kinds]) => dice.take(possible(kinds), dice.between(1, 2))),
     ...dice.take(possible(RANDOM_FAULTS), 1),
@@ -119,7 +119,7 @@ export function relatedFaults(
 }
 
 /** The kinds of all statements and options in a tree, and each word of their names and values. */
-function termsIn(tree: unknown): string[] {
+function keywordsIn(tree: unknown): string[] {
   if (typeof tree === 'string') return tree.replaceAll('-', ' ').split(' ');
-  return typeof tree === 'object' && tree !== null ? Object.values(tree).flatMap(termsIn) : [];
+  return typeof tree === 'object' && tree !== null ? Object.values(tree).flatMap(keywordsIn) : [];
 }

@@ -2,8 +2,8 @@
 // scenario that comes to the same hash.
 
 import {
-  gapsWithoutLacks,
-  joinedStrictness,
+  uncheckedAsUnsupported,
+  mergeStrictness,
   parseFile,
   type RandomFault,
   recordedStrictness,
@@ -18,9 +18,9 @@ import {
 import type { TraceEvent } from '../../sim/index.ts';
 import { createRandomPort } from '../generate/generator.ts';
 import { drawProfile, profileLines } from '../generate/profile.ts';
-import { profileWithin } from '../generate/within-model.ts';
-import { currentSpec, type GivenSpec, type RunSpec, specText } from './spec.ts';
-import { withinReports } from '../generate/unreported.ts';
+import { profileWithinFaultModel } from '../generate/within-model.ts';
+import { withCurrentNames, type GivenSpec, type RunSpec, specText } from './spec.ts';
+import { withoutUnreportedFaults } from '../generate/unreported.ts';
 
 export class RandomRun {
   /** The run's definition, including the `failOn`, `waive` and `stage` in effect, which its replay id needs. */
@@ -33,8 +33,8 @@ export class RandomRun {
   constructor(given: GivenSpec, options: RunOptions = {}) {
     const problems = [options, given].flatMap(strictnessProblems);
     if (problems.length > 0) throw new RangeError(problems.join('; '));
-    const strictness = recordedStrictness(joinedStrictness(options, given), options.raft?.about);
-    const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = currentSpec(given);
+    const strictness = recordedStrictness(mergeStrictness(options, given), options.raft?.about);
+    const { failOn: _failOn, waive: _waive, stage: _stage, ...rest } = withCurrentNames(given);
     const spec = { ...rest, ...strictness };
     this.spec = spec;
     const test = testOf(specText(spec, options.raft?.about));
@@ -43,7 +43,7 @@ export class RandomRun {
     this.run = new TestRun(this.test, { ...options, random, record: true, skipsLacks: true });
     const { world } = this.run.scope;
     if (this.test !== test) {
-      for (const gap of gapsWithoutLacks(test, world.raft.about)) world.noteGap(gap);
+      for (const gap of uncheckedAsUnsupported(test, world.raft.about)) world.noteGap(gap);
     }
   }
 
@@ -86,11 +86,11 @@ export class RandomRun {
     const { seed, profile, overrides } = this.spec;
     const { world } = this.run.scope;
     const { edition, raft } = world;
-    const drawn = withinReports(
+    const drawn = withoutUnreportedFaults(
       drawProfile(seed, [profile], 1, overrides, edition, raft.about),
       world,
     );
-    const lines = profileLines(profileWithin(raft.about, drawn, [profile]));
+    const lines = profileLines(profileWithinFaultModel(raft.about, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
   }
 }

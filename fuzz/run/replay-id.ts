@@ -2,7 +2,7 @@
 // reveals whether it was cut off or mistyped. Its version selects its edition, unless it names one.
 // Without `fail-on=`, it means `convention`, whatever the adapter asks for. Without `stage=`, it has no stage.
 
-import { currentName, joinedStrictness, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
+import { currentName, mergeStrictness, RANDOM_PROFILES, suggestion } from '../../dsl/index.ts';
 import {
   DEFAULT_EDITION,
   editionOfVersion,
@@ -16,7 +16,7 @@ import {
 } from '../../sim/index.ts';
 import {
   type Branch,
-  currentSpec,
+  withCurrentNames,
   type GivenSpec,
   isProfile,
   type Overrides,
@@ -42,11 +42,11 @@ export type ReadTicket =
       readonly version?: string;
     };
 
-const SEED = /^[A-Za-z0-9._-]{1,64}$/;
+const SEED_PATTERN = /^[A-Za-z0-9._-]{1,64}$/;
 
 /** Whether a replay id can contain this seed: at most 64 letters, digits, `.`, `_` and `-`. */
 export function isTicketSeed(seed: string): boolean {
-  return SEED.test(seed);
+  return SEED_PATTERN.test(seed);
 }
 
 /** Builds a run's replay id. `implementation` names the library, and `bug` the planted bug, if there is one. */
@@ -56,10 +56,10 @@ export function ticketOf(
   implementation?: string,
   bug?: string,
 ): string {
-  const { seed, profile, overrides, edition = DEFAULT_EDITION } = currentSpec(spec);
+  const { seed, profile, overrides, edition = DEFAULT_EDITION } = withCurrentNames(spec);
   const parts = [version, profile, seed, ...overrideParts(overrides)];
   if (edition !== editionOfVersion(version)) parts.push(`edition=${edition}`);
-  const { failOn = 'convention', waive = [], stage } = joinedStrictness(spec);
+  const { failOn = 'convention', waive = [], stage } = mergeStrictness(spec);
   if (stage !== undefined) parts.push(`stage=${stage}`);
   if (failOn !== 'convention') parts.push(`fail-on=${failOn}`);
   parts.push(...waive.map((rule) => `waive=${rule}`));
@@ -69,13 +69,13 @@ export function ticketOf(
 }
 
 /** Takes the profile's position in the id of a variant, which is a written test with one added fault. */
-const OF_TESTS = 'tests';
+const VARIANT_ID_MARKER = 'tests';
 
 /**
  * The id of a variant in reports. It does not contain the test, so only the saved scenario can replay the run.
  */
 export function variantIdOf(version: string, seed: string, tests: string): string {
-  const text = [version, OF_TESTS, seed, tests].join(':');
+  const text = [version, VARIANT_ID_MARKER, seed, tests].join(':');
   return `${text}:${checksumOf(text)}`;
 }
 
@@ -100,14 +100,14 @@ export function readTicket(text: string): ReadTicket {
   const replayId = text.trim();
   const parts = replayId.split(':');
   if (parts.length < 4) {
-    return refused(
+    return invalidReplayId(
       `this is not a replay id: ${quoted(replayId)}`,
       'copy the whole replay id from the report; it looks like 0.5.0:everything:4711:5481',
     );
   }
   const checksum = parts.pop() ?? '';
   if (checksum !== checksumOf(parts.join(':'))) {
-    return refused(
+    return invalidReplayId(
       `this replay id is cut off or mistyped: its last part ${quoted(checksum)} does not match the rest`,
       'copy the whole replay id from the report',
     );
@@ -116,8 +116,8 @@ export function readTicket(text: string): ReadTicket {
 }
 
 function readParts([version = '', named = '', seed = '', ...rest]: readonly string[]): ReadTicket {
-  if (named === OF_TESTS) {
-    return refused(
+  if (named === VARIANT_ID_MARKER) {
+    return invalidReplayId(
       'this id names a test with one more fault, and does not contain that test',
       'run the scenario that `fuzz` has saved for it',
     );
@@ -125,13 +125,13 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   const profile = currentName(named);
   if (!isProfile(profile)) {
     const known = `the profiles are ${RANDOM_PROFILES.join(', ')}`;
-    return refused(
+    return invalidReplayId(
       `the replay id has the profile ${quoted(profile)}, which this version does not have`,
       suggestion(profile, [...RANDOM_PROFILES]) ?? known,
     );
   }
   if (!isTicketSeed(seed)) {
-    return refused(
+    return invalidReplayId(
       `the replay id has an invalid seed: ${quoted(seed)}`,
       'copy the whole replay id from the report',
     );
@@ -152,8 +152,8 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
     else if (name === 'fail-on' && failOnProblem(value) === undefined)
       failOn = value as EvidenceKind;
     else if (name === 'waive' && waiverProblem(value) === undefined) waive.push(value);
-    else if (!takeOverride(part, overrides, branches)) {
-      return refused(
+    else if (!parseOverrideInto(part, overrides, branches)) {
+      return invalidReplayId(
         `the replay id contains ${quoted(part)}, which this version does not understand`,
         `replay it with version ${version}, which made it`,
       );
@@ -165,14 +165,14 @@ function readParts([version = '', named = '', seed = '', ...rest]: readonly stri
   return {
     ok: true,
     version,
-    spec: { ...spec, ...joinedStrictness({ failOn, waive, stage }) },
+    spec: { ...spec, ...mergeStrictness({ failOn, waive, stage }) },
     ...tested,
   };
 }
 
 type MutableOverrides = { -readonly [Name in keyof Overrides]: Overrides[Name] };
 
-function takeOverride(part: string, overrides: MutableOverrides, branches: Branch[]): boolean {
+function parseOverrideInto(part: string, overrides: MutableOverrides, branches: Branch[]): boolean {
   const branch = /^([0-9]{1,9})@(.*)$/.exec(part);
   if (branch?.[1] !== undefined && branch[2] !== undefined && isTicketSeed(branch[2])) {
     branches.push({ tick: Number(branch[1]), seed: branch[2] });
@@ -212,7 +212,7 @@ export const NUMBER_OVERRIDES: ReadonlyMap<
   ['keys', { min: 1, max: 3 }],
 ]);
 
-function refused(problem: string, hint: string): ReadTicket {
+function invalidReplayId(problem: string, hint: string): ReadTicket {
   return { ok: false, problem, hint };
 }
 

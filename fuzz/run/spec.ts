@@ -19,11 +19,11 @@ import {
   EDITIONS,
   type ExcludableFault,
   type Implementation,
-  isBeyond,
-  leavesOut,
+  isTopicBeyondStage,
+  excludesFault,
   type Strictness,
 } from '../../sim/index.ts';
-import { type Dice, type Streams, streamsOf } from '../generate/dice.ts';
+import { type Dice, type RandomStreams, streamsOf } from '../generate/dice.ts';
 import { drawInitialLogs } from '../generate/initial-logs.ts';
 import { drawSettingValue } from '../generate/own-settings.ts';
 import { drawPace, type ProfileOverrides } from '../generate/profile.ts';
@@ -64,7 +64,7 @@ export interface GivenSpec extends Omit<RunSpec, 'profile' | 'overrides'> {
   };
 }
 
-export function currentSpec(spec: GivenSpec): RunSpec {
+export function withCurrentNames(spec: GivenSpec): RunSpec {
   const profile = currentName(spec.profile);
   const pace = currentName(spec.overrides.pace);
   return { ...spec, profile, overrides: { ...spec.overrides, ...(pace && { pace }) } } as RunSpec;
@@ -76,7 +76,7 @@ export function isProfile(word: string): word is RandomProfile {
 
 /** The scenario of a run. Each setting has its own stream, so overriding one changes no other. */
 export function specText(spec: GivenSpec, about?: Implementation): string {
-  const { seed, profile, overrides, edition } = currentSpec(spec);
+  const { seed, profile, overrides, edition } = withCurrentNames(spec);
   const dice = streamsOf(seed, 'cluster');
   const pace = overrides.pace ?? drawPace(seed);
   const switches = EDITIONS[edition ?? DEFAULT_EDITION];
@@ -84,7 +84,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const size = overrides.nodes ?? drawFrom(dice('nodes'), sizesFor(about, tuning.voters));
   const isFixed = about?.options?.has('electionTimeoutTicksMax') === false;
   const staged = atStage(about ?? CORE.about, spec.stage);
-  const excludes = (fault: ExcludableFault): boolean => leavesOut(staged, fault);
+  const excludes = (fault: ExcludableFault): boolean => excludesFault(staged, fault);
   const delays = about?.model?.electionTimeoutTicksMin ?? 0;
   const timing = excludes('timing-faults')
     ? { ...USUAL_TIMING, shortest: delays }
@@ -93,11 +93,11 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
   const options = [
     ...learnersOption(
       dice,
-      overrides.learners ?? (isBeyond(spec, 'changes') ? 0 : undefined),
+      overrides.learners ?? (isTopicBeyondStage(spec, 'changes') ? 0 : undefined),
       tuning.learnersPercent,
     ),
-    ...paperOptions(dice),
-    ...sizeOptions(dice, tuning),
+    ...drawProtocolOptions(dice),
+    ...drawLimitOptions(dice, tuning),
     ...(excludes('crashes') || excludes('clients') || lacksLogs
       ? []
       : logsOption(dice, profile, size)),
@@ -110,11 +110,13 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
     `seed ${seedText(seed)}`,
     `cluster of ${size}${options.length === 0 ? '' : ` with ${options.join(', ')}`}`,
     ...timing.lines,
-    ...(excludes('mixed-options') ? [] : oddOptions(dice, size, timing)),
-    ...(isBeyond(spec, 'snapshots') ? [] : snapshotSettings(dice)),
-    ...(isBeyond(spec, 'snapshots') || !staged.can.has('core') ? [] : paddingSetting(dice, tuning)),
+    ...(excludes('mixed-options') ? [] : drawSingleNodeOverrides(dice, size, timing)),
+    ...(isTopicBeyondStage(spec, 'snapshots') ? [] : snapshotSettings(dice)),
+    ...(isTopicBeyondStage(spec, 'snapshots') || !staged.can.has('core')
+      ? []
+      : paddingSetting(dice, tuning)),
     ...clientSettings(dice),
-    ...randomLines(
+    ...runRandomLines(
       profile,
       overrides.ticks ??
         drawFrom(dice('ticks'), tuning.ticks[pace === 'stepwise' ? pace : 'steady']),
@@ -137,7 +139,11 @@ function drawFrom(dice: Dice, { values, weights }: Distribution): number {
   return dice.weighted(values.map((value, at) => [value, weights[at]]));
 }
 
-function randomLines(profile: RandomProfile, ticks: number, branches: readonly Branch[]): string[] {
+function runRandomLines(
+  profile: RandomProfile,
+  ticks: number,
+  branches: readonly Branch[],
+): string[] {
   const lines: string[] = [];
   let from = 0;
   for (const { tick, seed } of [...branches].sort((a, b) => a.tick - b.tick)) {
@@ -149,7 +155,7 @@ function randomLines(profile: RandomProfile, ticks: number, branches: readonly B
   return [...lines, `run random ${ticks - from} ticks with ${profile}`];
 }
 
-function learnersOption(dice: Streams, given: number | undefined, percent: number): string[] {
+function learnersOption(dice: RandomStreams, given: number | undefined, percent: number): string[] {
   const drawn = dice('learners').chance(percent) ? dice('count').between(1, 2) : 0;
   const learners = given ?? drawn;
   return learners > 0 ? [learners === 1 ? '1 learner' : `${learners} learners`] : [];
@@ -159,7 +165,7 @@ function learnersOption(dice: Streams, given: number | undefined, percent: numbe
  * Draws which of pre-vote, check-quorum, no-ops, joint consensus and leases are on. Some clusters have hardly
  * any.
  */
-function paperOptions(dice: Streams): string[] {
+function drawProtocolOptions(dice: RandomStreams): string[] {
   const isBasic = isBasicRaft(dice);
   const chances = {
     prevote: isBasic ? 90 : 27,
@@ -175,7 +181,7 @@ function paperOptions(dice: Streams): string[] {
   return canLease && dice('leases').chance(45) ? [...off, 'leases on'] : off;
 }
 
-function isBasicRaft(dice: Streams): boolean {
+function isBasicRaft(dice: RandomStreams): boolean {
   return dice('basic').chance(15);
 }
 
@@ -183,7 +189,7 @@ function isBasicRaft(dice: Streams): boolean {
  * Draws small limits. Small batches and windows prolong intermediate states, and `maxLeaderTicks` forces
  * elections.
  */
-function sizeOptions(dice: Streams, tuning: Tuning): string[] {
+function drawLimitOptions(dice: RandomStreams, tuning: Tuning): string[] {
   const hasSmallBatches = dice('batch').chance(tuning.smallBatchesPercent);
   return [
     hasSmallBatches && `batch ${dice('batch size').pick(tuning.smallBatchSizes)}`,
@@ -197,7 +203,7 @@ function sizeOptions(dice: Streams, tuning: Tuning): string[] {
 }
 
 /** A durable state machine, and other values for some of the library's own settings. */
-function hostOptions(dice: Streams, about: Implementation, tuning: Tuning): string[] {
+function hostOptions(dice: RandomStreams, about: Implementation, tuning: Tuning): string[] {
   const chosen = (about.settings ?? []).flatMap((setting) => {
     const own = dice(`setting ${setting.name}`);
     const value = own.chance(tuning.ownSettingPercent)
@@ -205,11 +211,12 @@ function hostOptions(dice: Streams, about: Implementation, tuning: Tuning): stri
       : setting.usual;
     return value === setting.usual ? [] : `setting ${setting.name} ${value}`;
   });
-  const isDurable = dice('durable').chance(tuning.durablePercent) && !isBeyond(about, 'restarts');
+  const isDurable =
+    dice('durable').chance(tuning.durablePercent) && !isTopicBeyondStage(about, 'restarts');
   return isDurable ? ['durable state machine', ...chosen] : chosen;
 }
 
-function logsOption(dice: Streams, profile: RandomProfile, size: number): string[] {
+function logsOption(dice: RandomStreams, profile: RandomProfile, size: number): string[] {
   if (profile === 'clients' || !dice('logs').chance(isBasicRaft(dice) ? 60 : 20)) return [];
   const logs = drawInitialLogs(dice('log shapes'), size);
   return [`logs ${logs.map((log) => `[${log.join(' ')}]`).join(' ')}`];
@@ -232,7 +239,7 @@ const USUAL_TIMEOUT = 10;
  * library's model can require a timeout of a certain multiple of the latency.
  */
 function drawTiming(
-  dice: Streams,
+  dice: RandomStreams,
   doubles: boolean,
   hasInstantDisks: boolean,
   about: Implementation | undefined,
@@ -265,7 +272,7 @@ function drawTiming(
 }
 
 function drawLatency(
-  dice: Streams,
+  dice: RandomStreams,
   name: string,
   percent: number,
   spreads: readonly number[],
@@ -275,7 +282,11 @@ function drawLatency(
   return { least, most: least + dice(`${name} spread`).pick(spreads) };
 }
 
-function oddOptions(dice: Streams, size: number, { heartbeat, shortest }: Timing): string[] {
+function drawSingleNodeOverrides(
+  dice: RandomStreams,
+  size: number,
+  { heartbeat, shortest }: Timing,
+): string[] {
   const lines: string[] = [];
   // One node has another option than the rest, as during an upgrade.
   if (dice('mixed options').chance(16)) {
@@ -293,7 +304,7 @@ function oddOptions(dice: Streams, size: number, { heartbeat, shortest }: Timing
   return lines;
 }
 
-function snapshotSettings(dice: Streams): string[] {
+function snapshotSettings(dice: RandomStreams): string[] {
   const lines: string[] = [];
   if (dice('snapshots').chance(30)) {
     lines.push(`set snapshot.every to ${dice('snapshot distance').pick([2, 4, 8, 15])}`);
@@ -302,12 +313,12 @@ function snapshotSettings(dice: Streams): string[] {
   return lines;
 }
 
-function paddingSetting(dice: Streams, tuning: Tuning): string[] {
+function paddingSetting(dice: RandomStreams, tuning: Tuning): string[] {
   if (!dice('padding').chance(tuning.paddedSnapshotsPercent)) return [];
   return [`set snapshot.padding to ${dice('padding size').pick([1, 1, 1, 300, 5000])}`];
 }
 
-function clientSettings(dice: Streams): string[] {
+function clientSettings(dice: RandomStreams): string[] {
   if (!dice('client timing').chance(20)) return [];
   return [
     `set client.timeout to ${dice('client timeout').pick([15, 40, 100])}`,

@@ -1,19 +1,19 @@
 // Finds, renumbers and removes nodes, wherever statements name nodes.
 
 import { type Action, nodeIndex, type Operand, traitsOf } from '../../dsl/index.ts';
-import { type Option, optionsOf, sizesOf, withOptions } from './cluster.ts';
-import { actionText, type Line } from './language.ts';
+import { type ScenarioClusterOption, optionsOf, sizesOf, withOptions } from './cluster.ts';
+import { actionText, type ScenarioLine } from './language.ts';
 import { numberOperand } from './parts.ts';
 import { type Scenario, withLines } from './scenario.ts';
 
 /** The new number of a node, or several nodes in its place. Null removes the node. */
-type NewNumber = (node: number) => number | readonly number[] | null;
+type NodeRenumbering = (node: number) => number | readonly number[] | null;
 
 /** Stands for a part of a statement that names only removed nodes. */
 const REMOVED = Symbol('removed');
 
 /** The nodes that a line names by number, in the order of its words. */
-export function nodesNamedBy({ action }: Line): number[] {
+export function nodesNamedBy({ action }: ScenarioLine): number[] {
   const operands = [...traitsOf(action).nodes] as Operand[];
   return operands.sort((one, other) => one.span.column - other.span.column).flatMap(idsOf);
 }
@@ -26,7 +26,7 @@ export function idsOf(operand: Operand): number[] {
 }
 
 /** Prints the lines with their nodes renumbered. Drops any part or line whose nodes are all removed. */
-export function renumbered(lines: readonly Line[], newNumber: NewNumber): string[] {
+export function renumbered(lines: readonly ScenarioLine[], newNumber: NodeRenumbering): string[] {
   return lines.flatMap(({ text, action }) => {
     const { nodes } = traitsOf(action);
     if (nodes.size === 0) return text;
@@ -36,7 +36,7 @@ export function renumbered(lines: readonly Line[], newNumber: NewNumber): string
 }
 
 /** A part of a statement with new numbers for the operands in `nodes`. */
-function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NewNumber): unknown {
+function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NodeRenumbering): unknown {
   if (typeof tree !== 'object' || tree === null) return tree;
   if (nodes.has(tree)) return mapOperand(tree as Operand, newNumber);
   if (Array.isArray(tree)) {
@@ -48,7 +48,7 @@ function mapTree(tree: unknown, nodes: ReadonlySet<unknown>, newNumber: NewNumbe
   return fields.some(([, part]) => part === REMOVED) ? REMOVED : Object.fromEntries(fields);
 }
 
-function mapOperand(operand: Operand, newNumber: NewNumber): Operand | typeof REMOVED {
+function mapOperand(operand: Operand, newNumber: NodeRenumbering): Operand | typeof REMOVED {
   if (idsOf(operand).length === 0) return operand;
   const items = (operand.kind === 'set' ? operand.items : [operand]).flatMap((item): Operand[] => {
     const ids = idsOf(item);
@@ -65,7 +65,7 @@ export function removeNode<S extends Scenario>(scenario: S, removed: number): S 
   const { voters, learners } = sizesOf(scenario);
   const isVoter = removed < voters;
   if (isVoter && voters === 1) return null;
-  const options = optionsOf(scenario).flatMap((option): Option[] => {
+  const options = optionsOf(scenario).flatMap((option): ScenarioClusterOption[] => {
     if (option.kind === 'learners' && !isVoter)
       return learners === 1 ? [] : [{ ...option, count: numberOperand(learners - 1) }];
     if (option.kind !== 'logs') return [option];
@@ -73,7 +73,7 @@ export function removeNode<S extends Scenario>(scenario: S, removed: number): S 
     return logs.length === 0 ? [] : [{ ...option, logs }];
   });
   const smaller = withOptions(scenario, options, numberOperand(isVoter ? voters - 1 : voters));
-  const newNumber: NewNumber = (id) => {
+  const newNumber: NodeRenumbering = (id) => {
     if (id === removed) return null;
     return id > removed ? id - 1 : id;
   };

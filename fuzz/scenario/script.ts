@@ -1,10 +1,10 @@
 // A scenario as plain data, with the tick at which each statement ran, which can be passed between threads.
 
-import { type Line, uncheckedLine } from './language.ts';
-import { type Scenario, scenarioText, verbOf, withLines, type Written } from './scenario.ts';
+import { type ScenarioLine, uncheckedLine } from './language.ts';
+import { type Scenario, scenarioText, verbOf, withLines, type LineOrText } from './scenario.ts';
 
 /** A test as a recorded run without assertions. Stored fuzz sessions have a checksum of these fields. */
-export interface Script {
+export interface RecordedScript {
   /** The file and line of the test. */
   readonly place: string;
   /** The lines up to and including `cluster of`. */
@@ -17,8 +17,8 @@ export interface Script {
 
 /** Parses a script into a scenario. `edit` can replace the lines of each recorded statement. */
 export function scenarioOf(
-  { head, statements }: Script,
-  edit: (lines: readonly Line[], at: number) => readonly Written[],
+  { head, statements }: RecordedScript,
+  edit: (lines: readonly ScenarioLine[], at: number) => readonly LineOrText[],
 ): Scenario {
   const text = head.slice(head.lastIndexOf('\n') + 1);
   const cluster = uncheckedLine(text) as Scenario['cluster'];
@@ -30,7 +30,11 @@ export function scenarioOf(
  * Prints a scenario below the script's header lines. Each of `headers` replaces the header with the same first
  * word.
  */
-export function fileOf({ head }: Script, scenario: Scenario, ...headers: string[]): string {
+export function scenarioFileText(
+  { head }: RecordedScript,
+  scenario: Scenario,
+  ...headers: string[]
+): string {
   const given = headers.map(uncheckedLine);
   const own = head.split('\n').slice(0, -1).map(uncheckedLine);
   const above = own.map((line) => (given.find((one) => verbOf(one) === verbOf(line)) ?? line).text);

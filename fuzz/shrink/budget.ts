@@ -4,32 +4,32 @@
  * The estimated work of fuzzing: for the final checks of each passed run, and for each tick. Measured on
  * etcd's raft, raft-rs and hashicorp/raft.
  */
-const RUN_WORK = 3_000;
-const TICK_WORK = 17;
+const WORK_PER_PASSED_RUN = 3_000;
+const WORK_PER_FUZZED_TICK = 17;
 /**
  * The shrinking budget, as a percentage of the work spent on fuzzing. Easy bugs leave most of their share
  * unused, and the search for causes needs some work too.
  */
-const SESSION_PERCENT = 72;
-/** Even a short session gets this much work for each of its first `FLOOR_BUGS` bugs, enough for a typical one. */
-const BUG_FLOOR = 600_000;
-const FLOOR_BUGS = 4;
+const SHRINK_BUDGET_PERCENT = 72;
+/** Even a short session gets this much work for each of its first `BUGS_WITH_GUARANTEED_WORK` bugs, enough for a typical one. */
+const GUARANTEED_WORK_PER_BUG = 600_000;
+const BUGS_WITH_GUARANTEED_WORK = 4;
 /** The smallest useful budget. If the total cannot give every bug this much, the later bugs are not shrunk. */
-const BUG_MIN = 100_000;
+const WORK_PER_BUG_MIN = 100_000;
 /** Caps the run length by which budgets are weighted, so that one huge run does not starve the others. */
-const STATEMENTS_MAX = 60;
+const WEIGHTED_RUN_LENGTH_MAX = 60;
 /**
  * Properties that are expensive to reproduce: each hit restarts the adapter, livelocks, or waits out a
  * deadline.
  */
-const COSTLY = ['assertion', 'convergence'];
+const COSTLY_PROPERTIES = ['assertion', 'convergence'];
 const COSTLY_FACTOR = 2;
 
 /** The work that a fuzz session allows for finding the cause of one bug in a library. */
-export const CAUSE_WORK = 120_000;
+export const CAUSE_SEARCH_BUDGET = 120_000;
 
 /** The smallest failed run of a bug. */
-interface Failed {
+interface SmallestFailedRun {
   readonly ticks: number;
   readonly statements: number;
   readonly finding?: { readonly property: string } | undefined;
@@ -39,25 +39,26 @@ interface Failed {
  * Returns each bug's `budgetWork`, or 0 if it is not to be shrunk. `bugs` are in the order of discovery. The
  * total depends on the work spent on fuzzing, and does not keep growing with the number of bugs.
  */
-export function allotWork(
+export function allotShrinkBudgets(
   search: { readonly runs: number; readonly failed: number; readonly ticks: number },
-  bugs: readonly Failed[],
+  bugs: readonly SmallestFailedRun[],
 ): number[] {
-  const searched = (search.runs - search.failed) * RUN_WORK + search.ticks * TICK_WORK;
+  const searched =
+    (search.runs - search.failed) * WORK_PER_PASSED_RUN + search.ticks * WORK_PER_FUZZED_TICK;
   const total = Math.max(
-    Math.floor((searched * SESSION_PERCENT) / 100),
-    BUG_FLOOR * Math.min(bugs.length, FLOOR_BUGS),
+    Math.floor((searched * SHRINK_BUDGET_PERCENT) / 100),
+    GUARANTEED_WORK_PER_BUG * Math.min(bugs.length, BUGS_WITH_GUARANTEED_WORK),
   );
-  const weights = bugs.slice(0, Math.floor(total / BUG_MIN)).map(weightOf);
+  const weights = bugs.slice(0, Math.floor(total / WORK_PER_BUG_MIN)).map(weightOf);
   const sum = weights.reduce((one, other) => one + other, 0);
-  const rest = total - BUG_MIN * weights.length;
+  const rest = total - WORK_PER_BUG_MIN * weights.length;
   return bugs.map((_, at) =>
-    at < weights.length ? BUG_MIN + Math.floor((rest * weights[at]) / sum) : 0,
+    at < weights.length ? WORK_PER_BUG_MIN + Math.floor((rest * weights[at]) / sum) : 0,
   );
 }
 
 /** A bug's relative share of the budget. A longer run needs more candidates, and each takes longer. */
-function weightOf({ ticks, statements, finding }: Failed): number {
-  const size = 5 + Math.min(statements + Math.floor(ticks / 20), STATEMENTS_MAX);
-  return size * (COSTLY.includes(finding?.property ?? '') ? COSTLY_FACTOR : 1);
+function weightOf({ ticks, statements, finding }: SmallestFailedRun): number {
+  const size = 5 + Math.min(statements + Math.floor(ticks / 20), WEIGHTED_RUN_LENGTH_MAX);
+  return size * (COSTLY_PROPERTIES.includes(finding?.property ?? '') ? COSTLY_FACTOR : 1);
 }

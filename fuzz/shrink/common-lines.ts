@@ -1,10 +1,10 @@
 // Lines that a person would write in a scenario. The shrinker tries these lines in the place of others.
 
-import { type Line, linesIn, nodesIn } from '../scenario/index.ts';
-import type { Draft } from './draft.ts';
+import { type ScenarioLine, parseValidLines, initialNodeCount } from '../scenario/index.ts';
+import type { ShrinkDraft } from './draft.ts';
 
 /** Templates of lines, in which N and M stand for two different nodes. */
-const LINES = `
+const COMMON_LINE_TEMPLATES = `
 delay 5
 delay 15
 settle
@@ -58,10 +58,10 @@ drop next append-request from N to M`;
 const NODES_MAX = 5;
 
 /** All common lines for the nodes of a draft, and one that adds another node. */
-export function commonLines(draft: Draft): readonly Line[] {
-  const count = Math.min(NODES_MAX, nodesIn(draft));
+export function commonLines(draft: ShrinkDraft): readonly ScenarioLine[] {
+  const count = Math.min(NODES_MAX, initialNodeCount(draft));
   const nodes = Array.from({ length: count }, (_, node) => String(node));
-  const texts = LINES.trim()
+  const texts = COMMON_LINE_TEMPLATES.trim()
     .split('\n')
     .flatMap((text) => {
       if (!text.includes('N')) return [text];
@@ -70,5 +70,5 @@ export function commonLines(draft: Draft): readonly Line[] {
         nodes.filter((to) => to !== from).map((to) => text.replace('N', from).replace('M', to)),
       );
     });
-  return linesIn(draft, [...texts, `add ${count}`]);
+  return parseValidLines(draft, [...texts, `add ${count}`]);
 }

@@ -2,8 +2,8 @@
 // So the shrinker accepts a smaller test only if the check fails for the same reason.
 
 import { clientIndex, nodeIndex, type TestResult, tokensIn } from '../../dsl/index.ts';
-import { OBSTACLES, PENDING } from '../../sim/index.ts';
-import type { Line } from '../scenario/index.ts';
+import { LASTING_OBSTACLE_CODES, NOT_YET_CLAUSE_CODES } from '../../sim/index.ts';
+import type { ScenarioLine } from '../scenario/index.ts';
 
 /** What must stay the same when the test gets smaller. */
 export interface FailedCheck {
@@ -18,17 +18,17 @@ export interface FailedCheck {
 }
 
 /** Summarizes why a statement failed. Null if the run failed in another way. `result` must have a trace. */
-export function failedCheckOf(result: TestResult, line?: Line): FailedCheck | null {
+export function failedCheckOf(result: TestResult, line?: ScenarioLine): FailedCheck | null {
   const { failure, verdict, trace = [] } = result;
   if (verdict !== 'failed' || failure === undefined) return null;
   const codes = [...new Set(failure.reasons?.flat().map(({ code }) => code))];
   // Ignore the output of a `show` that differs from its golden lines, because it varies with the cluster's
   // size.
-  const observed = failure.difference === undefined ? withZeros(failure.observed) : '';
+  const observed = failure.difference === undefined ? maskNonzeroNumbers(failure.observed) : '';
   return {
-    words: `${shapeOf(line?.text ?? '')}: ${sorts(observed)}`,
-    causes: codes.filter((code) => OBSTACLES.has(code)),
-    missing: codes.filter((code) => PENDING.has(code)),
+    words: `${normalizedStatement(line?.text ?? '')}: ${sortedUniqueItems(observed)}`,
+    causes: codes.filter((code) => LASTING_OBSTACLE_CODES.has(code)),
+    missing: codes.filter((code) => NOT_YET_CLAUSE_CODES.has(code)),
     hasLed: trace.some(({ change }) => change?.kind === 'role' && change.to === 'leader'),
   };
 }
@@ -49,7 +49,7 @@ export function hasSameReason(candidate: FailedCheck, original: FailedCheck): bo
  * Normalizes a statement: each run of numbers, nodes or clients becomes `N`, and its `and` terms become a
  * sorted set.
  */
-function shapeOf(text: string): string {
+function normalizedStatement(text: string): string {
   const words = tokensIn(text).map(({ image }) =>
     (nodeIndex(image) ?? clientIndex(image)) === undefined ? image : 'N',
   );
@@ -58,12 +58,12 @@ function shapeOf(text: string): string {
 }
 
 /** Replaces nodes, clients and numbers by `N`. Keeps zeros, which mostly mean that something has not begun. */
-function withZeros(text: string): string {
+function maskNonzeroNumbers(text: string): string {
   return text.replace(/\b(?:[nc]\d+|(?!0\b)\d+)\b/g, 'N');
 }
 
 /** Sorts the items of an observation, and removes duplicates. */
-function sorts(text: string): string {
+function sortedUniqueItems(text: string): string {
   const items = text.replace(/\bN( N)+\b/g, 'N').split(/, and |, | and |; /);
   return [...new Set(items)].sort().join(', ');
 }

@@ -2,14 +2,18 @@
 // statements of the definition.
 
 import { bound, type Statement, type TestCase, withValues } from '../../dsl/index.ts';
-import { actionText, type Language } from '../scenario/index.ts';
-import type { Draft } from './draft.ts';
+import { actionText, type LineParser } from '../scenario/index.ts';
+import type { ShrinkDraft } from './draft.ts';
 
 /** How deep calls may be nested; deeper calls are left out. */
 const DEPTH_MAX = 64;
 
 /** The draft of a test; null when its `cluster of` line cannot be printed. `usualSeed` is for a test without a `seed` line. */
-export function flatten(test: TestCase, language: Language, usualSeed: string): Draft | null {
+export function flatten(
+  test: TestCase,
+  language: LineParser,
+  usualSeed: string,
+): ShrinkDraft | null {
   const { variables, seed: given } = test;
   const statements = inlined(test.statements, test, variables, 0);
   const lines = statements.flatMap(({ action }) => language(actionText(action)) ?? []);

@@ -3,16 +3,16 @@
 import type { Operand } from '../../dsl/index.ts';
 import {
   actionOf,
-  type Line,
+  type ScenarioLine,
   nodesNamedBy,
   numberIn,
   partsIn,
-  textWith,
+  rewrittenText,
   withNumbers,
 } from '../scenario/index.ts';
 
 /** The first log index that a line compacts to, corrupts, or has as a bound in a condition. */
-export function logIndexIn(line: Line): Operand | undefined {
+export function logIndexIn(line: ScenarioLine): Operand | undefined {
   const named = actionOf(line, 'compact')?.to ?? actionOf(line, 'corruptEntry')?.index;
   // `compact` without an index has the index 0.
   if (named !== undefined)
@@ -26,9 +26,9 @@ export function logIndexIn(line: Line): Operand | undefined {
   return undefined;
 }
 
-export function withLowerIndex(line: Line, by: number): string {
+export function withLowerIndex(line: ScenarioLine, by: number): string {
   const index = logIndexIn(line);
-  return textWith(line, (part) =>
+  return rewrittenText(line, (part) =>
     part === index ? withNumbers(index, (value) => Math.max(1, value - by)) : undefined,
   );
 }

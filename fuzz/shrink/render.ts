@@ -8,11 +8,11 @@ import {
   nameOf,
   type Strictness,
 } from '../../sim/index.ts';
-import { actionOf, actionText, type Line } from '../scenario/index.ts';
+import { actionOf, actionText, type ScenarioLine } from '../scenario/index.ts';
 import { draftText, sizeOf } from './draft.ts';
-import type { Best } from './search.ts';
+import type { BestDraft } from './search.ts';
 import type { Shrunk } from './shrinker.ts';
-import type { Ending } from './target.ts';
+import type { DraftRunResult } from './target.ts';
 
 /** The settings for the file's header, which are the same for all drafts of a test. */
 export interface Header {
@@ -24,26 +24,34 @@ export interface Header {
   readonly expect: boolean;
 }
 
-const WIDTH = 96;
+const COMMENT_WIDTH = 96;
 /** Length limits for text that may come from a library: in the file's first comment, and in any other line. */
 const SENTENCE_MAX = 600;
 const PHRASE_MAX = 200;
 const FAILED_ON = '# Failed on ';
 const BUILT_IN = 'the built-in Raft';
-const NEEDS_SEED = '# It needs this seed: with some others, the bug did not show.';
-const MAY_NEED_SEED = '# It may need this seed: shrinking ended before it had tried others.';
+const NEEDS_SEED_COMMENT = '# It needs this seed: with some others, the bug did not show.';
+const MAY_NEED_SEED_COMMENT =
+  '# It may need this seed: shrinking ended before it had tried others.';
 
 /** Prints the best draft as a scenario file, with a comment on how it failed in `ending`. */
-export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header): Shrunk {
+export function renderShrunkFile(
+  best: BestDraft,
+  ending: Omit<DraftRunResult, 'work'>,
+  header: Header,
+): Shrunk {
   const { draft, isFile, sample } = best;
   const { failure } = ending.result;
   const needsSeed = sample?.isReliable !== true;
   const violated = header.expect ? failure?.property?.name.toLowerCase() : undefined;
   const before = isFile ? [] : ['plan'];
-  const seed = [sample === null ? MAY_NEED_SEED : NEEDS_SEED, `seed ${seedText(draft.seed)}`];
+  const seed = [
+    sample === null ? MAY_NEED_SEED_COMMENT : NEEDS_SEED_COMMENT,
+    `seed ${seedText(draft.seed)}`,
+  ];
   const after = violated === undefined ? [] : [`expect violation of ${violated}`];
   const lines = [
-    ...comment(oneLine(sentenceOf(ending), SENTENCE_MAX)),
+    ...comment(oneLine(failureSentenceOf(ending), SENTENCE_MAX)),
     `${FAILED_ON}${libraryName(header.library)}`,
     `edition ${header.edition}`,
     `test ${quoted(oneLine(titleOf(failure, ending.failedLine?.text), PHRASE_MAX) || 'Failure')}`,
@@ -65,7 +73,7 @@ export function render(best: Best, ending: Omit<Ending, 'work'>, header: Header)
  * The library that a shrunk file says it has failed on: `NAME VERSION`, as `nameOf` writes it, or `the built-in Raft`.
  * Undefined if the file does not say.
  */
-export function failedOn(text: string): string | undefined {
+export function libraryNamedInHeader(text: string): string | undefined {
   const lines = text.replaceAll('\r', '\n').split('\n');
   const end = lines.findIndex((line) => tokensIn(line).length > 0);
   // Take the last match, because the failure message above it could contain the same words.
@@ -87,7 +95,7 @@ function titleOf(failure: Failure | undefined, failedLine = ''): string {
   return findRule(finding?.rule)?.headline ?? `Violation of ${property.name}`;
 }
 
-function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
+function failureSentenceOf({ result, failedLine }: Omit<DraftRunResult, 'work'>): string {
   const { failure, verdict } = result;
   if (failure === undefined) return 'This fails.';
   // For a stall, say what is still missing. The message would only say that time ran out.
@@ -103,7 +111,7 @@ function sentenceOf({ result, failedLine }: Omit<Ending, 'work'>): string {
 }
 
 /** The condition that a line asserts or waits for, or else the line without its bound. */
-function subjectOf(line: Line): string {
+function subjectOf(line: ScenarioLine): string {
   const condition = actionOf(line, 'check', 'eventually', 'tickUntil')?.condition;
   if (condition === undefined) return line.text.split(' within ', 1)[0];
   return actionText({ kind: 'check', condition }).slice('check '.length);
@@ -120,7 +128,7 @@ function comment(sentence: string): readonly string[] {
   const lines = ['#'];
   for (const word of sentence.split(' ')) {
     const last = lines.at(-1) ?? '';
-    if (last === '#' || last.length + word.length < WIDTH)
+    if (last === '#' || last.length + word.length < COMMENT_WIDTH)
       lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(`# ${word}`);
   }

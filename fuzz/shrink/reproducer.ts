@@ -7,44 +7,44 @@ import {
   type Statement,
   type TestCase,
 } from '../../dsl/index.ts';
-import type { RaftFactory, Survival, World } from '../../sim/index.ts';
-import { type Draft, draftText } from './draft.ts';
+import type { RaftFactory, PanicSurvival, World } from '../../sim/index.ts';
+import { type ShrinkDraft, draftText } from './draft.ts';
 import { BUDGET_RUNS, type Engine, type ShrinkOptions } from './options.ts';
-import { type Ending, type Target, targetOf } from './target.ts';
+import { type DraftRunResult, type TargetFailure, targetFailureOf } from './target.ts';
 
 /** A run that reproduced the bug: where it failed, and what it cost. */
-export interface Hit extends Cost, Pick<Ending, 'at'> {
-  /** Whether the run also matches the original failure's details. See `Target.standsFor`. */
+export interface Reproduction extends RunCost, Pick<DraftRunResult, 'at'> {
+  /** Whether the run also matches the original failure's details. See `TargetFailure.standsFor`. */
   readonly isFaithful: boolean;
   /** The run's work, including the restart of a crashed adapter. */
   readonly price: number;
 }
 
 /** The ticks and work of a run, not counting a restart of the adapter. Also used for limits on them. */
-interface Cost {
+interface RunCost {
   readonly ticks: number;
   readonly work: number;
   /** The part of `work` that was spent in the final recovery. */
   readonly recovery: number;
 }
 
-export interface Finished extends Ending {
+export interface FinishedDraftRun extends DraftRunResult {
   readonly world: World;
   /**
    * By line index: the state just before that line, if the run got there. One more item follows the last line.
    */
-  readonly starts: readonly (Start | undefined)[];
+  readonly starts: readonly (StateBeforeLine | undefined)[];
   /** Null if the run was aborted at its work limit. */
-  readonly cost: Cost | null;
+  readonly cost: RunCost | null;
 }
 
-interface Start {
+interface StateBeforeLine {
   readonly tick: number;
   /** The state of each node. */
   readonly states: readonly string[];
 }
 
-interface Manner {
+interface DraftRunOptions {
   readonly trace?: boolean;
   /** Whether the run gets more time for its recovery. Default true. */
   readonly isPatient?: boolean;
@@ -55,24 +55,24 @@ interface Manner {
 /** Ticks that a candidate may take beyond those of the original test, so that it can converge. */
 const EXTRA_TICKS = 600;
 /** The default work limit of a candidate: about `times` the work of the smallest test so far, plus `more`. */
-const THOROUGH = { times: 10, more: 200_000, recovery: Infinity };
+const THOROUGH_WORK_LIMITS = { times: 10, more: 200_000, recovery: Infinity };
 /**
  * The tighter limits with `budgetWork`. Most candidates pass, and would spend most of their work in the final
  * recovery.
  */
-const FRUGAL = { times: 2, more: 4_000, recovery: 100 };
+const LOW_BUDGET_WORK_LIMITS = { times: 2, more: 4_000, recovery: 100 };
 /** Extra work for the final recovery with another seed, where the same bug may show some ticks later. */
-const PATIENT_RECOVERY = 800;
-const UNBOUNDED: Cost = { ticks: Infinity, work: Infinity, recovery: Infinity };
+const EXTRA_RECOVERY_WORK = 800;
+const UNBOUNDED: RunCost = { ticks: Infinity, work: Infinity, recovery: Infinity };
 /**
  * The limits without the planted bug. They are generous, because a passing run can be far longer than the
  * failing one.
  */
-const CLEAN: Cost = { ...UNBOUNDED, ticks: 100_000 };
+const BUG_FREE_RUN_LIMITS: RunCost = { ...UNBOUNDED, ticks: 100_000 };
 /**
  * Seeds for detecting a damaged adapter process: with each, a test must run the same before and after a panic.
  */
-const PROBING_SEEDS = ['2', '3', '4'];
+const PROCESS_CHECK_SEEDS = ['2', '3', '4'];
 const STATEMENTS_MAX = 20_000;
 const EVENTS_PER_TICK_MAX = 20_000;
 
@@ -94,8 +94,8 @@ export class Reproducer {
   private readonly engine: Engine;
   private readonly original: TestCase;
   private readonly options: ShrinkOptions;
-  private readonly resultCache = new Map<string, Hit | null>();
-  private target: Target | null = null;
+  private readonly resultCache = new Map<string, Reproduction | null>();
+  private target: TargetFailure | null = null;
   /** The cost of the original test. `bounds` are the limits for a candidate. */
   private first = UNBOUNDED;
   private bounds = UNBOUNDED;
@@ -110,7 +110,7 @@ export class Reproducer {
    * Tracks the adapter process that candidates keep using after a panic. Replaced whenever that process is
    * checked.
    */
-  private survival: Survival | undefined;
+  private survival: PanicSurvival | undefined;
   private hasOutlivedPanic = false;
   private hasSeenDamage = false;
 
@@ -174,15 +174,15 @@ export class Reproducer {
   }
 
   /** Runs the original test and remembers how it fails. Null when it does not fail as it should. */
-  learn(draft: Draft): Ending | null {
+  learn(draft: ShrinkDraft): DraftRunResult | null {
     this.bounds = UNBOUNDED;
     this.isImpatient = false;
     this.resultCache.clear();
     let ending = this.run(draft);
-    this.target = targetOf(ending, this.options);
+    this.target = targetFailureOf(ending, this.options);
     // Rerun a failed check with a trace, which is needed to tell why it failed.
     if (this.isFailedCheck)
-      this.target = targetOf((ending = this.run(draft, { trace: true })), this.options);
+      this.target = targetFailureOf((ending = this.run(draft, { trace: true })), this.options);
     if (this.target === null || ending.cost === null || !this.passesWhenClean(draft)) return null;
     this.resultCache.set(this.keyOf(draft), this.hitIn(ending));
     this.first = ending.cost;
@@ -194,7 +194,7 @@ export class Reproducer {
    * Shortens the deadlines for stalls and livelocks from now on, if the original test still fails in the same
    * way.
    */
-  tryImpatience(draft: Draft): void {
+  tryImpatience(draft: ShrinkDraft): void {
     if (!this.isFrugal || this.target?.isOverdue !== true) return;
     this.isImpatient = true;
     const hit = this.hitIn(this.run(draft));
@@ -205,9 +205,9 @@ export class Reproducer {
   }
 
   /** Sets the limits for candidates from the cost of the smallest test so far. */
-  boundBy({ ticks, work, recovery }: Cost): void {
+  boundBy({ ticks, work, recovery }: RunCost): void {
     const { first } = this;
-    const allowed = this.isFrugal ? FRUGAL : THOROUGH;
+    const allowed = this.isFrugal ? LOW_BUDGET_WORK_LIMITS : THOROUGH_WORK_LIMITS;
     this.bounds = {
       ticks: Math.max(ticks, first.ticks) + EXTRA_TICKS,
       work: work + (allowed.times - 1) * Math.min(work, first.work) + allowed.more,
@@ -216,7 +216,7 @@ export class Reproducer {
   }
 
   /** Raises the limits to allow `rounds` repetitions of a run, `pause` ticks apart, until the next `boundBy`. */
-  allowRounds({ ticks, work }: Cost, rounds: number, pause: number): void {
+  allowRounds({ ticks, work }: RunCost, rounds: number, pause: number): void {
     const { bounds } = this;
     this.bounds = {
       ...bounds,
@@ -229,7 +229,7 @@ export class Reproducer {
    * Runs a draft, or uses its cached result. Null unless it shows the bug, and passes without the planted bug,
    * if any.
    */
-  hit(draft: Draft, isPatient = false): Hit | null {
+  hit(draft: ShrinkDraft, isPatient = false): Reproduction | null {
     const key = this.keyOf(draft);
     const ownKey = isPatient && this.isFrugal ? `patient ${key}` : key;
     let hit = this.resultCache.get(key) ?? this.resultCache.get(ownKey);
@@ -243,7 +243,7 @@ export class Reproducer {
   }
 
   /** Whether a run ended with the failure of the original test. */
-  isSameFailure(ending: Finished): boolean {
+  isSameFailure(ending: FinishedDraftRun): boolean {
     return this.hitIn(ending)?.isFaithful ?? false;
   }
 
@@ -252,7 +252,7 @@ export class Reproducer {
    * This counts as work, but not as a run. If the shared process has panicked, the draft runs there first, and
    * any difference between the two runs marks that process as damaged.
    */
-  verify(draft: Draft, asPlan: boolean): Finished {
+  verify(draft: ShrinkDraft, asPlan: boolean): FinishedDraftRun {
     const { survival, work, breakdowns } = this;
     const used =
       survival?.hasPanicked === true ? this.runWithoutShortcuts(draft, asPlan, survival) : null;
@@ -272,7 +272,7 @@ export class Reproducer {
    * Checks at the end whether a panic has damaged the shared process, which sets `isMisled`. `draft` must be
    * verified.
    */
-  checkProcess(draft: Draft, asPlan: boolean): void {
+  checkProcess(draft: ShrinkDraft, asPlan: boolean): void {
     const { survival, work } = this;
     if (survival?.hasPanicked === true) this.verify(draft, asPlan);
     if (this.hasOutlivedPanic && !this.isMisled)
@@ -284,9 +284,9 @@ export class Reproducer {
    * Whether a panic changes how other seeds run in the same process. If so, the test may only seem to fail
    * with any seed.
    */
-  private changesOtherSeeds(draft: Draft, asPlan: boolean): boolean {
-    const endingsIn = (within?: Survival): string =>
-      PROBING_SEEDS.map((seed) => {
+  private changesOtherSeeds(draft: ShrinkDraft, asPlan: boolean): boolean {
+    const endingsIn = (within?: PanicSurvival): string =>
+      PROCESS_CHECK_SEEDS.map((seed) => {
         const { verdict, hash } = this.runWithoutShortcuts(
           { ...draft, seed },
           asPlan,
@@ -299,7 +299,11 @@ export class Reproducer {
     return survival.hasPanicked && endingsIn(survival) !== endingsIn();
   }
 
-  private runWithoutShortcuts(draft: Draft, asPlan: boolean, within?: Survival): Finished {
+  private runWithoutShortcuts(
+    draft: ShrinkDraft,
+    asPlan: boolean,
+    within?: PanicSurvival,
+  ): FinishedDraftRun {
     const { raft, runs, isPlan, bounds, isImpatient, survival } = this;
     const exact = { raft: this.options.raft, isImpatient: false, bounds: this.verificationBounds };
     Object.assign(this, { ...exact, isPlan: asPlan, survival: within });
@@ -320,9 +324,12 @@ export class Reproducer {
   }
 
   /** Runs a draft once. */
-  run(draft: Draft, { trace = false, isPatient = true, onLine }: Manner = {}): Finished {
+  run(
+    draft: ShrinkDraft,
+    { trace = false, isPatient = true, onLine }: DraftRunOptions = {},
+  ): FinishedDraftRun {
     const { lenient = false } = this.options;
-    const recovery = this.bounds.recovery + (isPatient ? PATIENT_RECOVERY : 0);
+    const recovery = this.bounds.recovery + (isPatient ? EXTRA_RECOVERY_WORK : 0);
     const bounds = { ...this.bounds, recovery };
     const options = { lenient, trace, impatient: this.isImpatient };
     const ending = this.finish(this.engine, draft, bounds, options, onLine);
@@ -337,23 +344,23 @@ export class Reproducer {
   }
 
   /** The world after the last line of a draft; null when a line fails, or the run cannot continue. */
-  worldAfter(draft: Draft): World | null {
+  worldAfter(draft: ShrinkDraft): World | null {
     if (this.isSpent) return null;
     const { result, world, cost } = this.run({ ...draft, convergence: false });
     return cost !== null && (result.failure ?? result.skipped) === undefined ? world : null;
   }
 
   /** Limits for verification, far above the cost of any accepted draft. */
-  private get verificationBounds(): Cost {
-    const work = THOROUGH.times * Math.max(this.first.work, this.bounds.work);
+  private get verificationBounds(): RunCost {
+    const work = THOROUGH_WORK_LIMITS.times * Math.max(this.first.work, this.bounds.work);
     return { ...UNBOUNDED, work };
   }
 
-  private keyOf(draft: Draft): string {
+  private keyOf(draft: ShrinkDraft): string {
     return `${this.isPlan ? 'plan' : 'file'} ${draft.seed}\n${draftText(draft)}`;
   }
 
-  private hitIn(ending: Finished): Hit | null {
+  private hitIn(ending: FinishedDraftRun): Reproduction | null {
     const { target } = this;
     if (ending.cost === null || target?.shows(ending) !== true) return null;
     return {
@@ -364,20 +371,23 @@ export class Reproducer {
     };
   }
 
-  private passesWhenClean(draft: Draft): boolean {
+  private passesWhenClean(draft: ShrinkDraft): boolean {
     const { clean } = this.options;
-    return clean === undefined || this.finish(clean, draft, CLEAN, {}).result.verdict === 'passed';
+    return (
+      clean === undefined ||
+      this.finish(clean, draft, BUG_FREE_RUN_LIMITS, {}).result.verdict === 'passed'
+    );
   }
 
   private finish(
     engine: Engine,
-    draft: Draft,
-    bounds: Cost,
+    draft: ShrinkDraft,
+    bounds: RunCost,
     options: RunOptions,
-    onLine?: Manner['onLine'],
-  ): Finished {
+    onLine?: DraftRunOptions['onLine'],
+  ): FinishedDraftRun {
     this.runs += 1;
-    const starts: (Start | undefined)[] = [];
+    const starts: (StateBeforeLine | undefined)[] = [];
     const reach = (at: number): void => {
       if (starts[at] !== undefined) return;
       starts[at] = { tick: world.now, states: world.nodes.map(({ state }) => state) };
@@ -392,7 +402,7 @@ export class Reproducer {
       meter.most = Math.min(meter.most, meter.work + bounds.recovery);
     };
     const { isPlan: plan } = this;
-    const raft = this.raft && surviving(this.raft, this.survival);
+    const raft = this.raft && reusingProcessAfterPanic(this.raft, this.survival);
     const given = { ...options, raft, known: this.options.known, plan, seed: draft.seed };
     const run = new engine.TestRun(this.testOf(draft, bounds.ticks), {
       ...given,
@@ -413,7 +423,7 @@ export class Reproducer {
     return { result, at, failedLine, departures: world.departures, work, world, starts, cost };
   }
 
-  private testOf(draft: Draft, ticksMax: number): TestCase {
+  private testOf(draft: ShrinkDraft, ticksMax: number): TestCase {
     const { original, isPlan } = this;
     const { limits } = original;
     return {
@@ -436,7 +446,10 @@ export class Reproducer {
   }
 }
 
-function surviving(raft: RaftFactory, survival: Survival | undefined): RaftFactory {
+function reusingProcessAfterPanic(
+  raft: RaftFactory,
+  survival: PanicSurvival | undefined,
+): RaftFactory {
   if (survival === undefined) return raft;
   return { about: raft.about, begin: () => raft.begin(survival), end: () => raft.end() };
 }

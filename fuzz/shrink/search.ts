@@ -1,10 +1,10 @@
 // The state of the search for a smaller test: the draft that is being changed, and the best one so far.
 
 import { designOf } from '../../sim/index.ts';
-import { type Draft, draftText, isSmaller, sizeOf, STATEMENT } from './draft.ts';
+import { type ShrinkDraft, draftText, isSmaller, sizeOf, STATEMENT_COST } from './draft.ts';
 import type { ShrinkOptions } from './options.ts';
 import type { Reproducer } from './reproducer.ts';
-import { OtherSeeds, type Sample } from './other-seeds.ts';
+import { SeedSampler, type SeedSample } from './other-seeds.ts';
 
 /**
  * A way to make a test smaller. A pass yields candidates. If a candidate fails like the original test and
@@ -12,61 +12,61 @@ import { OtherSeeds, type Sample } from './other-seeds.ts';
  * candidate may only be larger if it is yielded as `{ larger: draft }`, because later passes can
  * make it smaller. A pass that makes runs itself yields null between them, so that it can be stopped.
  */
-export type Pass<Result = void> = Generator<Candidate | null, Result, boolean>;
-type Candidate = Draft | { readonly larger: Draft };
+export type ShrinkPass<Result = void> = Generator<Candidate | null, Result, boolean>;
+type Candidate = ShrinkDraft | { readonly larger: ShrinkDraft };
 /** A computation that yields between runs, so that the caller can pause or stop it. */
-export type Steps<Result> = Generator<null, Result, unknown>;
+export type PausableRuns<Result> = Generator<null, Result, unknown>;
 
 /** The smallest failing draft so far, and what is known about it. */
-export interface Best {
-  readonly draft: Draft;
+export interface BestDraft {
+  readonly draft: ShrinkDraft;
   /**
    * Whether the draft fails as an ordinary file, and not only as a recorded run, where a statement that
    * matches no node is skipped instead of being an error.
    */
   readonly isFile: boolean;
   /** The draft's results with other seeds; null until those seeds are tried. */
-  readonly sample: Sample | null;
+  readonly sample: SeedSample | null;
 }
 
 /** A draft with more lines than this counts as long, and can probably be shrunk further. */
 const SHORT_LINES_MAX = 16;
 const TENTATIVE_PASSES_MAX = 3;
 /** Random mutations end after this share of the budget. The rest makes the result minimal. */
-const MUTATIONS_PERCENT = 75;
+const MUTATION_BUDGET_PERCENT = 75;
 /** Random mutations end after this many runs without progress, for each unit of cost. */
-const PATIENCE_RUNS = 90;
-/** Replaces `PATIENCE_RUNS` with an adapter, where a run takes three times as long. */
-const PATIENCE_RUNS_WITH_ADAPTER = 30;
-/** Replaces `PATIENCE_RUNS` for a library with RPC timeouts, where a recovery may take thousands of ticks. */
-const PATIENCE_RUNS_WITH_RPCS = 1;
+const FRUITLESS_RUNS_PER_COST = 90;
+/** Replaces `FRUITLESS_RUNS_PER_COST` with an adapter, where a run takes three times as long. */
+const FRUITLESS_RUNS_WITH_ADAPTER = 30;
+/** Replaces `FRUITLESS_RUNS_PER_COST` for a library with RPC timeouts, where a recovery may take thousands of ticks. */
+const FRUITLESS_RUNS_WITH_RPCS = 1;
 
 /**
  * Both `current` and `best` always fail like the original test. `current` may be larger than `best`, so that a
  * pass can take a detour. Once `best` fails with nearly any seed, only an equally reliable draft replaces it.
  */
-export class Search {
+export class ShrinkSearch {
   readonly reproducer: Reproducer;
-  readonly seeds: OtherSeeds;
+  readonly seeds: SeedSampler;
   /** The draft that the shrinking passes are working on. */
-  current: Draft;
+  current: ShrinkDraft;
   /** The smallest draft so far. Once a draft fails with nearly any seed, only such drafts count. */
-  best: Best;
+  best: BestDraft;
   private readonly patienceRuns: number;
   /** The number of runs when the cost of the best draft last went down. */
   private improvedAt = 0;
   /** Whether accepted candidates update only `current`, not `best`, and are checked with only a few seeds. */
   private isTentative = false;
 
-  constructor(reproducer: Reproducer, best: Best, { raft }: ShrinkOptions) {
+  constructor(reproducer: Reproducer, best: BestDraft, { raft }: ShrinkOptions) {
     this.reproducer = reproducer;
-    this.seeds = new OtherSeeds(reproducer);
+    this.seeds = new SeedSampler(reproducer);
     this.current = best.draft;
     this.best = best;
     reproducer.isPlan = !best.isFile;
     const hasRpcs = raft !== undefined && designOf(raft.about).rpcTimeout > 0;
-    const usual = raft === undefined ? PATIENCE_RUNS : PATIENCE_RUNS_WITH_ADAPTER;
-    this.patienceRuns = hasRpcs ? PATIENCE_RUNS_WITH_RPCS : usual;
+    const usual = raft === undefined ? FRUITLESS_RUNS_PER_COST : FRUITLESS_RUNS_WITH_ADAPTER;
+    this.patienceRuns = hasRpcs ? FRUITLESS_RUNS_WITH_RPCS : usual;
   }
 
   /** Whether the best draft is known to fail with nearly any seed. */
@@ -84,13 +84,15 @@ export class Search {
     const { reproducer } = this;
     const { cost } = sizeOf(this.best.draft);
     // No draft is cheaper than its cluster and the statement that must fail.
-    if (reproducer.isFailedCheck && cost <= 2 * STATEMENT) return false;
-    const patience = (cost - STATEMENT) * this.patienceRuns;
-    return !reproducer.hasSpent(MUTATIONS_PERCENT) && reproducer.runs - this.improvedAt < patience;
+    if (reproducer.isFailedCheck && cost <= 2 * STATEMENT_COST) return false;
+    const patience = (cost - STATEMENT_COST) * this.patienceRuns;
+    return (
+      !reproducer.hasSpent(MUTATION_BUDGET_PERCENT) && reproducer.runs - this.improvedAt < patience
+    );
   }
 
-  /** Runs a candidate, and makes it the current draft if it qualifies (see `Pass`). Returns whether it did. */
-  *attempt(candidate: Candidate): Steps<boolean> {
+  /** Runs a candidate, and makes it the current draft if it qualifies (see `ShrinkPass`). Returns whether it did. */
+  *attempt(candidate: Candidate): PausableRuns<boolean> {
     const draft = 'larger' in candidate ? candidate.larger : candidate;
     if (draft === candidate && !isSmaller(draft, this.current)) return false;
     if (!this.fails(draft)) return false;
@@ -110,7 +112,7 @@ export class Search {
    * accepting a candidate. If a seed then misses the bug, the pass is repeated, and tries that seed on each
    * candidate.
    */
-  *inOneStep(pass: (search: Search) => Pass): Pass {
+  *inOneStep(pass: (search: ShrinkSearch) => ShrinkPass): ShrinkPass {
     const { current: before, best } = this;
     if (!this.isReliable || before !== best.draft) return yield* pass(this);
     for (let attempt = 0; attempt < TENTATIVE_PASSES_MAX; attempt += 1) {
@@ -128,13 +130,13 @@ export class Search {
   }
 
   /** Whether a draft is a valid test, and fails like the original one. */
-  fails(draft: Draft): boolean {
+  fails(draft: ShrinkDraft): boolean {
     const isFaithful = this.reproducer.hit(draft)?.isFaithful ?? false;
     return isFaithful && draft.language(draftText(draft)) !== null;
   }
 
   /** Makes a draft that `fails` the best and the current one, whatever its size. */
-  adopt(draft: Draft, sample: Sample | null, isFile = !this.reproducer.isPlan): void {
+  adopt(draft: ShrinkDraft, sample: SeedSample | null, isFile = !this.reproducer.isPlan): void {
     const { reproducer } = this;
     reproducer.isPlan = !isFile;
     if (sizeOf(draft).cost < sizeOf(this.best.draft).cost) this.improvedAt = reproducer.runs;
@@ -145,7 +147,7 @@ export class Search {
   }
 
   /** Drops the `plan` line from now on, if the current draft fails just as reliably without it. */
-  *becomeFile(): Steps<void> {
+  *becomeFile(): PausableRuns<void> {
     const { reproducer, current, best, isReliable } = this;
     if (best.isFile) return;
     reproducer.isPlan = false;

@@ -4,20 +4,20 @@
 
 import {
   type Failure,
-  joinedStrictness,
+  mergeStrictness,
   recordedStrictness,
   type TestCase,
 } from '../../dsl/index.ts';
 import { DEFAULT_EDITION } from '../../sim/index.ts';
-import { languageOf } from '../scenario/index.ts';
-import { DEFAULT_SEED, type Draft, sizeOf } from './draft.ts';
+import { cachingLineParser } from '../scenario/index.ts';
+import { DEFAULT_SEED, type ShrinkDraft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
 import type { Engine, ShrinkOptions } from './options.ts';
-import { type Header, render } from './render.ts';
+import { type Header, renderShrunkFile } from './render.ts';
 import { Reproducer } from './reproducer.ts';
-import { type Best, Search, type Steps } from './search.ts';
-import { allPasses, type Stage } from './stages.ts';
-import type { Ending } from './target.ts';
+import { type BestDraft, ShrinkSearch, type PausableRuns } from './search.ts';
+import { allPasses, type ShrinkStatus } from './stages.ts';
+import type { DraftRunResult } from './target.ts';
 
 /** The smallest test so far. */
 export interface Shrunk {
@@ -45,7 +45,7 @@ export interface ShrinkProgress {
 /** A new best draft is verified once the search has spent this many times the cost of the last verification. */
 const CONFIRMATION_INTERVAL = 16;
 /** After this many unrelated adapter failures in a row, the shrinker checks that the adapter still works. */
-const BREAKDOWNS_MAX = 8;
+const ADAPTER_FAILURES_IN_A_ROW_MAX = 8;
 
 /**
  * Makes a failing test smaller. Call `advance` until it returns true; `best` is available at any
@@ -58,15 +58,15 @@ export class Shrinker {
   private readonly options: ShrinkOptions;
   private readonly test: TestCase;
   private reproducer: Reproducer;
-  private stage = firstStage();
-  private steps: Steps<void> | null;
+  private stage = initialShrinkStatus();
+  private steps: PausableRuns<void> | null;
   private shrunk: Shrunk;
   /** The result from before the search was restarted, for a caller that stops early. */
   private earlier: Shrunk | undefined;
   /** The verified draft that `shrunk` was printed from. */
-  private confirmed: Best | null = null;
+  private confirmed: BestDraft | null = null;
   /** The last draft that was run without shortcuts, the cost of that run, and the total work at that time. */
-  private verified = { best: null as Best | null, cost: 0, work: 0 };
+  private verified = { best: null as BestDraft | null, cost: 0, work: 0 };
   private isOver = false;
   private isDone = false;
   private breakdown: Failure | undefined;
@@ -81,7 +81,7 @@ export class Shrinker {
     }
     const edition = test.edition ?? DEFAULT_EDITION;
     const library = options.raft?.about;
-    const strictness = recordedStrictness(joinedStrictness(options, test), library);
+    const strictness = recordedStrictness(mergeStrictness(options, test), library);
     this.header = { edition, strictness, library, expect: options.expect ?? false };
     const { failOn = options.failOn ?? test.failOn, waive } = strictness;
     this.test = { ...test, failOn, waive };
@@ -138,7 +138,7 @@ export class Shrinker {
   private startAgain(): void {
     this.earlier = this.shrunk;
     this.reproducer = new Reproducer(this.engine, this.test, this.options);
-    this.stage = firstStage();
+    this.stage = initialShrinkStatus();
     this.breakdown = undefined;
     this.isDone = false;
     const first = this.start();
@@ -150,9 +150,9 @@ export class Shrinker {
    * Runs the original test, and returns it as the first draft, in `plan` mode if it fails alike there. Null if
    * it passes.
    */
-  private start(): Best | null {
+  private start(): BestDraft | null {
     const { reproducer, test } = this;
-    const language = languageOf(this.engine.parseFile, this.header.edition);
+    const language = cachingLineParser(this.engine.parseFile, this.header.edition);
     const draft = flatten(test, language, this.options.seed ?? DEFAULT_SEED);
     if (draft === null) return null;
     // In `plan` mode, a statement that cannot be executed is skipped, so the test may fail in another way.
@@ -177,10 +177,10 @@ export class Shrinker {
   }
 
   /** Searches with shortcuts, and again without them if a result fails verification. */
-  private *searches(first: Best): Steps<void> {
+  private *searches(first: BestDraft): PausableRuns<void> {
     if (yield* this.search(first)) {
       const best = this.confirmed ?? first;
-      return this.reproducer.checkProcess(verifiedDraft(best), !best.isFile);
+      return this.reproducer.checkProcess(withFinalSeed(best), !best.isFile);
     }
     if (this.reproducer.isMisled) return;
     this.reproducer.forget();
@@ -188,15 +188,16 @@ export class Shrinker {
   }
 
   /** Runs all passes. Returns false if a draft that failed with shortcuts does not fail without them. */
-  private *search(from: Best): Steps<boolean> {
+  private *search(from: BestDraft): PausableRuns<boolean> {
     const { reproducer } = this;
-    const search = new Search(reproducer, from, this.options);
+    const search = new ShrinkSearch(reproducer, from, this.options);
     const passes = allPasses(search, this.stage);
     let step = passes.next(false);
     while (step.done !== true && !reproducer.isSpent) {
       const isAccepted = step.value !== null && (yield* search.attempt(step.value));
       yield null;
-      if (reproducer.breakdowns >= BREAKDOWNS_MAX && this.hasBrokenDown(from)) return true;
+      if (reproducer.breakdowns >= ADAPTER_FAILURES_IN_A_ROW_MAX && this.hasBrokenDown(from))
+        return true;
       if (this.needsVerification(search.best) && !this.confirm(search.best)) return false;
       if (!reproducer.isSpent) step = passes.next(isAccepted);
     }
@@ -205,7 +206,7 @@ export class Shrinker {
     return true;
   }
 
-  private needsVerification(best: Best): boolean {
+  private needsVerification(best: BestDraft): boolean {
     const { best: last, cost, work } = this.verified;
     if (last === null || best === last) return false;
     const isHalved = 2 * sizeOf(best.draft).cost <= sizeOf(last.draft).cost;
@@ -216,9 +217,9 @@ export class Shrinker {
    * Verifies a draft, and makes it the result if it still fails. Returns false if it failed only with
    * shortcuts.
    */
-  private confirm(best: Best): boolean {
+  private confirm(best: BestDraft): boolean {
     const { reproducer } = this;
-    const ending = reproducer.verify(verifiedDraft(best), !best.isFile);
+    const ending = reproducer.verify(withFinalSeed(best), !best.isFile);
     this.verified = { best, cost: ending.work, work: reproducer.work };
     if (!reproducer.isSameFailure(ending)) return !reproducer.takesShortcuts;
     this.keep(best, ending);
@@ -226,7 +227,7 @@ export class Shrinker {
   }
 
   /** Whether the adapter no longer gets through a test that it has run before. */
-  private hasBrokenDown(first: Best): boolean {
+  private hasBrokenDown(first: BestDraft): boolean {
     const { reproducer } = this;
     const { draft, isFile } = this.confirmed ?? first;
     const { failure } = reproducer.verify(draft, !isFile).result;
@@ -234,18 +235,18 @@ export class Shrinker {
     return this.breakdown !== undefined;
   }
 
-  private keep(best: Best, ending: Ending): void {
+  private keep(best: BestDraft, ending: DraftRunResult): void {
     this.confirmed = best;
-    const shrunk = render(best, ending, this.header);
+    const shrunk = renderShrunkFile(best, ending, this.header);
     if (this.engine.parseFile('test.raft', shrunk.text).tests.length === 1) this.shrunk = shrunk;
   }
 }
 
-function firstStage(): Stage {
+function initialShrinkStatus(): ShrinkStatus {
   return { phase: 'remove statements', isCut: false };
 }
 
 /** The draft with the seed that its file will have. */
-function verifiedDraft({ draft, sample }: Best): Draft {
+function withFinalSeed({ draft, sample }: BestDraft): ShrinkDraft {
   return sample?.isReliable === true ? { ...draft, seed: DEFAULT_SEED } : draft;
 }

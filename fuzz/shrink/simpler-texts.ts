@@ -3,14 +3,14 @@
 // something else, so the caller has to check.
 
 import { tokensIn } from '../../dsl/index.ts';
-import { actionOf, type Line, numberIn } from '../scenario/index.ts';
+import { actionOf, type ScenarioLine, numberIn } from '../scenario/index.ts';
 
 /** Numbers to try before any others. */
 const LOW_NUMBERS = [0, 1, 2, 5];
 
-const REQUESTS = ['sends', 'writes', 'reads', 'deletes', 'appends', 'cas'];
+const REQUEST_VERBS = ['sends', 'writes', 'reads', 'deletes', 'appends', 'cas'];
 /** The words that a command, a key or a value follows. */
-const BEFORE_VALUES = ['=', '==', '!=', '>=', '<=', '->', '<->', 'client', ...REQUESTS];
+const WORDS_BEFORE_VALUES = ['=', '==', '!=', '>=', '<=', '->', '<->', 'client', ...REQUEST_VERBS];
 const KEYWORDS = [
   'to',
   'from',
@@ -23,11 +23,11 @@ const KEYWORDS = [
   'expecting',
   'retries',
   'within',
-  ...REQUESTS,
+  ...REQUEST_VERBS,
 ];
 
 /** Simpler texts for a line, the shortest first. */
-export function simplerTexts(line: Line): readonly string[] {
+export function simplerTexts(line: ScenarioLine): readonly string[] {
   if (line.text.includes('\n')) return simplerBlocks(line);
   const words = wordsIn(line.text);
   const simpler: string[][] = [];
@@ -58,7 +58,9 @@ export function wordsIn(text: string): string[] {
 /** Whether a line is valid but looks like a mistake: it names client 0, or has a keyword as a value. */
 function isMisleading(words: readonly string[]): boolean {
   if (words[0] === 'client' && words[1] === '0' && words.length > 2) return true;
-  return words.some((word, at) => BEFORE_VALUES.includes(word) && KEYWORDS.includes(words[at + 1]));
+  return words.some(
+    (word, at) => WORDS_BEFORE_VALUES.includes(word) && KEYWORDS.includes(words[at + 1]),
+  );
 }
 
 /** Joins words with spaces, except before a property, as in `{0 1}.term`. */
@@ -87,7 +89,7 @@ function lowerNumbers(value: number): readonly number[] {
 }
 
 /** A `repeat` block with fewer rounds, or any block without one of its lines. */
-function simplerBlocks(block: Line): readonly string[] {
+function simplerBlocks(block: ScenarioLine): readonly string[] {
   const lines = block.text.split('\n');
   const fewer = lowerNumbers(numberIn(actionOf(block, 'repeat')?.count) ?? 0);
   return [

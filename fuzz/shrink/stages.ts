@@ -10,24 +10,24 @@ import { makeElectionsExplicit } from './passes/make-elections-explicit.ts';
 import { mutateRandomly } from './passes/mutate-randomly.ts';
 import { nameLeader } from './passes/name-leader.ts';
 import {
-  removeAftermath,
+  removeLinesAfterStall,
   removeChunks,
-  removeEach,
-  removeKinds,
+  removeChunksOfSize,
+  removeLinesByKind,
   removeLargeChunks,
   removeTail,
 } from './passes/remove-lines.ts';
-import { removeSeed } from './passes/remove-seed.ts';
+import { makeSeedIndependent } from './passes/remove-seed.ts';
 import { makeTimesRelative, shortenTimes } from './passes/shorten-times.ts';
-import { removeNodes, removeOtherOptions, shrinkCluster } from './passes/shrink-cluster.ts';
+import { removeNodes, removeNonTimingOptions, shrinkCluster } from './passes/shrink-cluster.ts';
 import { simplifyLines } from './passes/simplify-lines.ts';
 import { startFromLogs } from './passes/start-from-logs.ts';
-import { startLate } from './passes/start-late.ts';
-import type { Pass, Search } from './search.ts';
+import { replacePrefixWithState } from './passes/start-late.ts';
+import type { ShrinkPass, ShrinkSearch } from './search.ts';
 import { withJoinedWaits } from './waits.ts';
 
 /** The progress of the passes, which they update for the caller. */
-export interface Stage {
+export interface ShrinkStatus {
   /** The name of the current phase, such as `remove statements`. */
   phase: string;
   /** Whether refinement was cut short, to leave budget for making the test independent of its seed. */
@@ -35,77 +35,81 @@ export interface Stage {
 }
 
 /** Reduction stops at this share of the budget, to leave work for making the test independent of its seed. */
-const REDUCTION_PERCENT = 65;
+const REDUCTION_BUDGET_PERCENT = 65;
 /**
  * If the test still needs its seed, refinement stops at this share of the budget, for a second try to remove
  * it.
  */
-const REFINEMENT_PERCENT = 80;
+const REFINEMENT_BUDGET_PERCENT = 80;
 /**
  * A draft that is too long to read keeps shrinking up to this share of the budget. It seldom fails with other
  * seeds.
  */
-const UNREADABLE_PERCENT = 95;
+const LONG_DRAFT_BUDGET_PERCENT = 95;
 const READABLE_LINES_MAX = 22;
 /** Budget is reserved for this many runs with other seeds. */
-const SEED_RUNS = 16;
+const RESERVED_SEED_RUNS = 16;
 /** Caps the random mutations. The budget alone would not, because many mutations need no run. */
 const MUTATIONS_MAX = 20_000;
 
-export function* allPasses(search: Search, stage: Stage): Pass {
+export function* allPasses(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
   const { reproducer } = search;
   const isLate = (percent: number): boolean => {
     const { draft } = search.best;
-    if (draft.lines.length > READABLE_LINES_MAX) return reproducer.hasSpent(UNREADABLE_PERCENT);
-    const reserve = SEED_RUNS * (reproducer.hit(draft)?.price ?? 0);
+    if (draft.lines.length > READABLE_LINES_MAX)
+      return reproducer.hasSpent(LONG_DRAFT_BUDGET_PERCENT);
+    const reserve = RESERVED_SEED_RUNS * (reproducer.hit(draft)?.price ?? 0);
     // If even half of the budget would not pay for the seeds, a smaller draft is worth more.
-    if (reproducer.exceeds(50, reserve)) return reproducer.hasSpent(UNREADABLE_PERCENT);
+    if (reproducer.exceeds(50, reserve)) return reproducer.hasSpent(LONG_DRAFT_BUDGET_PERCENT);
     return reproducer.hasSpent(percent) || reproducer.hasSpent(100, reserve);
   };
-  yield* until(() => isLate(REDUCTION_PERCENT), reduce(search, stage));
-  yield* shedSeed(search, stage);
+  yield* runPassUntil(() => isLate(REDUCTION_BUDGET_PERCENT), reduce(search, stage));
+  yield* seedRemovalPhase(search, stage);
   if (!search.isReliable) {
-    stage.isCut = !(yield* until(() => isLate(REFINEMENT_PERCENT), refine(search, stage)));
-    yield* shedSeed(search, stage);
+    stage.isCut = !(yield* runPassUntil(
+      () => isLate(REFINEMENT_BUDGET_PERCENT),
+      refine(search, stage),
+    ));
+    yield* seedRemovalPhase(search, stage);
     if (!search.isReliable) return;
     stage.isCut = false;
   }
   yield* refine(search, stage);
 }
 
-function* reduce(search: Search, stage: Stage): Pass {
+function* reduce(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
   stage.phase = 'remove statements';
   yield* removeTail(search);
-  yield* removeAftermath(search);
-  yield* startLate(search);
-  yield* removeKinds(search);
+  yield* removeLinesAfterStall(search);
+  yield* replacePrefixWithState(search);
+  yield* removeLinesByKind(search);
   yield* removeLargeChunks(search);
-  yield* removeEach(search, 1);
+  yield* removeChunksOfSize(search, 1);
   stage.phase = 'shrink the cluster';
-  yield* removeOtherOptions(search);
+  yield* removeNonTimingOptions(search);
   yield* removeNodes(search);
   stage.phase = 'remove statements';
   yield* makeTimesRelative(search);
   yield* removeTail(search);
   yield withJoinedWaits(search.current);
   if (search.isLong) yield* removeLargeChunks(search);
-  yield* removeEach(search, 1);
+  yield* removeChunksOfSize(search, 1);
   stage.phase = 'remove randomness';
   yield* makeDeterministic(search);
 }
 
-function* shedSeed(search: Search, stage: Stage): Pass {
+function* seedRemovalPhase(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
   stage.phase = 'remove the seed';
   search.current = search.best.draft;
   yield* makeTimesRelative(search);
   yield* search.becomeFile();
   search.current = search.best.draft;
-  yield* removeSeed(search);
+  yield* makeSeedIndependent(search);
 }
 
-function* refine(search: Search, stage: Stage): Pass {
+function* refine(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
   stage.phase = 'simplify';
-  if (search.reproducer.isFrugal) yield* search.inOneStep(polish);
+  if (search.reproducer.isFrugal) yield* search.inOneStep(refineOnLowBudget);
   else yield* searchThoroughly(search, stage);
   if (search.best.isFile) return;
   yield* search.becomeFile();
@@ -113,18 +117,18 @@ function* refine(search: Search, stage: Stage): Pass {
 }
 
 /** One round of the passes that are worth a small budget. The round ends with a draft that needs every line. */
-function* polish(search: Search): Pass {
+function* refineOnLowBudget(search: ShrinkSearch): ShrinkPass {
   if (search.isLong) yield* removeLargeChunks(search);
-  yield* removeEach(search, 1);
+  yield* removeChunksOfSize(search, 1);
   yield* shrinkCluster(search);
-  yield* removeEach(search, 2);
+  yield* removeChunksOfSize(search, 2);
   yield* simplifyLines(search);
   yield* shortenTimes(search);
-  while (yield* removeEach(search, 1)) continue;
+  while (yield* removeChunksOfSize(search, 1)) continue;
   yield withJoinedWaits(search.current);
 }
 
-function* searchThoroughly(search: Search, stage: Stage): Pass {
+function* searchThoroughly(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
   yield* minimize(search);
   if (!search.reproducer.isFailedCheck && !search.isReliable) {
     stage.phase = 'make elections explicit';
@@ -139,7 +143,7 @@ function* searchThoroughly(search: Search, stage: Stage): Pass {
   yield* minimize(search);
 }
 
-function* mutate(search: Search, stage: Stage): Pass {
+function* mutate(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
   stage.phase = 'try random changes';
   for (let number = 0; number < MUTATIONS_MAX && search.isPromising; number += 1) {
     const before = search.current;
@@ -151,7 +155,7 @@ function* mutate(search: Search, stage: Stage): Pass {
 }
 
 /** Repeats some passes until none of them finds anything smaller. */
-function* minimize(search: Search): Pass {
+function* minimize(search: ShrinkSearch): ShrinkPass {
   const { isFailedCheck } = search.reproducer;
   // Replace setup lines by initial logs only for a violation. Why a check fails may depend on how the logs
   // arose.
@@ -166,7 +170,7 @@ function* minimize(search: Search): Pass {
 }
 
 /** A pass that ends early once a condition holds. Returns whether the pass came to its own end. */
-function* until(isOver: () => boolean, pass: Pass): Pass<boolean> {
+function* runPassUntil(isOver: () => boolean, pass: ShrinkPass): ShrinkPass<boolean> {
   for (let step = pass.next(false); step.done !== true;) {
     const isAccepted = yield step.value;
     if (isOver()) {

@@ -9,24 +9,24 @@ import {
   type PropertyId,
   type World,
 } from '../../sim/index.ts';
-import type { Line } from '../scenario/index.ts';
+import type { ScenarioLine } from '../scenario/index.ts';
 import { failedCheckOf, hasSameReason } from './failed-check.ts';
 import type { ShrinkOptions } from './options.ts';
 
 /** How a run of a draft ended. */
-export interface Ending {
+export interface DraftRunResult {
   readonly result: TestResult;
   /** The index of the line that failed, or the number of lines if the run failed after the last one. */
   readonly at: number;
   /** Undefined if the run failed after the last line. */
-  readonly failedLine: Line | undefined;
+  readonly failedLine: ScenarioLine | undefined;
   /** The faults in the run that the library's fault model excludes. */
   readonly departures: World['departures'];
   /** What the run cost. */
   readonly work: number;
 }
 
-export interface Target {
+export interface TargetFailure {
   /** Whether the failure is that of a statement such as `check`, not a violation. Comparing it needs a trace. */
   readonly isStatement: boolean;
   /** Whether the cluster does not recover. */
@@ -34,20 +34,23 @@ export interface Target {
   /** Whether the failure is reported only after a long deadline, or after very many messages. */
   readonly isOverdue: boolean;
   /** Whether a run shows the same bug. */
-  shows(ending: Ending): boolean;
+  shows(ending: DraftRunResult): boolean;
   /**
    * Whether a run that shows the bug can replace the original. It must add no fault outside the library's
    * model, and no detail or earlier known bug to the failure's signature.
    */
-  standsFor(ending: Ending): boolean;
+  standsFor(ending: DraftRunResult): boolean;
 }
 
 /** Derives the failure to preserve from the original run. Null if that passed, or did not violate `property`. */
-export function targetOf(original: Ending, { property, known }: ShrinkOptions): Target | null {
+export function targetFailureOf(
+  original: DraftRunResult,
+  { property, known }: ShrinkOptions,
+): TargetFailure | null {
   const { failure } = original.result;
   if (failure === undefined) return null;
   const finding = failure.property && failure.finding;
-  const staysInModel = ({ departures }: Ending): boolean =>
+  const staysInModel = ({ departures }: DraftRunResult): boolean =>
     departures.every((one) => original.departures.includes(one));
   const isStall = finding !== undefined && original.result.verdict === 'stalled';
   const isOverdue = isStall || finding?.rule === 'endless-exchange';
@@ -57,7 +60,7 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
   if (property !== undefined) {
     const violated = propertyOf(original.result);
     if (violated === undefined || !answersTo(violated, property)) return null;
-    const shows = ({ result }: Ending): boolean =>
+    const shows = ({ result }: DraftRunResult): boolean =>
       [violated, property].some((id) => id === propertyOf(result));
     if (known === undefined) return { ...kind, shows };
   }
@@ -68,7 +71,7 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
       const other = result.failure?.finding;
       return other !== undefined && bugIdOf(other) === key;
     },
-    standsFor: (ending) => staysInModel(ending) && needsNoMore(ending.result, finding),
+    standsFor: (ending) => staysInModel(ending) && addsNothingToSignature(ending.result, finding),
   };
 }
 
@@ -76,7 +79,7 @@ export function targetOf(original: Ending, { property, known }: ShrinkOptions): 
  * Whether a run has no detail and no earlier finding that the original lacks. Otherwise a new bug could shrink into a known
  * one, and a list that is made from the scenario would not accept the original run.
  */
-function needsNoMore({ failure }: TestResult, original: Finding): boolean {
+function addsNothingToSignature({ failure }: TestResult, original: Finding): boolean {
   const { details = [], after = [] } = failure?.finding ?? {};
   return (
     details.every((detail) => original.details?.includes(detail)) &&
@@ -84,7 +87,7 @@ function needsNoMore({ failure }: TestResult, original: Finding): boolean {
   );
 }
 
-function sameStatementAs(original: Ending): Target['shows'] {
+function sameStatementAs(original: DraftRunResult): TargetFailure['shows'] {
   const message = messageOf(original.result);
   const reason = failedCheckOf(original.result, original.failedLine);
   return ({ result, failedLine }) => {

@@ -1,9 +1,15 @@
 // The lines that only let time pass or messages arrive.
 
-import { actionOf, type Line, linesIn, ticksOf, withLines } from '../scenario/index.ts';
-import type { Draft } from './draft.ts';
+import {
+  actionOf,
+  type ScenarioLine,
+  parseValidLines,
+  ticksOf,
+  withLines,
+} from '../scenario/index.ts';
+import type { ShrinkDraft } from './draft.ts';
 
-export function isWait(line: Line): boolean {
+export function isWait(line: ScenarioLine): boolean {
   return actionOf(line, 'tick', 'tickTo', 'settle') !== undefined;
 }
 
@@ -13,8 +19,8 @@ export function waitOf(ticks: number): readonly string[] {
 }
 
 /** Merges consecutive waits into one line. */
-export function withJoinedWaits(draft: Draft): Draft {
-  const lines: Line[] = [];
+export function withJoinedWaits(draft: ShrinkDraft): ShrinkDraft {
+  const lines: ScenarioLine[] = [];
   for (const line of draft.lines) {
     const last = lines.at(-1);
     const both = last && joined(last, line, draft);
@@ -24,10 +30,14 @@ export function withJoinedWaits(draft: Draft): Draft {
   return withLines(draft, lines);
 }
 
-function joined(one: Line, other: Line, draft: Draft): Line | undefined {
+function joined(
+  one: ScenarioLine,
+  other: ScenarioLine,
+  draft: ShrinkDraft,
+): ScenarioLine | undefined {
   if (actionOf(other, 'tickTo') && actionOf(one, 'tick', 'tickTo')) return other;
   if (one.text === 'settle' && other.text === 'settle') return other;
   const [ticks, more] = [one, other].map(ticksOf);
   if (ticks === undefined || more === undefined) return undefined;
-  return linesIn(draft, waitOf(ticks + more)).at(0);
+  return parseValidLines(draft, waitOf(ticks + more)).at(0);
 }

@@ -1,7 +1,7 @@
 // Strips a test's assertions for its variants, because they need not hold once a fault is added. Waits stay,
 // but cannot fail.
 
-import { asRecorded, NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
+import { markedForRecording, NOWHERE, printStatements, type Statement } from '../../dsl/index.ts';
 import { numberOperand } from '../scenario/index.ts';
 
 /** What a report says about a wait that timed out. */
@@ -11,7 +11,7 @@ export const NOT_REACHED = 'not reached';
 const ASSERTIONS: readonly string[] = ['check', 'always', 'never', 'show'];
 
 /** How long a statement took in the run without the added fault, and how to rewrite it. */
-export interface Course {
+export interface BaselineTiming {
   readonly ticks: number;
   /** How many ticks longer the statement may wait with the fault. */
   readonly slack: number;
@@ -25,7 +25,7 @@ export function isAssertion({ action }: Statement): boolean {
 }
 
 /** The lines that do what a recorded statement did, and assert nothing. */
-export function withoutAssertion(statement: Statement, course: Course): string[] {
+export function withoutAssertion(statement: Statement, course: BaselineTiming): string[] {
   const { ticks, slack, keepsOrders = false } = course;
   const { action, span } = statement;
   if (action.kind === 'eventually' || action.kind === 'tickUntil' || action.kind === 'aim') {
@@ -57,7 +57,7 @@ function withoutExpectation(statement: Statement, keepsOrders: boolean): Stateme
       errors: [action.error],
       statement: action.statement,
     } as const;
-    return asRecorded({ action: allowing, span: NOWHERE });
+    return markedForRecording({ action: allowing, span: NOWHERE });
   }
   if (action.kind === 'clientReads' && action.expecting !== null)
     return { action: { ...action, expecting: null }, span: NOWHERE };

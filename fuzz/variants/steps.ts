@@ -3,9 +3,9 @@
 
 import type { NodeId } from '../../core/index.ts';
 import type { Packet, TraceEvent } from '../../sim/index.ts';
-import { isDeed, type Stretch } from './timeline.ts';
+import { isNodeAction, type TraceSegment } from './timeline.ts';
 
-export interface Step {
+export interface NodeReaction {
   /** The index of the trace segment that contains the step. */
   readonly at: number;
   readonly node: NodeId;
@@ -21,16 +21,16 @@ const STEPS_OF_A_KIND_MAX = 50;
  * Lists the nodes' steps. Skips one that repeats an earlier step while the cluster is unchanged, as heartbeats
  * do.
  */
-export function distinctSteps(stretches: readonly Stretch[]): Step[] {
-  const steps: Step[] = [];
+export function distinctSteps(stretches: readonly TraceSegment[]): NodeReaction[] {
+  const steps: NodeReaction[] = [];
   const roles = new Map<NodeId, string>();
   const counts = new Map<string, number>();
   const sinceChange = new Set<string>();
   for (const [at, stretch] of stretches.entries()) {
-    const deeds = stretch.events.filter(isDeed);
+    const deeds = stretch.events.filter(isNodeAction);
     for (const node of new Set(deeds.map((event) => event.node))) {
       const events = deeds.filter((event) => event.node === node);
-      const kind = `${roles.get(node) ?? 'follower'}: ${wordsFor(events).join(', ')}`;
+      const kind = `${roles.get(node) ?? 'follower'}: ${summarizeEvents(events).join(', ')}`;
       const peers = events.flatMap(({ message }) => (message ? [message.from, message.to] : []));
       const key = `${node} ${peers.join()} ${kind}`;
       const count = counts.get(kind) ?? 0;
@@ -53,22 +53,22 @@ export function writesIn(events: readonly TraceEvent[]): number {
   return events.filter(({ kind }, at) => kind === 'write' || (kind === 'sync' && at > 0)).length;
 }
 
-function wordsFor(events: readonly TraceEvent[]): string[] {
+function summarizeEvents(events: readonly TraceEvent[]): string[] {
   const [first, ...others] = events;
   const writes = writesIn(events);
-  const rest = others.filter(({ kind }) => kind !== 'write' && kind !== 'sync').map(wordFor);
+  const rest = others.filter(({ kind }) => kind !== 'write' && kind !== 'sync').map(eventLabel);
   const written = writes === 0 ? [] : [writes === 1 ? 'a write' : 'several writes'];
-  return [wordFor(first), ...[...new Set(rest)].sort(), ...written];
+  return [eventLabel(first), ...[...new Set(rest)].sort(), ...written];
 }
 
-function wordFor({ kind, message, change }: TraceEvent): string {
-  if (message !== null) return `${kind} ${messageWord(message)}`;
+function eventLabel({ kind, message, change }: TraceEvent): string {
+  if (message !== null) return `${kind} ${messageLabel(message)}`;
   if (change?.kind === 'role') return `become ${change.to}`;
   if (change?.kind === 'append') return `append ${change.entry ?? 'entry'}`;
   return change?.kind === 'core' ? change.event.kind : (change?.kind ?? kind);
 }
 
-function messageWord(packet: Packet): string {
+function messageLabel(packet: Packet): string {
   if (packet.kind === 'other') return packet.name;
   if ('entries' in packet && packet.entries.length > 0) return `${packet.kind} with entries`;
   const isRejected =

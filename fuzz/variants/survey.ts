@@ -1,9 +1,9 @@
 // One run of a test without its assertions, which shows the moments at which a fault can be added.
 
 import {
-  lacksFor,
+  missingFeaturesFor,
   parseFile,
-  reachable,
+  reachableStatements,
   recordingText,
   type RunOptions,
   type TestCase,
@@ -14,34 +14,34 @@ import {
 import { faults, grouped } from '../../sim/index.ts';
 import { streamsOf } from '../generate/dice.ts';
 import { createRandomPort } from '../generate/generator.ts';
-import type { Script } from '../scenario/index.ts';
+import type { RecordedScript } from '../scenario/index.ts';
 import { isAssertion, withoutAssertion } from './assertions.ts';
-import { type Fault, FaultFinder } from './faults.ts';
+import { type AddedFault, FaultFinder } from './faults.ts';
 import { distinctSteps } from './steps.ts';
 import { Timeline } from './timeline.ts';
 
 /** One step of one node, and the faults that can hit it. */
-export interface Moment {
+export interface FaultOpportunity {
   /** A summary of the step, by which similar moments are grouped. */
   readonly kind: string;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly AddedFault[];
 }
 
 /**
  * The moments at which faults can be added to a test, as plain data. `failed` means that, even with no added
  * fault, the test violates a rule or its adapter hangs.
  */
-export type Survey =
+export type FaultSurvey =
   | {
       readonly outcome: 'passed' | 'failed';
-      readonly script: Script;
+      readonly script: RecordedScript;
       /** In a test that failed, the moments up to its failure. */
-      readonly moments: readonly Moment[];
+      readonly moments: readonly FaultOpportunity[];
     }
   | { readonly outcome: 'skipped'; readonly reason: string };
 
 /** Runs a test once to find where faults can be added. Call `advance` until it returns true, then `survey`. */
-export class SurveyRun {
+export class FaultSurveyRun {
   private readonly test: TestCase;
   private readonly run: TestRun;
   private readonly timeline: Timeline;
@@ -52,7 +52,7 @@ export class SurveyRun {
 
   /** `engine` supplies the `TestRun` class, which may add options or have a planted bug. */
   constructor(engine: { readonly TestRun: typeof TestRun }, test: TestCase, options: RunOptions) {
-    const statements = reachable(test.statements, test.define);
+    const statements = reachableStatements(test.statements, test.define);
     this.test = test;
     this.run = new engine.TestRun(test, {
       random: createRandomPort(),
@@ -70,8 +70,8 @@ export class SurveyRun {
     const { world } = this.run.scope;
     this.timeline = new Timeline(world, this.run.recording.statements);
     world.listen(this.timeline);
-    const lack = lacksFor(test, world.raft.about, test.plan, world.edition).next().value;
-    this.obstacle = obstacleIn(test, statements) ?? lack?.reason;
+    const lack = missingFeaturesFor(test, world.raft.about, test.plan, world.edition).next().value;
+    this.obstacle = whyNoVariants(test, statements) ?? lack?.reason;
   }
 
   get ticks(): number {
@@ -88,7 +88,7 @@ export class SurveyRun {
     return this.run.result();
   }
 
-  survey(): Survey {
+  survey(): FaultSurvey {
     const { verdict, skipped, failure, seed } = this.result();
     const tooLong = this.isTooLong ? `it takes more than ${grouped(TRACED_TICKS_MAX)} ticks` : null;
     const broken = verdict === 'failed' ? failure?.message : undefined;
@@ -114,7 +114,7 @@ export class SurveyRun {
     return this.course === undefined && this.run.ticks > TRACED_TICKS_MAX;
   }
 
-  private scriptOf(beginnings: readonly number[]): Script {
+  private scriptOf(beginnings: readonly number[]): RecordedScript {
     const { test, run } = this;
     const { recording } = run;
     // Extend each wait by enough for the longest added fault, and an election after it.
@@ -136,7 +136,7 @@ export class SurveyRun {
   }
 }
 
-function obstacleIn(test: TestCase, statements: TestCase['statements']): string | undefined {
+function whyNoVariants(test: TestCase, statements: TestCase['statements']): string | undefined {
   if (test.expectedViolation !== null) return 'it expects a violation';
   if (statements.some(({ action }) => action.kind === 'explore'))
     return 'it has `explore`, which makes many runs';

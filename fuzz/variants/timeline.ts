@@ -4,7 +4,7 @@ import type { Statement } from '../../dsl/index.ts';
 import { isClient, type Listener, type TraceEvent, type World } from '../../sim/index.ts';
 
 /** Where an added statement runs. */
-export interface Point {
+export interface InsertionPoint {
   /** The recorded statement before which the added statement is written. */
   readonly line: number;
   /** The tick in which the added statement runs. */
@@ -17,23 +17,23 @@ export interface Point {
  * The trace from one insertion point to the next: a delivery, timer, completed write or statement, and its
  * effects.
  */
-export interface Stretch {
+export interface TraceSegment {
   /** The insertion point just before these events. Null if no statement can run there. */
-  readonly point: Point | null;
+  readonly point: InsertionPoint | null;
   readonly events: readonly TraceEvent[];
 }
 
 /** `at event` cannot run a statement between the deliveries that these statements make. */
-const DELIVERING: readonly string[] = ['deliver', 'resume', 'calm'];
+const DELIVERING_STATEMENTS: readonly string[] = ['deliver', 'resume', 'calm'];
 /** Statements that do not appear in a recording, which has their inner statements instead. */
-const BLOCKS: readonly string[] = ['repeat', 'call', 'runRandom'];
+const BLOCK_STATEMENTS: readonly string[] = ['repeat', 'call', 'runRandom'];
 
 /** Splits a run's trace at the points where a statement can be inserted. The world must keep its trace. */
 export class Timeline implements Listener {
   private readonly world: World;
   private readonly recorded: readonly Statement[];
   /** Each point with the number of trace events before it. */
-  private readonly points: { readonly point: Point | null; readonly from: number }[] = [];
+  private readonly points: { readonly point: InsertionPoint | null; readonly from: number }[] = [];
   private readonly beginnings: number[] = [];
   private endedTick = 0;
 
@@ -45,14 +45,15 @@ export class Timeline implements Listener {
 
   /** Call before each statement that is not nested in a trigger such as `when`. */
   beforeStatement({ action }: Statement): void {
-    if (!BLOCKS.includes(action.kind)) this.add({ line: this.line, tick: this.world.now });
+    if (!BLOCK_STATEMENTS.includes(action.kind))
+      this.add({ line: this.line, tick: this.world.now });
   }
 
   /**
    * Call after the last statement. Returns the trace segments, and each statement's first tick, followed by
    * the final tick.
    */
-  end(): { stretches: Stretch[]; beginnings: readonly number[] } {
+  end(): { stretches: TraceSegment[]; beginnings: readonly number[] } {
     const { now, trace } = this.world;
     this.world.stopListening(this);
     this.noteBeginnings();
@@ -98,22 +99,22 @@ export class Timeline implements Listener {
   private addEvent(traced: number): void {
     const { line } = this;
     const { now: tick, eventOrdinal: event } = this.world;
-    const canWait = !DELIVERING.includes(this.recorded[line].action.kind);
+    const canWait = !DELIVERING_STATEMENTS.includes(this.recorded[line].action.kind);
     this.add(canWait ? { line, tick, event } : null, traced);
   }
 
-  private add(point: Point | null, traced = 0): void {
+  private add(point: InsertionPoint | null, traced = 0): void {
     this.points.push({ point, from: (this.world.trace?.count ?? 0) - traced });
   }
 }
 
 /** Whether a point is between two statements or two ticks. */
-export function isPause(point: Point | null): point is Point {
+export function isBetweenTicks(point: InsertionPoint | null): point is InsertionPoint {
   return point !== null && point.event === undefined;
 }
 
 /** Whether an event is something that a node does, and not something that is done to it or said about it. */
-export function isDeed({ node, kind, change }: TraceEvent): boolean {
+export function isNodeAction({ node, kind, change }: TraceEvent): boolean {
   if (node < 0 || isClient(node)) return false;
   if (kind === 'fault' || kind === 'note') return change !== undefined && change.kind !== 'fault';
   return kind !== 'lose' && kind !== 'hold' && kind !== 'duplicate';

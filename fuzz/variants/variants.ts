@@ -2,9 +2,14 @@
 // The rarest kinds of steps come first.
 
 import { foldText, saltOf } from '../../sim/index.ts';
-import { fileOf, type Scenario, scenarioOf, type Script } from '../scenario/index.ts';
-import type { Fault } from './faults.ts';
-import type { Moment, Survey } from './survey.ts';
+import {
+  scenarioFileText,
+  type Scenario,
+  scenarioOf,
+  type RecordedScript,
+} from '../scenario/index.ts';
+import type { AddedFault } from './faults.ts';
+import type { FaultOpportunity, FaultSurvey } from './survey.ts';
 
 /** One test with one more fault. Plain data. */
 export interface Variant {
@@ -23,14 +28,14 @@ export interface Variant {
   readonly endsMoment: boolean;
 }
 
-interface Entry {
-  readonly script: Script;
+interface VariantGroup {
+  readonly script: RecordedScript;
   /** Null stands for no fault, in a test that fails as it is. */
-  readonly faults: readonly (Fault | null)[];
+  readonly faults: readonly (AddedFault | null)[];
 }
 
-interface Candidate extends Moment {
-  readonly script: Script;
+interface RankedMoment extends FaultOpportunity {
+  readonly script: RecordedScript;
   /** This moment's rank among those of the same kind in its test, in the random order of `lot`. */
   readonly repeats: number;
   readonly lot: number;
@@ -44,12 +49,12 @@ export class Variants {
   readonly length: number;
   /** The distinct moments of all tests. */
   readonly moments: number;
-  private readonly entries: readonly Entry[];
+  private readonly entries: readonly VariantGroup[];
   /** The cumulative number of variants, up to and including each entry. */
   private readonly ends: number[] = [];
 
   /** `seed` decides between moments that are equally rare. */
-  constructor(surveys: readonly Survey[], seed: string) {
+  constructor(surveys: readonly FaultSurvey[], seed: string) {
     const failing = surveys.flatMap((one) => (one.outcome === 'failed' ? one.script : []));
     const moments = rarestFirst(surveys, seed);
     this.entries = [...failing.map((script) => ({ script, faults: [null] })), ...moments];
@@ -69,14 +74,14 @@ export class Variants {
     return {
       origin,
       fault: added,
-      text: `# ${origin.replace(/\s+/g, ' ')}\n${fileOf(script, withFault(script, fault))}`,
+      text: `# ${origin.replace(/\s+/g, ' ')}\n${scenarioFileText(script, withFault(script, fault))}`,
       staysInModel: script.staysInModel,
       endsMoment: fault !== null && left === 1,
     };
   }
 
   /** The test that a variant is made from. */
-  scriptAt(index: number): Script {
+  scriptAt(index: number): RecordedScript {
     return this.entries[this.entriesWithin(index)].script;
   }
 
@@ -94,7 +99,7 @@ export class Variants {
 }
 
 /** One moment of each kind, the rarest first, then another one of each, and so on. Tests take turns within a kind. */
-function rarestFirst(surveys: readonly Survey[], seed: string): Candidate[] {
+function rarestFirst(surveys: readonly FaultSurvey[], seed: string): RankedMoment[] {
   const salt = saltOf(seed, 'variants');
   const candidates = surveys.flatMap((survey, test) => {
     if (survey.outcome !== 'passed') return [];
@@ -111,7 +116,7 @@ function rarestFirst(surveys: readonly Survey[], seed: string): Candidate[] {
     .map(({ moment }) => moment);
 }
 
-function byKind<T extends Moment>(moments: readonly T[]): T[][] {
+function byKind<T extends FaultOpportunity>(moments: readonly T[]): T[][] {
   const groups = new Map<string, T[]>();
   for (const moment of moments) {
     const group = groups.get(moment.kind) ?? [];
@@ -121,13 +126,13 @@ function byKind<T extends Moment>(moments: readonly T[]): T[][] {
   return [...groups.values()];
 }
 
-function faultText(fault: Fault): string {
+function faultText(fault: AddedFault): string {
   return fault
     .map(({ statement, point }) => `\`${statement}\` in tick ${point.tick}`)
     .join(' and ');
 }
 
-function withFault(script: Script, fault: Fault | null): Scenario {
+function withFault(script: RecordedScript, fault: AddedFault | null): Scenario {
   return scenarioOf(script, (lines, line) => {
     const now = script.statements[line].tick;
     const added = (fault ?? []).filter(({ point }) => point.line === line);

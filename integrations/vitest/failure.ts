@@ -8,7 +8,7 @@ import {
   grouped,
   nextCommands,
   type Replay,
-  visible,
+  withoutControlCharacters,
   withoutStack,
 } from '../../sim/view/index.ts';
 
@@ -54,10 +54,10 @@ export function failureError(
   const { failure, verdict, seed, ticks, hash } = result;
   const sections = [
     [
-      `${verdict}: ${visible(failure?.cause?.sentence ?? withoutStack(failure?.message ?? 'the run was interrupted'))}`,
+      `${verdict}: ${withoutControlCharacters(failure?.cause?.sentence ?? withoutStack(failure?.message ?? 'the run was interrupted'))}`,
     ],
     ...(failure === undefined ? [] : failureSections(failure, { columns: COLUMNS })),
-    [`seed ${visible(seed)}, ${grouped(ticks)} ticks, hash ${hash}`],
+    [`seed ${withoutControlCharacters(seed)}, ${grouped(ticks)} ticks, hash ${hash}`],
     nextCommands(replay, failure),
   ];
   const message = sections.map((lines) => lines.join('\n')).join('\n\n');

@@ -3,7 +3,7 @@
 import { limitProblems, type Limits, strictnessProblems } from '../../dsl/index.ts';
 import {
   type EditionName,
-  editionMeant,
+  normalizeEditionName,
   editionProblems,
   type Strictness,
 } from '../../sim/index.ts';
@@ -53,7 +53,7 @@ export function checkOptions(options: WhitewaterOptions): CheckedOptions {
     stage,
     ...others
   } = options;
-  const edition = editionMeant(givenEdition);
+  const edition = normalizeEditionName(givenEdition);
   const mistakes = [
     ...(adapter === undefined || (typeof adapter === 'string' && adapter.trim() !== '')
       ? []

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type {} from 'vitest/config';
 import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
-import { quoteFor } from '../../sim/view/index.ts';
+import { setCommandShell } from '../../sim/view/index.ts';
 import { UsageError } from '../../apps/system/exit.ts';
 import { portFor, shownPath } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
@@ -99,7 +99,7 @@ function moduleOf(path: string, options: CheckedOptions): Loaded {
     return { module: unreadableModule(path, error.message, error.hint.join('; ')) };
   }
   const { include: _include, ...given } = options;
-  quoteFor(shellOf());
+  setCommandShell(shellOf());
   const command = commandIn(folder, join(packageRoot(), 'bin/whitewater.js'));
   // A saved failure keeps the stage at which it was found.
   const stage = given.stage ?? (isSealed(read.text) ? undefined : use.tested.project?.stage?.value);

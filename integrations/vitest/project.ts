@@ -6,14 +6,17 @@ import { sourcePathsOf } from '../../apps/system/code/code.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
 import { nearProject, outsideProject } from '../../apps/system/project-search.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
-import type { Tested } from '../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../sim/view/index.ts';
 import type { CheckedOptions } from './options.ts';
 
 const CHOOSE = 'pass `builtIn: true` to whitewater()';
 
 export interface ProjectUse {
   /** Takes the place of the plugin's options. */
-  readonly tested: Pick<Tested, 'adapter' | 'builtIn' | 'known' | 'project' | 'projectEdition'>;
+  readonly tested: Pick<
+    TestTargetOptions,
+    'adapter' | 'builtIn' | 'known' | 'project' | 'projectEdition'
+  >;
   /** The absolute paths of the adapter's sources. */
   readonly sources: readonly string[];
   readonly warning?: string | undefined;

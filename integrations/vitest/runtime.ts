@@ -26,12 +26,12 @@ import { inert } from '../../apps/system/inert.ts';
 import {
   raftName,
   type Replay,
-  quoteFor,
+  setCommandShell,
   replayOf,
   ruleNotes,
-  type Tested,
-  testedIn,
-  visible,
+  type TestTargetOptions,
+  pickTargetOptions,
+  withoutControlCharacters,
 } from '../../sim/view/index.ts';
 import { errorAt, failureError } from './failure.ts';
 
@@ -39,7 +39,7 @@ import { errorAt, failureError } from './failure.ts';
 const PIECE_TICKS = 256;
 
 /** Everything that the tests of a file depend on. Plain data. */
-export interface FileSetup extends Tested {
+export interface FileSetup extends TestTargetOptions {
   /** Its path in reports. */
   readonly path: string;
   /** The text of the file and of all it uses, by path. */
@@ -124,8 +124,10 @@ export function raftFile(setup: FileSetup, startedMs?: () => number | undefined)
     },
     mistake: (found) => mistake(found, setup.folder),
     warn({ file, span, message, hint }) {
-      const advice = hint === undefined ? '' : `\nhint: ${visible(hint)}`;
-      console.warn(`${file}:${span.line}:${span.column}: ${visible(message)}${advice}`);
+      const advice = hint === undefined ? '' : `\nhint: ${withoutControlCharacters(hint)}`;
+      console.warn(
+        `${file}:${span.line}:${span.column}: ${withoutControlCharacters(message)}${advice}`,
+      );
     },
   };
 }
@@ -133,9 +135,9 @@ export function raftFile(setup: FileSetup, startedMs?: () => number | undefined)
 /** Throws a mistake in a file. */
 export function mistake({ file, span, message, hint, refusals }: Mistake, folder = '/'): never {
   const lines = [
-    visible(message),
-    ...(hint === undefined ? [] : [`hint: ${visible(hint)}`]),
-    ...(refusals ?? []).map((refusal) => `note: ${visible(refusal)}`),
+    withoutControlCharacters(message),
+    ...(hint === undefined ? [] : [`hint: ${withoutControlCharacters(hint)}`]),
+    ...(refusals ?? []).map((refusal) => `note: ${withoutControlCharacters(refusal)}`),
   ];
   throw errorAt('RaftMistake', lines.join('\n'), [{ file, ...span }], folder);
 }
@@ -167,7 +169,7 @@ async function build(
 /** Starts the adapter, if there is one. */
 async function modulesFor(setup: FileSetup): Promise<Modules> {
   try {
-    return await loadModules({ ...testedIn(setup), verifiesLater: true }, setup.folder);
+    return await loadModules({ ...pickTargetOptions(setup), verifiesLater: true }, setup.folder);
   } catch (error) {
     throw explained(error, setup.folder);
   }
@@ -175,7 +177,7 @@ async function modulesFor(setup: FileSetup): Promise<Modules> {
 
 function explained(error: unknown, folder: string, output = ''): unknown {
   if (!(error instanceof UsageError)) return error;
-  const lines = [error.message, ...error.hint].map(visible);
+  const lines = [error.message, ...error.hint].map(withoutControlCharacters);
   return errorAt('RaftMistake', [...lines, output].join('\n').trimEnd(), [], folder);
 }
 
@@ -240,16 +242,17 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
     ...(gaps && { gaps }),
     ...(warnings && { warnings }),
   };
-  for (const line of output.flatMap(({ text }) => text)) print(`> ${visible(line)}`);
-  for (const note of notes) print(`note: ${visible(note)}`);
-  for (const { kind, text } of gaps ?? []) print(`${kind}: ${visible(text)}`);
-  for (const note of ruleNotes(result)) print(visible(note));
-  if (isAccepted) print(`known bug: ${visible(reasons.at(-1) ?? '')}`);
+  for (const line of output.flatMap(({ text }) => text))
+    print(`> ${withoutControlCharacters(line)}`);
+  for (const note of notes) print(`note: ${withoutControlCharacters(note)}`);
+  for (const { kind, text } of gaps ?? []) print(`${kind}: ${withoutControlCharacters(text)}`);
+  for (const note of ruleNotes(result)) print(withoutControlCharacters(note));
+  if (isAccepted) print(`known bug: ${withoutControlCharacters(reasons.at(-1) ?? '')}`);
   if (verdict === 'passed' || isAccepted) return;
   if (result.skipped !== undefined && skip !== undefined)
-    return skip(visible(result.skipped.reason));
-  quoteFor(shellOf());
-  const again = replayOf(result, test, tests, testedIn(setup));
+    return skip(withoutControlCharacters(result.skipped.reason));
+  setCommandShell(shellOf());
+  const again = replayOf(result, test, tests, pickTargetOptions(setup));
   const replay = await withPage(
     { test, result, replay: { ...again, program: setup.command } },
     from,

@@ -6,21 +6,23 @@ import { type PropertyId, propertyOf } from '../common/findings/properties.ts';
 import { EVIDENCE_KINDS, type EvidenceKind } from '../common/findings/strictness.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import { adapterRule } from './adapter-rules.ts';
-import { lackOfNeeds, type Need } from './design.ts';
+import { whyNeedsAreUnmet, type RuleRequirement } from './design.ts';
 import type { Rule } from './rule.ts';
 import * as declared from './rules/index.ts';
 import type { Exemption } from './waivers.ts';
-import { type Report, REPORTS } from '../common/declared/model.ts';
-import { stageLack } from '../common/declared/stage.ts';
+import { type AdapterReport, ADAPTER_REPORTS } from '../common/declared/model.ts';
+import { stageSkipReason } from '../common/declared/stage.ts';
 import { topicOfRule } from './stages.ts';
 
-type Declared = (typeof declared)[keyof typeof declared];
-type IdsOf<One> = One extends Rule ? `${One['code']}/${keyof One['exemptions'] & string}` : never;
+type DeclaredRule = (typeof declared)[keyof typeof declared];
+type ExemptionIdsOf<One> = One extends Rule
+  ? `${One['code']}/${keyof One['exemptions'] & string}`
+  : never;
 
-export type RuleCode = Declared['code'];
+export type RuleCode = DeclaredRule['code'];
 
 /** Names an exemption as `rule/exemption`, such as `no-quorum/wiped-disk`. */
-export type ExemptionId = IdsOf<Declared>;
+export type ExemptionId = ExemptionIdsOf<DeclaredRule>;
 
 /** All rules, in the order of `rules/index.ts`. */
 export const RULES: readonly Rule<RuleCode>[] = Object.values<Rule<RuleCode>>(declared).sort(
@@ -34,11 +36,11 @@ export const EXEMPTIONS: ReadonlyMap<string, Exemption> = new Map(
   ),
 );
 
-const BY_CODE = new Map<string, Rule>(RULES.map((rule) => [rule.code, rule]));
+const RULES_BY_CODE = new Map<string, Rule>(RULES.map((rule) => [rule.code, rule]));
 
 /** The rule with this code, which may be adapter-defined. Undefined if there is none. */
 export function findRule(code = ''): Rule | undefined {
-  return BY_CODE.get(code) ?? adapterRule(code);
+  return RULES_BY_CODE.get(code) ?? adapterRule(code);
 }
 
 /**
@@ -73,17 +75,17 @@ export function levelOf(id: PropertyId, code = ''): Level {
   return findRule(code)?.level ?? propertyOf(id).level;
 }
 
-export function needsOf({ property, needs = [] }: Rule): readonly Need[] {
+export function needsOf({ property, needs = [] }: Rule): readonly RuleRequirement[] {
   return [...propertyOf(property).needs, ...needs];
 }
 
 /** Why a rule is off on an implementation; undefined if it is on. */
-export function whyOff(rule: Rule, about: Implementation): string | undefined {
-  const later = stageLack(about, topicOfRule(rule));
-  return later?.reason ?? lackOfNeeds([...reportsOf(rule), ...needsOf(rule)], about);
+export function reasonRuleIsOff(rule: Rule, about: Implementation): string | undefined {
+  const later = stageSkipReason(about, topicOfRule(rule));
+  return later?.reason ?? whyNeedsAreUnmet([...reportsNeededBy(rule), ...needsOf(rule)], about);
 }
 
 /** The reports that an adapter must provide for a rule to be checked. By default, all of them. */
-export function reportsOf({ reports = REPORTS }: Rule): readonly Report[] {
+export function reportsNeededBy({ reports = ADAPTER_REPORTS }: Rule): readonly AdapterReport[] {
   return reports;
 }

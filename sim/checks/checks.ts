@@ -20,7 +20,7 @@ import type { Fault } from '../common/fault.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Events, PeerResponse, Request } from '../listener.ts';
+import type { Events, PeerResponse, ClientOrReadRequest } from '../listener.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import type { PendingRead, Server } from '../server/server.ts';
@@ -30,20 +30,20 @@ import { AppliedCommands } from './facts/replication/applied-commands.ts';
 import { SafetyChecker } from './facts/checker.ts';
 import { ClientHistory } from './facts/clients/client-history.ts';
 import { CommitStalls } from './facts/replication/commit-stalls.ts';
-import { Confirmations } from './facts/clients/confirmations.ts';
+import { ConfirmedWriteTracker } from './facts/clients/confirmations.ts';
 import { Contacts } from './facts/leadership/contacts.ts';
 import { Evidence } from './facts/evidence.ts';
-import { Leaderships } from './facts/leadership/leaderships.ts';
+import { CheckQuorumTracker } from './facts/leadership/leaderships.ts';
 import { LeasePromises } from './facts/clients/lease-promises.ts';
-import { Leases } from './facts/clients/leases.ts';
-import { Offers } from './facts/replication/offers.ts';
-import { Reads } from './facts/clients/reads.ts';
-import { Receivers } from './facts/elections/receivers.ts';
-import { Requests } from './facts/clients/requests.ts';
-import { Snapshots } from './facts/replication/snapshots.ts';
+import { LeaseAssumptions } from './facts/clients/leases.ts';
+import { LastSentTracker } from './facts/replication/offers.ts';
+import { ReadConfirmationTracker } from './facts/clients/reads.ts';
+import { VoterAndTimerTracker } from './facts/elections/receivers.ts';
+import { UnansweredRequestTracker } from './facts/clients/requests.ts';
+import { SnapshotTracker } from './facts/replication/snapshots.ts';
 import { StaleReads } from './facts/clients/stale-reads.ts';
 import type { RuleBook } from './rule-book.ts';
-import { recordError, recordHoldUps, recordPause } from './hold-ups.ts';
+import { recordStorageError, recordHoldUps, recordPause } from './hold-ups.ts';
 
 /**
  * Forwards each event of a world to the trackers in `facts/`, and then to the rules. Both the general and the
@@ -59,18 +59,18 @@ export class Checks implements Partial<Events> {
   /** Not readonly, because `explore` swaps in the evidence of each state that it visits. */
   evidence: Evidence;
   readonly contacts: Contacts;
-  readonly leases: Leases;
+  readonly leases: LeaseAssumptions;
   readonly leasePromises: LeasePromises;
   readonly history: ClientHistory;
-  readonly leaderships: Leaderships;
-  readonly snapshots: Snapshots;
-  readonly requests: Requests;
+  readonly leaderships: CheckQuorumTracker;
+  readonly snapshots: SnapshotTracker;
+  readonly requests: UnansweredRequestTracker;
   readonly commitStalls: CommitStalls;
   readonly staleReads: StaleReads;
-  readonly receivers: Receivers;
-  readonly reads: Reads;
-  readonly offers: Offers;
-  readonly confirmations: Confirmations;
+  readonly receivers: VoterAndTimerTracker;
+  readonly reads: ReadConfirmationTracker;
+  readonly offers: LastSentTracker;
+  readonly confirmations: ConfirmedWriteTracker;
   /**
    * The order in which commands were applied, as a substitute for the log. Null if the adapter reports its
    * log.
@@ -85,18 +85,21 @@ export class Checks implements Partial<Events> {
     const rules = (this.rules = this.checker.rules);
     this.evidence = other?.evidence.copy(world) ?? new Evidence(world);
     this.contacts = other?.contacts.copy(world, rules) ?? new Contacts(world, rules);
-    this.leases = other?.leases.copy(world) ?? new Leases(world);
+    this.leases = other?.leases.copy(world) ?? new LeaseAssumptions(world);
     this.leasePromises = other?.leasePromises.copy() ?? new LeasePromises();
     this.history = other?.history.copy(world) ?? new ClientHistory(world);
-    this.leaderships = other?.leaderships.copy(world, rules) ?? new Leaderships(world, rules);
-    this.snapshots = other?.snapshots.copy(world, rules) ?? new Snapshots(world, rules);
-    this.requests = other?.requests.copy(world, rules) ?? new Requests(world, rules);
+    this.leaderships =
+      other?.leaderships.copy(world, rules) ?? new CheckQuorumTracker(world, rules);
+    this.snapshots = other?.snapshots.copy(world, rules) ?? new SnapshotTracker(world, rules);
+    this.requests =
+      other?.requests.copy(world, rules) ?? new UnansweredRequestTracker(world, rules);
     this.commitStalls = other?.commitStalls.copy(world, rules) ?? new CommitStalls(world, rules);
     this.staleReads = other?.staleReads.copy(world) ?? new StaleReads(world);
-    this.receivers = other?.receivers.copy(world, rules) ?? new Receivers(world, rules);
-    this.reads = other?.reads.copy(world, rules) ?? new Reads(world, rules);
-    this.offers = other?.offers.copy() ?? new Offers();
-    this.confirmations = other?.confirmations.copy(world, rules) ?? new Confirmations(world, rules);
+    this.receivers = other?.receivers.copy(world, rules) ?? new VoterAndTimerTracker(world, rules);
+    this.reads = other?.reads.copy(world, rules) ?? new ReadConfirmationTracker(world, rules);
+    this.offers = other?.offers.copy() ?? new LastSentTracker();
+    this.confirmations =
+      other?.confirmations.copy(world, rules) ?? new ConfirmedWriteTracker(world, rules);
     this.commands = isReported(world.raft.about, 'writes')
       ? null
       : (other?.commands?.copy(world, rules) ?? new AppliedCommands(world, rules));
@@ -145,7 +148,7 @@ export class Checks implements Partial<Events> {
   faultNoted(endpoint: Endpoint, fault: Fault): void {
     const { nodes, raft } = this.world;
     if (fault.kind === 'storage-error' && raft.library && nodes[endpoint].isLive)
-      recordError(nodes[endpoint]);
+      recordStorageError(nodes[endpoint]);
     if (fault.kind === 'goroutine-pause') recordPause(nodes[endpoint]);
     this.evidence.faultNoted(endpoint, fault);
     this.contacts.faultNoted(endpoint, fault);
@@ -158,7 +161,7 @@ export class Checks implements Partial<Events> {
 
   /** An injected storage error has reached a library. */
   errorRaised(server: Server): void {
-    recordError(server);
+    recordStorageError(server);
   }
 
   /** The test has forced a node to campaign, and the node is now in `term`. */
@@ -260,7 +263,7 @@ export class Checks implements Partial<Events> {
     this.commitStalls.answered(server, node, by, term, response);
   }
 
-  requested(server: Server, node: NodeView, request: Request): void {
+  requested(server: Server, node: NodeView, request: ClientOrReadRequest): void {
     this.commands?.requested(request);
     if (this.world.raft.library !== undefined) this.confirmations.requested(request);
     this.checker.requested(server, node, request);

@@ -4,7 +4,7 @@
 import type { Implementation } from '../common/declared/implementation.ts';
 import type { PropertyId } from '../common/findings/properties.ts';
 import { adapterRule } from './adapter-rules.ts';
-import { EXEMPTIONS, RULES, whyOff } from './catalogue.ts';
+import { EXEMPTIONS, RULES, reasonRuleIsOff } from './catalogue.ts';
 import type { Rule } from './rule.ts';
 import { type Exemption, WAIVERS } from './waivers.ts';
 
@@ -44,7 +44,7 @@ export interface RuleCounts {
 export function rulesOff(about: Implementation): RuleCounts['off'] {
   return Object.fromEntries(
     RULES.flatMap((rule) => {
-      const reason = whyOff(rule, about);
+      const reason = reasonRuleIsOff(rule, about);
       return reason === undefined ? [] : [[rule.code, reason]];
     }),
   );

@@ -2,9 +2,9 @@
 
 import type { ConfigurationAt, LogIndex, Options } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
-import { lackOf, type Requirement } from '../common/findings/gaps.ts';
+import { firstUnmetRequirement, type Requirement } from '../common/findings/gaps.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
-import { quorumOf } from '../common/majority.ts';
+import { commitQuorumTestOf } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { NO_OPERATIONS } from '../common/declared/own-operations.ts';
@@ -17,7 +17,7 @@ import type { CheckedWorld } from './facts/ledger.ts';
  * Traits of an implementation that a rule can require. `otherwise` tells users why the rule is off without
  * the trait.
  */
-export const DESIGNS = {
+export const DESIGN_TRAITS = {
   adapter: {
     has: ({ can }: Implementation) => !can.has('core'),
     otherwise: 'only the answers of an adapter can show this',
@@ -57,21 +57,24 @@ export const DESIGNS = {
 } as const;
 
 /** What a rule may need of an implementation. */
-export type Need = Requirement | keyof typeof DESIGNS;
+export type RuleRequirement = Requirement | keyof typeof DESIGN_TRAITS;
 
 /** Why an implementation does not meet all needs; undefined if it does. */
-export function lackOfNeeds(needs: readonly Need[], about: Implementation): string | undefined {
+export function whyNeedsAreUnmet(
+  needs: readonly RuleRequirement[],
+  about: Implementation,
+): string | undefined {
   for (const need of needs) {
     if (!isDesign(need)) {
-      const lack = lackOf([need], about);
+      const lack = firstUnmetRequirement([need], about);
       if (lack !== undefined) return lack.reason;
-    } else if (!DESIGNS[need].has(about)) return DESIGNS[need].otherwise;
+    } else if (!DESIGN_TRAITS[need].has(about)) return DESIGN_TRAITS[need].otherwise;
   }
   return undefined;
 }
 
-function isDesign(need: Need): need is keyof typeof DESIGNS {
-  return need in DESIGNS;
+function isDesign(need: RuleRequirement): need is keyof typeof DESIGN_TRAITS {
+  return need in DESIGN_TRAITS;
 }
 
 /**
@@ -91,7 +94,7 @@ export function isInBlockedCall(world: WorldView, { disk }: Server): boolean {
  * Whether a removed leader may still appear as leader for a while: by design, or because a blocking write
  * hides its step-down.
  */
-export function mayLinger(world: WorldView): boolean {
+export function mayRemovedLeaderLinger(world: WorldView): boolean {
   return designOf(world.raft.about).removedLeader === 'steps-down-later' || blocksOnWrites(world);
 }
 
@@ -100,7 +103,7 @@ export function mayLinger(world: WorldView): boolean {
  * before its status shows the commit. Returns an index, from the configuration's own to `upTo`, that the
  * disks and the acknowledgements prove to be committed (paper 5.4.2), or 0 if there is none.
  */
-export function blockedCommit(
+export function commitHiddenByWrite(
   world: CheckedWorld,
   leader: NodeView,
   from: ConfigurationAt,
@@ -121,7 +124,7 @@ export function mayBeAcknowledged(
   index: LogIndex,
 ): boolean {
   if (evidence === undefined || !isReported(raft.about, 'messages')) return true;
-  return quorumOf(raft.about)(
+  return commitQuorumTestOf(raft.about)(
     configuration,
     (peer) => peer === id || evidence.acknowledgedIn(id, currentTerm, peer) >= index,
   );
@@ -131,7 +134,7 @@ export function mayBeAcknowledged(
  * A library's RPC timeout in ticks: how long a lost message may delay the next one to the same peer. 0
  * without RPCs.
  */
-export function rpcTicksOf({ raft }: WorldView, options: Options): number {
+export function rpcTimeoutTicks({ raft }: WorldView, options: Options): number {
   return designOf(raft.about).rpcTimeout * options.electionTimeoutTicksMin;
 }
 
@@ -139,7 +142,7 @@ export function rpcTicksOf({ raft }: WorldView, options: Options): number {
  * Whether a node's log has an unapplied membership change, in a library whose changes take effect on apply.
  * Until the node applies the change, it is unknown which quorum the node will need.
  */
-export function hasUnknownChange({ raft }: WorldView, { core, disk }: Server): boolean {
+export function hasUnappliedChange({ raft }: WorldView, { core, disk }: Server): boolean {
   if (raft.about.membersCountOn === 'append') return false;
   const applied = core?.lastApplied ?? disk.commitIndex;
   const entries = core?.log.entriesFrom(core.log.baseIndex + 1) ?? disk.read().entries;

@@ -20,35 +20,35 @@ import type {
   VoteRequest,
   VoteResponse,
 } from '../../core/index.ts';
-import type { Confirmation } from './facts/clients/confirmations.ts';
-import type { Overrun } from '../bounds.ts';
+import type { ConfirmedWrite } from './facts/clients/confirmations.ts';
+import type { ExceededBound } from '../bounds.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { ViewFault } from '../common/declared/whole-server.ts';
 import type { Fault } from '../common/fault.ts';
-import type { CoveredApply, LogWrite, StoredMembers } from '../common/library.ts';
+import type { CoveredApplyNotice, LogWrite, StoredConfigurationNotice } from '../common/library.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { OpenOperation } from '../common/declared/own-operations.ts';
 import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts';
 import type { Raft } from '../common/raft.ts';
-import type { Request } from '../listener.ts';
+import type { ClientOrReadRequest } from '../listener.ts';
 import type { Stall } from '../liveness/recovery.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead, Server } from '../server/server.ts';
-import type { Application } from './facts/replication/applied-commands.ts';
+import type { CommandApplication } from './facts/replication/applied-commands.ts';
 import type { WrongAnswer } from './facts/clients/client-history.ts';
 import type { CommitStall } from './facts/replication/commit-stalls.ts';
-import type { DoubtfulCommit } from './facts/replication/commits.ts';
+import type { CommitToVerify } from './facts/replication/commits.ts';
 import type { AppendedChange } from './facts/replication/configurations.ts';
-import type { Contacts, Heeding, NewTerm } from './facts/leadership/contacts.ts';
+import type { Contacts, CandidateTermAdoption, TermRaise } from './facts/leadership/contacts.ts';
 import type { Election } from './facts/elections/leaders.ts';
-import type { Leadership, Leaderships } from './facts/leadership/leaderships.ts';
-import type { Divergence, Removal } from './facts/replication/logs.ts';
+import type { CheckQuorumPeriod, CheckQuorumTracker } from './facts/leadership/leaderships.ts';
+import type { LogDivergence, RemovedEntry } from './facts/replication/logs.ts';
 import type { ReadStart } from './facts/clients/reads.ts';
-import type { Patience } from './facts/elections/election-timer.ts';
-import type { Grant } from './facts/elections/receivers.ts';
-import type { EndedWait, Open } from './facts/clients/request-waits.ts';
+import type { ElectionTimer } from './facts/elections/election-timer.ts';
+import type { GrantedVote } from './facts/elections/receivers.ts';
+import type { EndedWait, UnansweredRequest } from './facts/clients/request-waits.ts';
 import type { SnapshotUse } from './facts/replication/snapshots.ts';
-import type { SentVote, TermMessage, Vote } from './facts/elections/votes.ts';
+import type { SentVote, TermMessage, TermAndVotedFor } from './facts/elections/votes.ts';
 import type { Breach } from './rule.ts';
 import type { Client, Ended, MemberChange } from '../../core/client/index.ts';
 
@@ -58,7 +58,7 @@ export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed' 
 }
 
 /** A leader's matchIndex and nextIndex of a peer, and its `earlier` matchIndex. */
-export interface Progress {
+export interface PeerProgressChange {
   readonly term: Term;
   readonly earlier: LogIndex;
   readonly match: LogIndex;
@@ -80,7 +80,7 @@ export interface RuleEvents {
   /** A leader sends a TimeoutNow. */
   handedOver(order: TimeoutNow): void;
   /** A node is about to handle a client's request, or a read that another node has forwarded. */
-  requested(server: Server, node: NodeView, request: Request): void;
+  requested(server: Server, node: NodeView, request: ClientOrReadRequest): void;
   /** A call may have changed a node. `changedFrom`: the first index of its log that is new; 0 for none. */
   changed(server: Server, node: NodeView, before: Before, changedFrom: LogIndex): void;
   /** A node reports an internal event, such as a step-down or the start of a transfer. */
@@ -95,13 +95,13 @@ export interface RuleEvents {
    * A node's term or vote has changed. `now` is `server.disk` if the change is on disk, and otherwise from
    * its status.
    */
-  termOrVoteChanged(server: Server, before: Vote, now: Vote): void;
+  termOrVoteChanged(server: Server, before: TermAndVotedFor, now: TermAndVotedFor): void;
   /** A node has erased its vote from disk within the same term, and has stored nothing in its place. */
-  voteErased(server: Server, before: Vote): void;
+  voteErased(server: Server, before: TermAndVotedFor): void;
   /** The inspected state of a whole server, or of a second instance started from its files, violates a rule. */
   viewFaulted(server: Server, fault: ViewFault): void;
   /** A node has started, and its disk had this term and vote. */
-  restarted(server: Server, node: NodeView, durable: Vote): void;
+  restarted(server: Server, node: NodeView, durable: TermAndVotedFor): void;
   /** A node sends its vote, or counts it for itself. `first`: its first vote in that term. */
   voted(voter: NodeId, term: Term, candidate: NodeId, first: NodeId): void;
   /** Instead of `voted`: a node sends its first vote of a term in which its status shows it as a candidate. */
@@ -139,7 +139,7 @@ export interface RuleEvents {
    * A leader has handled a peer's response. Not raised if matchIndex is unchanged, committed and below
    * nextIndex.
    */
-  progressed(server: Server, peer: NodeId, progress: Progress): void;
+  progressed(server: Server, peer: NodeId, progress: PeerProgressChange): void;
   /**
    * A call has overwritten or truncated a log from index `from`. Next come `entryRemoved`, if any, and
    * `overwritten`.
@@ -147,9 +147,9 @@ export interface RuleEvents {
   overwriting(server: Server, node: NodeView, before: Before, from: LogIndex): void;
   overwritten(server: Server, node: NodeView, before: Before, from: LogIndex): void;
   /** A call has removed entries from a log. `removal` describes the first of them. */
-  entryRemoved(server: Server, node: NodeView, removal: Removal): void;
+  entryRemoved(server: Server, node: NodeView, removal: RemovedEntry): void;
   /** Two logs have an entry with the same index and term, but differ at or before that entry. */
-  logsDiverge(server: Server, node: NodeView, divergence: Divergence): void;
+  logsDiverge(server: Server, node: NodeView, divergence: LogDivergence): void;
   /** A leader appends a membership change. */
   changeAppended(server: Server, node: NodeView, change: AppendedChange): void;
   /** A node moves from the committed configuration `before` to the configuration `next`. */
@@ -166,7 +166,7 @@ export interface RuleEvents {
    * A commit needs a closer look. Not raised in the normal case, where a simple majority has stored and
    * acknowledged an entry of the leader's term.
    */
-  commitInDoubt(server: Server, node: NodeView, commit: DoubtfulCommit): void;
+  commitInDoubt(server: Server, node: NodeView, commit: CommitToVerify): void;
   /** The ledger has noted that the log is committed up to `index`, by a node in `term`. */
   committed(index: LogIndex, term: Term): void;
   /** A node takes or installs a snapshot, or starts with one. */
@@ -199,7 +199,7 @@ export interface RuleEvents {
    * A write was confirmed to its client and is not applied yet, but `later`, first proposed after that, is
    * applied.
    */
-  confirmationOvertaken(confirmation: Confirmation, later: Entry): void;
+  confirmationOvertaken(confirmation: ConfirmedWrite, later: Entry): void;
 
   // Events from the other trackers in facts/.
 
@@ -207,28 +207,37 @@ export interface RuleEvents {
    * Only if the log is not reported: a node applies a command that nobody proposed, or that differs from the
    * command first applied at that position.
    */
-  commandInDoubt(server: Server, application: Application): void;
+  commandInDoubt(server: Server, application: CommandApplication): void;
   /** Only if the log is not reported: a node is about to load a snapshot that covers `count` commands. */
   restoringCommands(server: Server, count: number): void;
   /** A node adopts a term from a candidate, although it leads or is in contact with the leader. */
-  heedsCandidate(server: Server, node: NodeView, heeding: Heeding, contacts: Contacts): void;
+  heedsCandidate(
+    server: Server,
+    node: NodeView,
+    heeding: CandidateTermAdoption,
+    contacts: Contacts,
+  ): void;
   /** A node enters a new term as a candidate, or enters a term for which no node has campaigned. */
-  termRaised(server: Server, node: NodeView, newTerm: NewTerm, contacts: Contacts): void;
+  termRaised(server: Server, node: NodeView, newTerm: TermRaise, contacts: Contacts): void;
   /** A leader steps down in its own term. */
   steppedDown(server: Server, node: NodeView, contacts: Contacts): void;
   /**
    * Like `steppedDown`, but raised after the ledger has recorded the call's other changes, such as a commit.
    */
-  leadershipEnded(server: Server, node: NodeView, leaderships: Leaderships): void;
+  leadershipEnded(server: Server, node: NodeView, leaderships: CheckQuorumTracker): void;
   /** A leader with check-quorum has heard from no quorum for an election timeout. */
-  quorumSilent(server: Server, leadership: Leadership, leaderships: Leaderships): void;
+  quorumSilent(
+    server: Server,
+    leadership: CheckQuorumPeriod,
+    leaderships: CheckQuorumTracker,
+  ): void;
   /** A node grants a vote or a pre-vote. */
-  granted(server: Server, grant: Grant): void;
+  granted(server: Server, grant: GrantedVote): void;
   /** A node has read an AppendEntries or InstallSnapshot of an earlier term. */
   readOldRequest(server: Server, node: NodeView, term: Term): void;
   /** A candidate has accepted an AppendEntries of its term. */
   candidateAccepted(server: Server, node: NodeView): void;
-  followerTimedOut(server: Server, node: NodeView, timer: Patience): void;
+  followerTimedOut(server: Server, node: NodeView, timer: ElectionTimer): void;
   /** A pre-candidate becomes a candidate. */
   preVoteEnded(server: Server, node: NodeView): void;
   /** A node may answer a read, once it has applied the read's index. */
@@ -238,12 +247,12 @@ export interface RuleEvents {
   /** A log has been longer than `limit` for a whole interval of the snapshot policy. */
   logStaysLong(server: Server, node: NodeView, limit: number): void;
   /** Raised every few ticks for each open request that its node could answer without waiting for a peer. */
-  requestOwed(server: Server, node: NodeView, open: Open, wait: EndedWait): void;
+  requestOwed(server: Server, node: NodeView, open: UnansweredRequest, wait: EndedWait): void;
   /**
    * Raised every few ticks for each open request whose node may be waiting for something that it does not
    * report.
    */
-  requestUnseen(server: Server, open: Open): void;
+  requestUnseen(server: Server, open: UnansweredRequest): void;
   /**
    * Raised every few ticks for each leader that has uncommitted entries of its term, and has committed none
    * meanwhile.
@@ -257,7 +266,10 @@ export interface RuleEvents {
   /**
    * A library makes a write or an apply that must be checked now, because its resulting log will not show it.
    */
-  libraryWrote(server: Server, write: LogWrite | StoredMembers | CoveredApply): void;
+  libraryWrote(
+    server: Server,
+    write: LogWrite | StoredConfigurationNotice | CoveredApplyNotice,
+  ): void;
   /** The host rejects a pending read because the leader has changed. The library knows that read as `name`. */
   readDropped(server: Server, name: string, request: RequestId): void;
   /** A library confirms a read for which its host no longer waits. */
@@ -280,7 +292,7 @@ export interface RuleEvents {
    * A limit against livelocks is exceeded: on the work of one call, tick or `settle`, or on the messages in
    * flight.
    */
-  overran(overrun: Overrun): void;
+  overran(overrun: ExceededBound): void;
   /** It is time to check the length of the logs. Raised every few ticks, and in every busy tick. */
   logsDue(): void;
   /**

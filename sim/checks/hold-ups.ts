@@ -1,6 +1,6 @@
 // A hold-up is anything that may legally delay a node, such as a pending write or a paused goroutine.
-// `reasonsOf` defines the reasons, and `Server.holdUps` records when each began and ended. A rule lists the
-// reasons that exempt a node, and asks `holdUpOf` whether one applies.
+// `currentHoldUpBits` defines the reasons, and `Server.holdUps` records when each began and ended. A rule lists the
+// reasons that exempt a node, and asks `currentHoldUpExemption` whether one applies.
 
 import type { HoldUpPeriod, Server } from '../server/server.ts';
 import type { Exemption } from './waivers.ts';
@@ -13,7 +13,7 @@ import { isReported } from '../common/declared/model.ts';
  * One bit for each reason why a node may be delayed. Sets of reasons are bit masks, so that a tick allocates
  * nothing.
  */
-const BIT = {
+const HOLD_UP_BITS = {
   /** From the start of a write until it is durable. */
   write: 1 << 0,
   /** A write during which the library does nothing else. */
@@ -42,10 +42,10 @@ const BIT = {
   'slow-messages': 1 << 12,
 };
 
-type Reason = keyof typeof BIT;
+type HoldUpReason = keyof typeof HOLD_UP_BITS;
 
 /** For each hold-up that can exempt a node: the exemption's name and its `when` text. */
-const WAIVED_AS = {
+const EXEMPTION_BY_HOLD_UP = {
   write: ['during-write', 'a write of the node is pending'],
   'blocking-write': ['during-write', 'the node is blocked by a write'],
   'stalled-disk': ['stalled-disk', 'the node’s disk has stalled'],
@@ -55,59 +55,71 @@ const WAIVED_AS = {
   shutdown: ['shutdown', 'the node is shutting down'],
 } as const;
 
-type Waivable = keyof typeof WAIVED_AS;
-type WaiverOf<Accepted extends Waivable> = (typeof WAIVED_AS)[Accepted][0];
-export type WaitWaiver = WaiverOf<(typeof WAITING)[number]>;
+type ExemptingHoldUp = keyof typeof EXEMPTION_BY_HOLD_UP;
+type ExemptionNameOf<Accepted extends ExemptingHoldUp> = (typeof EXEMPTION_BY_HOLD_UP)[Accepted][0];
+export type WaitExemption = ExemptionNameOf<(typeof WAITING_HOLD_UPS)[number]>;
 
 /** The hold-ups during which a node is known to be waiting, so that its deadlines are suspended. */
-export const WAITING = ['pause', 'write', 'withheld-entries'] as const;
+export const WAITING_HOLD_UPS = ['pause', 'write', 'withheld-entries'] as const;
 /** The hold-ups during which a node of any design may have unfinished work. */
-export const UNFINISHED = ['pause', 'write', 'slow-applier'] as const;
+export const UNFINISHED_WORK_HOLD_UPS = ['pause', 'write', 'slow-applier'] as const;
 /** The hold-ups during which a library that blocks on writes handles no input. */
-export const BLOCKING = ['write', 'slow-applier'] as const;
-const FAULTS = ['bad-disk', 'failing-disk', 'pause', 'clock', 'shutdown'] as const;
+export const BLOCKING_HOLD_UPS = ['write', 'slow-applier'] as const;
+const FAULT_HOLD_UPS = ['bad-disk', 'failing-disk', 'pause', 'clock', 'shutdown'] as const;
 
 /** The bit mask of the reasons that hold up a node now. */
-function reasonsOf(world: WorldView, server: Server): number {
+function currentHoldUpBits(world: WorldView, server: Server): number {
   const { disk, errorTerms, core } = server;
-  let reasons = server.holdUps.reasons & BIT['slow-messages'];
+  let reasons = server.holdUps.reasons & HOLD_UP_BITS['slow-messages'];
   if (disk.pending.length > 0) {
-    reasons |= BIT.write | (blocksOnWrites(world) ? BIT['blocking-write'] : 0);
+    reasons |= HOLD_UP_BITS.write | (blocksOnWrites(world) ? HOLD_UP_BITS['blocking-write'] : 0);
     const ticks = server.ownTicks - diskIdleAt(server);
-    if (2 * ticks >= server.options.electionTimeoutTicksMin) reasons |= BIT['stalled-disk'];
+    if (2 * ticks >= server.options.electionTimeoutTicksMin)
+      reasons |= HOLD_UP_BITS['stalled-disk'];
   }
   if (disk.latency !== null || disk.fullSince >= 0 || disk.failsNextSync)
-    reasons |= BIT['bad-disk'];
-  if (disk.failingSince >= 0) reasons |= BIT['failing-disk'];
+    reasons |= HOLD_UP_BITS['bad-disk'];
+  if (disk.failingSince >= 0) reasons |= HOLD_UP_BITS['failing-disk'];
   if (server.hasStorageError && errorTerms !== null && core !== null) {
-    if (errorTerms.to === Infinity || awaitsError(world, server)) reasons |= BIT['storage-error'];
-    if (core.currentTerm <= errorTerms.to) reasons |= BIT['error-in-term'];
+    if (errorTerms.to === Infinity || hasUnraisedStorageError(world, server))
+      reasons |= HOLD_UP_BITS['storage-error'];
+    if (core.currentTerm <= errorTerms.to) reasons |= HOLD_UP_BITS['error-in-term'];
   }
-  if (server.applier.isSlow) reasons |= BIT['slow-applier'];
-  if (hasWithheldEntries(world, server)) reasons |= BIT['withheld-entries'];
-  if (server.goroutines.waiting > 0) reasons |= BIT.pause;
-  if (server.pausedSince >= 0 || server.clock.ratePercent !== 100) reasons |= BIT.clock;
-  return server.shutdown === null ? reasons : reasons | BIT.shutdown;
+  if (server.applier.isSlow) reasons |= HOLD_UP_BITS['slow-applier'];
+  if (hasWithheldEntries(world, server)) reasons |= HOLD_UP_BITS['withheld-entries'];
+  if (server.goroutines.waiting > 0) reasons |= HOLD_UP_BITS.pause;
+  if (server.pausedSince >= 0 || server.clock.ratePercent !== 100) reasons |= HOLD_UP_BITS.clock;
+  return server.shutdown === null ? reasons : reasons | HOLD_UP_BITS.shutdown;
 }
 
 /** Declares a rule's exemptions for these hold-ups. `still` says what the rule checks instead. */
-export function heldUp<Accepted extends Waivable>(accepted: readonly Accepted[], still: string) {
-  const all = accepted.map((one) => [WAIVED_AS[one][0], { when: WAIVED_AS[one][1], still }]);
-  return Object.fromEntries(all) as Record<WaiverOf<Accepted>, Exemption>;
+export function holdUpExemptions<Accepted extends ExemptingHoldUp>(
+  accepted: readonly Accepted[],
+  still: string,
+) {
+  const all = accepted.map((one) => [
+    EXEMPTION_BY_HOLD_UP[one][0],
+    { when: EXEMPTION_BY_HOLD_UP[one][1], still },
+  ]);
+  return Object.fromEntries(all) as Record<ExemptionNameOf<Accepted>, Exemption>;
 }
 
 /** The exemption for the first of the `accepted` reasons that holds up a node now. Undefined if none does. */
-export function holdUpOf<Accepted extends Waivable>(
+export function currentHoldUpExemption<Accepted extends ExemptingHoldUp>(
   world: WorldView,
   server: Server,
   accepted: readonly Accepted[],
-): WaiverOf<Accepted> | undefined {
-  const reason = firstAmong(reasonsOf(world, server), accepted);
-  return reason && WAIVED_AS[reason][0];
+): ExemptionNameOf<Accepted> | undefined {
+  const reason = firstAmong(currentHoldUpBits(world, server), accepted);
+  return reason && EXEMPTION_BY_HOLD_UP[reason][0];
 }
 
-export function isHeldUp(world: WorldView, server: Server, accepted: readonly Reason[]): boolean {
-  return firstAmong(reasonsOf(world, server), accepted) !== undefined;
+export function isHeldUp(
+  world: WorldView,
+  server: Server,
+  accepted: readonly HoldUpReason[],
+): boolean {
+  return firstAmong(currentHoldUpBits(world, server), accepted) !== undefined;
 }
 
 /** A fast form of `isHeldUp` for the reason `blocking-write`, for code that runs on every message. */
@@ -117,7 +129,7 @@ export function isBlockedByWrite(world: WorldView, { disk }: Server): boolean {
 
 /** Whether a node is blocked and handles no messages or ticks, so that its status may be out of date. */
 export function isBlocked(world: WorldView, server: Server): boolean {
-  return blocksOnWrites(world) && isHeldUp(world, server, BLOCKING);
+  return blocksOnWrites(world) && isHeldUp(world, server, BLOCKING_HOLD_UPS);
 }
 
 /**
@@ -126,7 +138,7 @@ export function isBlocked(world: WorldView, server: Server): boolean {
  */
 export function wasHeldUp(
   server: Server,
-  accepted: readonly Reason[],
+  accepted: readonly HoldUpReason[],
   since = server.ownTicks - server.options.electionTimeoutTicksMax,
 ): boolean {
   for (let period: HoldUpPeriod | null = server.holdUps; period; period = period.earlier) {
@@ -141,7 +153,11 @@ export function wasHeldUp(
  * returns the tick reached. At tick 100, after a write that took ticks 91 to 95, 10 free ticks ago is tick
  * 85.
  */
-export function freeTicksAgo(server: Server, accepted: readonly Reason[], ticks: number): number {
+export function freeTicksAgo(
+  server: Server,
+  accepted: readonly HoldUpReason[],
+  ticks: number,
+): number {
   let start = server.ownTicks - ticks;
   let end = server.ownTicks;
   for (let period = server.holdUps; period.earlier && end > start; period = period.earlier) {
@@ -156,7 +172,7 @@ export function freeTicksAgo(server: Server, accepted: readonly Reason[], ticks:
 /** The last tick, by a node's own clock, at whose end the node had no pending write. */
 export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
   let end = holdUpsUntil;
-  for (let one = holdUps; one.earlier && one.reasons & BIT.write; one = one.earlier)
+  for (let one = holdUps; one.earlier && one.reasons & HOLD_UP_BITS.write; one = one.earlier)
     end = one.after;
   return end;
 }
@@ -167,7 +183,7 @@ export function diskIdleAt({ holdUps, holdUpsUntil }: Server): number {
 export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): number[] {
   const bursts = [0];
   for (let one = holdUps, end = holdUpsUntil; one.earlier && end > since; one = one.earlier) {
-    if (one.reasons & BIT.write) bursts[bursts.length - 1] += end - one.after;
+    if (one.reasons & HOLD_UP_BITS.write) bursts[bursts.length - 1] += end - one.after;
     else bursts.push(0);
     end = one.after;
   }
@@ -179,7 +195,7 @@ export function writeBursts({ holdUps, holdUpsUntil }: Server, since: number): n
  * a node that was never started.
  */
 export function isFaultless(world: World, server: Server, since: number): boolean {
-  const isImpaired = server.applier.isSlow || suffersFromError(world, server);
+  const isImpaired = server.applier.isSlow || isAffectedByStorageError(world, server);
   return !(isImpaired && server.core !== null) && hasRunSince(world, server, since);
 }
 
@@ -187,7 +203,7 @@ export function isFaultless(world: World, server: Server, since: number): boolea
  * Whether an injected storage error may still affect a node. In older editions, that lasts until the node
  * restarts.
  */
-export function suffersFromError({ edition }: World, server: Server): boolean {
+export function isAffectedByStorageError({ edition }: World, server: Server): boolean {
   if (!server.hasStorageError) return false;
   return edition.narrowsExcuses !== true || wasHeldUp(server, ['storage-error']);
 }
@@ -197,14 +213,14 @@ export function hasRunSince(world: WorldView, server: Server, since: number): bo
   if (server.core === null) return server.condition === 'absent';
   if (server.since > since || server.clock.stoppedUntil > since || server.disk.isSpoilt)
     return false;
-  return !isHeldUp(world, server, FAULTS);
+  return !isHeldUp(world, server, FAULT_HOLD_UPS);
 }
 
 /**
  * Whether a slowed state machine lags too little to explain a missed deadline. Never true for a library that
  * blocks, whose lags add up.
  */
-export function lagsBriefly(world: World, { applier, clock, options }: Server): boolean {
+export function hasNegligibleApplyLag(world: World, { applier, clock, options }: Server): boolean {
   const { lag, pausedSince, dueAt } = applier;
   if (world.edition.narrowsExcuses !== true || lag === null || pausedSince >= 0) return false;
   const ticks = dueAt.reduce((most, due) => Math.max(most, due - world.now), lag.max);
@@ -219,38 +235,39 @@ export function recordHoldUps(world: World): void {
   const trip = 2 * world.network.latencyMax;
   for (let at = 0; at < world.nodes.length; at++) {
     const server = world.nodes[at];
-    if (server.hasStorageError) maybeEndError(world, server);
+    if (server.hasStorageError) maybeEndStorageError(world, server);
     const isSlow = server.options.heartbeatTicks + trip >= server.options.electionTimeoutTicksMin;
-    const own = reasonsOf(world, server) & ~BIT['slow-messages'];
-    record(server, isSlow ? own | BIT['slow-messages'] : own);
+    const own = currentHoldUpBits(world, server) & ~HOLD_UP_BITS['slow-messages'];
+    recordHoldUpBits(server, isSlow ? own | HOLD_UP_BITS['slow-messages'] : own);
   }
 }
 
 /** Records a goroutine's pause at once, because it may be over before the end of the tick. */
 export function recordPause(server: Server): void {
-  record(server, server.holdUps.reasons | BIT.pause);
+  recordHoldUpBits(server, server.holdUps.reasons | HOLD_UP_BITS.pause);
 }
 
 /** Records that a storage error was injected into a running library, or has been returned to it. */
-export function recordError(server: Server): void {
+export function recordStorageError(server: Server): void {
   const { term, lastIndex } = server.disk.pending.at(-1) ?? server.disk;
   server.errorTerms = { from: term, to: Infinity, lastIndex };
-  record(server, server.holdUps.reasons | BIT['storage-error']);
+  recordHoldUpBits(server, server.holdUps.reasons | HOLD_UP_BITS['storage-error']);
 }
 
-function record(server: Server, reasons: number): void {
+function recordHoldUpBits(server: Server, reasons: number): void {
   const { holdUps: earlier, holdUpsUntil: after, ownTicks: from } = server;
   if (reasons !== earlier.reasons) server.holdUps = { reasons, after, from, earlier };
   server.holdUpsUntil = from;
 }
 
-function firstAmong<Accepted extends Reason>(reasons: number, accepted: readonly Accepted[]) {
-  return reasons === 0 ? undefined : accepted.find((reason) => reasons & BIT[reason]);
+function firstAmong<Accepted extends HoldUpReason>(reasons: number, accepted: readonly Accepted[]) {
+  return reasons === 0 ? undefined : accepted.find((reason) => reasons & HOLD_UP_BITS[reason]);
 }
 
-function maybeEndError(world: WorldView, server: Server): void {
+function maybeEndStorageError(world: WorldView, server: Server): void {
   const { core, disk, errorTerms: error } = server;
-  if (core === null || error?.to !== Infinity || isHeldUp(world, server, UNFINISHED)) return;
+  if (core === null || error?.to !== Infinity || isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS))
+    return;
   // Not every adapter reports when it raises the error. A newer term or entry on disk shows that the failing
   // write is over.
   const hasWritten = disk.term > error.from || disk.lastIndex > error.lastIndex;
@@ -260,9 +277,9 @@ function maybeEndError(world: WorldView, server: Server): void {
 
 /**
  * Whether an adapter has yet to raise an injected storage error. Write errors count only with the capability
- * `start-errors`; without it, `maybeEndError` infers when they end.
+ * `start-errors`; without it, `maybeEndStorageError` infers when they end.
  */
-function awaitsError({ raft }: WorldView, { disk }: Server): boolean {
+function hasUnraisedStorageError({ raft }: WorldView, { disk }: Server): boolean {
   return disk.errors.told.some((one) => one !== 'write' || raft.about.can.has('start-errors'));
 }
 

@@ -5,21 +5,21 @@ import type { NodeId } from '../../core/index.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { World } from '../world.ts';
-import { type ExemptionId, RULES, whyOff } from './catalogue.ts';
+import { type ExemptionId, RULES, reasonRuleIsOff } from './catalogue.ts';
 import { IS_IN_CORE_SEARCH, type RuleEvent, type RuleEvents } from './events.ts';
 import type { SafetyChecker } from './facts/checker.ts';
 import type { Breach, Check, Rule } from './rule.ts';
 
-export type RuleBook = Book & RuleEvents;
+export type RuleBook = RuleDispatcher & RuleEvents;
 
 /** The private state of each enabled rule that has one, in the order of `RULES`. */
 export type RuleStates = readonly object[];
 
-type Failure = Omit<Violation, 'tick'> & { readonly rule: string };
+type RuleFailure = Omit<Violation, 'tick'> & { readonly rule: string };
 
 const NO_STATE = {};
 
-class RuleInWorld implements Check<object, string> {
+class RuleInstance implements Check<object, string> {
   state: object;
   readonly world: World;
   readonly ledger: SafetyChecker;
@@ -59,22 +59,22 @@ class RuleInWorld implements Check<object, string> {
   }
 }
 
-const NONE_OPEN: readonly undefined[] = Array.from(RULES, () => undefined);
-const PLACES = new Map<string, number>(RULES.map(({ code }, at) => [code, at]));
-const STATEFUL = [...RULES.keys()].filter((at) => RULES[at].state !== undefined);
+const NO_RULE_INSTANCES: readonly undefined[] = Array.from(RULES, () => undefined);
+const RULE_INDEX_BY_CODE = new Map<string, number>(RULES.map(({ code }, at) => [code, at]));
+const STATEFUL_RULE_INDEXES = [...RULES.keys()].filter((at) => RULES[at].state !== undefined);
 
 /**
  * The rule instances of one world. `opened` and `isOn` are indexed like `RULES`. `isOn` and `waived` are
  * shared with other worlds, so they are replaced and never changed in place. `collected` is null outside
  * `firstFailure`, or else violations would not reach the world.
  */
-class Book {
+class RuleDispatcher {
   /** The rule instances. Each is created at its first event, because most copies of a world see few events. */
-  readonly opened: (RuleInWorld | undefined)[] = NONE_OPEN.slice();
+  readonly opened: (RuleInstance | undefined)[] = NO_RULE_INSTANCES.slice();
   /** The exemptions and waivers that this run has used, each as `rule/name`. */
   waived: readonly string[] = [];
   /** During `firstFailure`, collects the violations that would otherwise be reported to the world. */
-  collected: Failure[] | null = null;
+  collected: RuleFailure[] | null = null;
   isOn: readonly boolean[];
   private readonly world: World;
   private readonly ledger: SafetyChecker;
@@ -86,17 +86,17 @@ class Book {
   }
 
   /** The instance of the rule `RULES[at]`, created on first use. Undefined if the rule is off. */
-  open(at: number): RuleInWorld | undefined {
+  open(at: number): RuleInstance | undefined {
     return this.isOn[at] ? (this.opened[at] ?? this.begin(at)) : undefined;
   }
 
-  begin(at: number): RuleInWorld {
-    return (this.opened[at] = new RuleInWorld(RULES[at], this.world, this.ledger));
+  begin(at: number): RuleInstance {
+    return (this.opened[at] = new RuleInstance(RULES[at], this.world, this.ledger));
   }
 
   /** The instance of the rule with this code. Undefined if the rule is off or unknown. */
-  named(code: string): RuleInWorld | undefined {
-    const at = PLACES.get(code);
+  named(code: string): RuleInstance | undefined {
+    const at = RULE_INDEX_BY_CODE.get(code);
     return at === undefined ? undefined : this.open(at);
   }
 
@@ -118,9 +118,9 @@ class Book {
   firstFailure<Event extends RuleEvent>(
     event: Event,
     ...details: Parameters<RuleEvents[Event]>
-  ): Failure {
-    const failures: Failure[] = (this.collected = []);
-    Reflect.apply(ROUTES[event], this, details);
+  ): RuleFailure {
+    const failures: RuleFailure[] = (this.collected = []);
+    Reflect.apply(DISPATCH_BY_EVENT[event], this, details);
     this.collected = null;
     const first = failures.at(0);
     if (first === undefined) throw new Error(`no rule fails on the event ${event}`);
@@ -137,29 +137,29 @@ class Book {
   }
 
   get states(): RuleStates {
-    return STATEFUL.flatMap((at) => this.open(at)?.state ?? []);
+    return STATEFUL_RULE_INDEXES.flatMap((at) => this.open(at)?.state ?? []);
   }
 
   set states(states: RuleStates) {
     let taken = 0;
-    for (const at of STATEFUL) {
+    for (const at of STATEFUL_RULE_INDEXES) {
       const check = this.open(at);
       if (check !== undefined) check.state = states[taken++];
     }
   }
 
-  takeOver(other: Book): void {
-    for (const at of STATEFUL) {
+  takeOver(other: RuleDispatcher): void {
+    for (const at of STATEFUL_RULE_INDEXES) {
       const state = other.opened[at]?.state;
       this.opened[at] =
-        state && new RuleInWorld(RULES[at], this.world, this.ledger, copyOfState(state));
+        state && new RuleInstance(RULES[at], this.world, this.ledger, copyOfState(state));
     }
     this.waived = other.waived;
   }
 }
 
 export function openRuleBook(world: World, ledger: SafetyChecker): RuleBook {
-  return new Book(world, ledger) as RuleBook;
+  return new RuleDispatcher(world, ledger) as RuleBook;
 }
 
 export function isInCoreSearch({ on }: Rule): boolean {
@@ -188,19 +188,21 @@ function copyOf(value: unknown): unknown {
 }
 
 /** Caches which rules are on for each implementation, because worlds are copied by the thousand. */
-const ON = new WeakMap<Implementation, readonly boolean[]>();
+const ENABLED_RULES_CACHE = new WeakMap<Implementation, readonly boolean[]>();
 
 function rulesOn(about: Implementation): readonly boolean[] {
-  const isOn = ON.get(about) ?? RULES.map((rule) => whyOff(rule, about) === undefined);
-  ON.set(about, isOn);
+  const isOn =
+    ENABLED_RULES_CACHE.get(about) ??
+    RULES.map((rule) => reasonRuleIsOff(rule, about) === undefined);
+  ENABLED_RULES_CACHE.set(about, isOn);
   return isOn;
 }
 
-type Handler = (check: RuleInWorld, a: unknown, b: unknown, c: unknown, d: unknown) => void;
-type Route = (this: Book, a: unknown, b: unknown, c: unknown, d: unknown) => void;
+type Handler = (check: RuleInstance, a: unknown, b: unknown, c: unknown, d: unknown) => void;
+type EventDispatch = (this: RuleDispatcher, a: unknown, b: unknown, c: unknown, d: unknown) => void;
 
-function routeOf(event: RuleEvent): Route {
-  return routeTo(
+function dispatchFor(event: RuleEvent): EventDispatch {
+  return dispatchToRules(
     [...RULES.keys()].filter((at) => event in RULES[at].on),
     event,
   );
@@ -211,11 +213,11 @@ function routeOf(event: RuleEvent): Route {
  * and no loop: V8 inlines a call to a closure's constant, but no call through an array, and no function into
  * itself.
  */
-function routeTo(places: readonly number[], event: RuleEvent): Route {
+function dispatchToRules(places: readonly number[], event: RuleEvent): EventDispatch {
   if (places.length === 0) return () => undefined;
   if (places.length > 2) {
-    const head = routeTo(places.slice(0, 2), event);
-    const rest = routeTo(places.slice(2), event);
+    const head = dispatchToRules(places.slice(0, 2), event);
+    const rest = dispatchToRules(places.slice(2), event);
     return function (a, b, c, d) {
       head.call(this, a, b, c, d);
       rest.call(this, a, b, c, d);
@@ -234,7 +236,7 @@ function routeTo(places: readonly number[], event: RuleEvent): Route {
   };
 }
 
-const ROUTES = Object.fromEntries(
-  (Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[]).map((event) => [event, routeOf(event)]),
+const DISPATCH_BY_EVENT = Object.fromEntries(
+  (Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[]).map((event) => [event, dispatchFor(event)]),
 );
-Object.assign(Book.prototype, ROUTES);
+Object.assign(RuleDispatcher.prototype, DISPATCH_BY_EVENT);

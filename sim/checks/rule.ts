@@ -9,11 +9,11 @@ import type { PropertyId } from '../common/findings/properties.ts';
 import type { EvidenceKind } from '../common/findings/strictness.ts';
 import type { Violation } from '../common/findings/violation.ts';
 import type { World } from '../world.ts';
-import type { Need } from './design.ts';
+import type { RuleRequirement } from './design.ts';
 import type { RuleEvents } from './events.ts';
 import type { Ledger } from './facts/ledger.ts';
 import type { Exemption } from './waivers.ts';
-import type { Report } from '../common/declared/model.ts';
+import type { AdapterReport } from '../common/declared/model.ts';
 
 /** A rule's description of a violation. `Check.fail` adds the property, the rule and the node. */
 export type Breach = Omit<Violation, 'property' | 'rule' | 'tick' | 'node'>;
@@ -39,14 +39,14 @@ export interface Check<State = unknown, ExemptionName extends string = never> {
  * A rule's event handlers. A handler that calls neither `fail` nor `exempt` means that the rule is met, or
  * does not apply.
  */
-export type Handlers<State, ExemptionName extends string> = {
+export type RuleHandlers<State, ExemptionName extends string> = {
   readonly [Event in keyof RuleEvents]?: (
     check: Check<State, ExemptionName>,
     ...details: Parameters<RuleEvents[Event]>
   ) => void;
 };
 
-interface Declaration<Code extends string, State, ExemptionName extends string> {
+interface RuleDeclaration<Code extends string, State, ExemptionName extends string> {
   readonly property: PropertyId;
   /** The rule's id. It must never change, because lists of known bugs refer to it. */
   readonly code: Code;
@@ -73,9 +73,9 @@ interface Declaration<Code extends string, State, ExemptionName extends string> 
   /** Default: the level of the property. */
   readonly level?: Level;
   /** What the implementation must support, besides the needs of the property. Otherwise the rule is off. */
-  readonly needs?: readonly Need[];
+  readonly needs?: readonly RuleRequirement[];
   /** What an adapter must report, or else the rule is off. Default: everything. */
-  readonly reports?: readonly Report[];
+  readonly reports?: readonly AdapterReport[];
   /** The exemptions, by the name that is passed to `exempt`. Each needs its two cases in `test/checks/exemptions/`. */
   readonly exemptions?: Readonly<Record<ExemptionName, Exemption>>;
   /**
@@ -88,13 +88,13 @@ interface Declaration<Code extends string, State, ExemptionName extends string> 
    * it are shared between copies, so replace them instead of changing them.
    */
   readonly state?: () => State;
-  readonly on: Handlers<NoInfer<State>, NoInfer<ExemptionName>>;
+  readonly on: RuleHandlers<NoInfer<State>, NoInfer<ExemptionName>>;
 }
 
 export interface Rule<
   Code extends string = string,
   ExemptionName extends string = never,
-> extends Omit<Declaration<Code, object, ExemptionName>, 'on' | 'exemptions'> {
+> extends Omit<RuleDeclaration<Code, object, ExemptionName>, 'on' | 'exemptions'> {
   readonly exemptions: Readonly<Record<ExemptionName, Exemption>>;
   readonly on: { readonly [Event in keyof RuleEvents]?: (...details: never[]) => void };
   /**
@@ -104,16 +104,16 @@ export interface Rule<
   readonly place: number;
 }
 
-let declared = 0;
+let declaredRuleCount = 0;
 
 /** Declares a rule. It takes effect once it is in the list of `rules/index.ts`. */
 export function rule<
   const Code extends string,
   State extends object = object,
   const ExemptionName extends string = never,
->(declaration: Declaration<Code, State, ExemptionName>): Rule<Code, NoInfer<ExemptionName>> {
+>(declaration: RuleDeclaration<Code, State, ExemptionName>): Rule<Code, NoInfer<ExemptionName>> {
   const { exemptions = {} as Record<ExemptionName, Exemption> } = declaration;
-  return { ...declaration, exemptions, place: declared++ };
+  return { ...declaration, exemptions, place: declaredRuleCount++ };
 }
 
 /** The fields that a related rule inherits from this one, for use as `...like(firstRule)`. */
@@ -129,6 +129,6 @@ export function like({ property, evidence, source, needs, reports, parts }: Rule
 }
 
 /** Fails a rule on the event `stalled`. `missing` says what the cluster has not achieved. */
-export function reportMissing(check: Check, missing: string): void {
+export function reportNotRecovered(check: Check, missing: string): void {
   check.fail(WORLD, { message: missing, expected: 'the cluster recovers', observed: missing });
 }

@@ -9,7 +9,7 @@ import type { RuleCode } from './catalogue.ts';
  * The topic that each property needs; null if it applies at every stage. Properties that are not listed need
  * `clients`.
  */
-const OF_PROPERTY: Partial<Record<PropertyId, StageTopic | null>> = {
+const TOPIC_BY_PROPERTY: Partial<Record<PropertyId, StageTopic | null>> = {
   'election-safety': null,
   'vote-uniqueness': null,
   'term-and-vote-monotone': null,
@@ -29,7 +29,7 @@ const OF_PROPERTY: Partial<Record<PropertyId, StageTopic | null>> = {
 };
 
 /** The rules that need a different topic than their property does. */
-const OF_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
+const TOPIC_BY_RULE: Partial<Record<RuleCode, StageTopic | null>> = {
   'sent-vote-erased': 'durability',
   'own-write-counted-early': 'durability',
   'restart-loses-term': 'restarts',
@@ -53,6 +53,10 @@ export function topicOfRule(rule: {
   readonly code: string;
   readonly property: PropertyId;
 }): StageTopic | undefined {
-  const topics = [OF_RULE[rule.code as RuleCode], OF_PROPERTY[rule.property], 'clients' as const];
+  const topics = [
+    TOPIC_BY_RULE[rule.code as RuleCode],
+    TOPIC_BY_PROPERTY[rule.property],
+    'clients' as const,
+  ];
   return topics.find((topic) => topic !== undefined) ?? undefined;
 }

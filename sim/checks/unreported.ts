@@ -1,26 +1,26 @@
 // Finds the rules that a library could break but that cannot be checked through its adapter, and suggests
 // what the adapter should report next.
 
-import { type Gap, uncheckedOn, wordedFor } from '../common/findings/gaps.ts';
+import { type Gap, uncheckableProperties, withServerWording } from '../common/findings/gaps.ts';
 import type { Implementation } from '../common/declared/implementation.ts';
 import {
   isReported,
   missingReports,
-  nextSteps,
-  type Report,
-  reportsLess,
+  addableReports,
+  type AdapterReport,
+  omitsSomeReport,
   withReport,
 } from '../common/declared/model.ts';
 import { PROPERTIES, type Property } from '../common/findings/properties.ts';
-import { reportsOf, RULES, whyOff } from './catalogue.ts';
-import { DESIGNS, lackOfNeeds, type Need } from './design.ts';
-import { stageLack } from '../common/declared/stage.ts';
+import { reportsNeededBy, RULES, reasonRuleIsOff } from './catalogue.ts';
+import { DESIGN_TRAITS, whyNeedsAreUnmet, type RuleRequirement } from './design.ts';
+import { stageSkipReason } from '../common/declared/stage.ts';
 import { topicOfRule } from './stages.ts';
 import type { Rule } from './rule.ts';
 
 /** How many more rules and tests would run if an adapter added one report. */
-export interface NextStep {
-  readonly report: Report;
+export interface SuggestedReport {
+  readonly report: AdapterReport;
   readonly rules: number;
   /** Of the tests that were skipped, those that would run. Absent for random runs. */
   readonly tests?: number;
@@ -30,8 +30,8 @@ export interface NextStep {
  * Optional features and design traits. A library that lacks one cannot break the rules about it, so those
  * rules are not listed as "not checked". Any other unmet need is listed.
  */
-const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
-  ...(Object.keys(DESIGNS) as (keyof typeof DESIGNS)[]),
+const OPTIONAL_FEATURES: ReadonlySet<RuleRequirement> = new Set<RuleRequirement>([
+  ...(Object.keys(DESIGN_TRAITS) as (keyof typeof DESIGN_TRAITS)[]),
   'pre-vote',
   'check-quorum',
   'changes',
@@ -44,8 +44,8 @@ const SUBJECTS: ReadonlySet<Need> = new Set<Need>([
 ]);
 
 /** Each pair of a rule and a need without which the rule is listed as "not checked". */
-const CONDITIONAL = RULES.flatMap((rule) =>
-  (rule.needs ?? []).flatMap((need) => (SUBJECTS.has(need) ? [] : { rule, need })),
+const RULES_WITH_ADAPTER_NEEDS = RULES.flatMap((rule) =>
+  (rule.needs ?? []).flatMap((need) => (OPTIONAL_FEATURES.has(need) ? [] : { rule, need })),
 );
 
 /**
@@ -53,9 +53,10 @@ const CONDITIONAL = RULES.flatMap((rule) =>
  * properties.
  */
 export function uncheckedRules(about: Implementation): readonly Gap[] {
-  const single = CONDITIONAL.flatMap(({ rule, need }): Gap[] => {
-    const reason = isInStage(rule, about) ? lackOfNeeds([need], about) : undefined;
-    if (reason === undefined || reportsOf(rule).some((one) => !isReported(about, one))) return [];
+  const single = RULES_WITH_ADAPTER_NEEDS.flatMap(({ rule, need }): Gap[] => {
+    const reason = isInStage(rule, about) ? whyNeedsAreUnmet([need], about) : undefined;
+    if (reason === undefined || reportsNeededBy(rule).some((one) => !isReported(about, one)))
+      return [];
     const text = `the rule \`${rule.code}\`: ${reason}`;
     return [{ kind: 'unchecked', code: `${rule.code}/needs-${need}`, text }];
   });
@@ -64,7 +65,7 @@ export function uncheckedRules(about: Implementation): readonly Gap[] {
 }
 
 function isInStage(rule: Rule, about: Implementation): boolean {
-  return stageLack(about, topicOfRule(rule)) === undefined;
+  return stageSkipReason(about, topicOfRule(rule)) === undefined;
 }
 
 /**
@@ -72,13 +73,14 @@ function isInStage(rule: Rule, about: Implementation): boolean {
  * everything.
  */
 function unreportedRules(about: Implementation): Gap | undefined {
-  if (!reportsLess(about)) return undefined;
+  if (!omitsSomeReport(about)) return undefined;
   const { length } = RULES.filter(
-    (rule) => isInStage(rule, about) && reportsOf(rule).some((one) => !isReported(about, one)),
+    (rule) =>
+      isInStage(rule, about) && reportsNeededBy(rule).some((one) => !isReported(about, one)),
   );
   const missing = missingReports(about);
   const names = missing.map((report) => `\`${report}\``).join(', ');
-  const { code, reason } = wordedFor(about, {
+  const { code, reason } = withServerWording(about, {
     code: `needs-${missing[0]}`,
     reason: `the adapter’s \`reports\` lack ${names}`,
   });
@@ -93,18 +95,18 @@ function unreportedRules(about: Implementation): Gap | undefined {
  * The properties that are not checked at all, because of a missing capability, missing reports or the stage.
  */
 export function uncheckedProperties(about: Implementation): readonly Property[] {
-  const lacking = uncheckedOn(about);
+  const lacking = uncheckableProperties(about);
   const isSeen = ({ id }: Property): boolean =>
     RULES.some(
       (rule) =>
         rule.property === id &&
         isInStage(rule, about) &&
-        reportsOf(rule).every((one) => isReported(about, one)),
+        reportsNeededBy(rule).every((one) => isReported(about, one)),
     );
   return PROPERTIES.filter(
     (property) =>
       lacking.includes(property) ||
-      ((reportsLess(about) || about.stage !== undefined) && !isSeen(property)),
+      ((omitsSomeReport(about) || about.stage !== undefined) && !isSeen(property)),
   );
 }
 
@@ -112,17 +114,18 @@ export function uncheckedProperties(about: Implementation): readonly Property[] 
  * The report whose addition would enable the most rules and tests. `tests` counts, by report, the skipped
  * tests that lack only that report.
  */
-export function nextStepOf(
+export function suggestNextReport(
   about: Implementation,
-  tests?: Readonly<Partial<Record<Report, number>>>,
-): NextStep | undefined {
-  const steps = nextSteps(about).map((report): NextStep => {
+  tests?: Readonly<Partial<Record<AdapterReport, number>>>,
+): SuggestedReport | undefined {
+  const steps = addableReports(about).map((report): SuggestedReport => {
     const more = withReport(about, report);
     const added = RULES.filter(
-      (rule) => whyOff(rule, about) !== undefined && whyOff(rule, more) === undefined,
+      (rule) =>
+        reasonRuleIsOff(rule, about) !== undefined && reasonRuleIsOff(rule, more) === undefined,
     );
     return { report, rules: added.length, ...(tests && { tests: tests[report] ?? 0 }) };
   });
-  const gainOf = ({ rules, tests = 0 }: NextStep): number => rules + tests;
+  const gainOf = ({ rules, tests = 0 }: SuggestedReport): number => rules + tests;
   return steps.sort((one, other) => gainOf(other) - gainOf(one)).at(0);
 }

@@ -19,11 +19,11 @@ import {
 import { askText } from '../common/text/describe-requests.ts';
 import type { World } from '../world.ts';
 import { freeOperator, prepareChange, type Route, sendOrder } from './operators.ts';
-import { effectSince, type Outset, outsetOf } from './order-effects.ts';
+import { effectSince, type RequestBaseline, requestBaselineOf } from './order-effects.ts';
 import { clientOf } from './simulated-clients.ts';
 
 /** A membership change or a leadership transfer that one statement of a test asks for. */
-export interface Order extends Route {
+export interface OperatorOrder extends Route {
   readonly ask: Extract<Ask, { kind: 'change' | 'transfer' }>;
   /**
    * Whether the order may overlap earlier ones: it waits only until they are sent, and takes a rejection as
@@ -32,11 +32,11 @@ export interface Order extends Route {
   readonly overlaps: boolean;
 }
 
-interface OpenOrder extends Order {
+interface OpenOrder extends OperatorOrder {
   /** The order's first request. An order that adds a wiped node has two, because it removes the node first. */
   readonly request: RequestId;
   /** The cluster as it was when the current request was first sent; null while the order waits. */
-  sent: Outset | null;
+  sent: RequestBaseline | null;
   /**
    * The success answer, set once the current request has taken effect. It stays if a later change undoes the
    * effect.
@@ -53,7 +53,7 @@ interface OpenOrder extends Order {
  * - `sent-early`, `not-retried`, `repeated`: what an edition before 1.1 did, where the operator would have
  *   waited, retried, or left out a repeat.
  */
-export interface Incident {
+export interface OrderIncident {
   readonly kind: 'given-up' | 'abandoned' | 'sent-early' | 'not-retried' | 'repeated';
   readonly request: RequestId;
   /** The earlier order that is the reason, if there is one. */
@@ -68,7 +68,7 @@ const GRACE_TIMEOUTS = 2;
 
 export class CarefulOperator {
   /** What has gone wrong with orders so far. Replaced, never changed. */
-  incidents: readonly Incident[] = [];
+  incidents: readonly OrderIncident[] = [];
   private readonly world: World;
   /** The open orders, in the order of the test's statements. Those that were sent come first. */
   private orders: OpenOrder[] = [];
@@ -95,7 +95,7 @@ export class CarefulOperator {
   }
 
   /** Sends an order, or keeps it for later. Returns the number of the client that gets the answer. */
-  take(given: Order): number {
+  take(given: OperatorOrder): number {
     const { world } = this;
     this.advance();
     if (given.ask.kind === 'change') {
@@ -134,7 +134,7 @@ export class CarefulOperator {
   }
 
   /** The orders that are not sent yet, each with the earlier order that it waits for. */
-  get waiting(): readonly Omit<Incident, 'kind'>[] {
+  get waiting(): readonly Omit<OrderIncident, 'kind'>[] {
     return this.orders
       .filter(({ sent }) => sent === null)
       .map((order) => ({ request: order.request, earlier: (this.blockerOf(order) ?? order).ask }));
@@ -179,7 +179,7 @@ export class CarefulOperator {
     if (order === undefined || client.outstanding === null) return undefined;
     if (client.outstanding.attempts > 1)
       return this.isEnabled ? this.confirmation(order) : undefined;
-    order.sent = outsetOf(this.world, client.outstanding.operation.ask);
+    order.sent = requestBaselineOf(this.world, client.outstanding.operation.ask);
     order.effect = undefined;
     return undefined;
   }
@@ -214,12 +214,12 @@ export class CarefulOperator {
   }
 
   /** Whether this edition lets the operator intervene. If not, records the missed intervention as an incident. */
-  private intervenes(kind: Incident['kind'], request: RequestId, earlier?: Ask): boolean {
+  private intervenes(kind: OrderIncident['kind'], request: RequestId, earlier?: Ask): boolean {
     if (!this.isEnabled) this.record(kind, request, earlier);
     return this.isEnabled;
   }
 
-  private record(kind: Incident['kind'], request: RequestId, earlier?: Ask): void {
+  private record(kind: OrderIncident['kind'], request: RequestId, earlier?: Ask): void {
     this.incidents = [...this.incidents, { kind, request, ...(earlier && { earlier }) }];
   }
 
@@ -241,7 +241,7 @@ export class CarefulOperator {
     for (const { client, sequence } of [...this.finished, ...unanswered])
       this.obsolete.set(client, [...(this.obsolete.get(client) ?? []), sequence]);
     this.finished = [];
-    order.sent = outsetOf(this.world, order.ask);
+    order.sent = requestBaselineOf(this.world, order.ask);
     sendOrder(this.world, order.request.client, order.ask, order);
   }
 
@@ -267,13 +267,13 @@ export class CarefulOperator {
     return outstanding.accepted ? this.stillLeads(through, sent) : isRecent;
   }
 
-  private stillLeads(node: NodeId, since: Outset | null): boolean {
+  private stillLeads(node: NodeId, since: RequestBaseline | null): boolean {
     const leader = this.world.currentLeader();
     return leader?.id === node && leader.core.currentTerm === since?.term;
   }
 
   /** Whether an order removes a learner whose promotion an earlier order waits for, perhaps for ever. */
-  private cancels({ ask }: Order, { ask: earlier }: Order): boolean {
+  private cancels({ ask }: OperatorOrder, { ask: earlier }: OperatorOrder): boolean {
     if (ask.kind !== 'change' || ask.change.kind !== 'remove') return false;
     if (earlier.kind !== 'change' || earlier.change.kind !== 'add-then-promote') return false;
     const { learners } = this.world.checker.committedConfiguration.configuration;

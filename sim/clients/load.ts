@@ -6,7 +6,7 @@ import { readsThroughLog } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 
 /** The number of the first load client, far above the numbers that tests use. */
-const FIRST = 901;
+const FIRST_LOAD_CLIENT = 901;
 export const LOAD_KEY = 'x';
 
 /**
@@ -16,7 +16,7 @@ export const LOAD_KEY = 'x';
 export function tickLoad(world: World): void {
   const { about } = world.raft;
   const canRead = about.can.has('reads') || readsThroughLog(about, world.edition);
-  for (let number = FIRST; number < FIRST + world.busyClients; number++) {
+  for (let number = FIRST_LOAD_CLIENT; number < FIRST_LOAD_CLIENT + world.busyClients; number++) {
     const { outstanding, ended } = clientOf(world, number);
     if (outstanding !== null) continue;
     const ask =

@@ -12,7 +12,7 @@ import type { ApplyResult } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
 
 /** The log index of each write in one generation of the cluster, by the name of its request. */
-type Writes = Map<string, LogIndex>;
+type WriteIndexByRequest = Map<string, LogIndex>;
 
 /**
  * Tracks the acknowledged writes that a disaster recovery loses. It must be added just before the first
@@ -21,7 +21,7 @@ type Writes = Map<string, LogIndex>;
 export class LostWrites implements Listener {
   private readonly world: World;
   /** The writes of each generation. Their indexes tell which of them a snapshot covers. */
-  private readonly writes: Writes[];
+  private readonly writes: WriteIndexByRequest[];
   /** The description of each lost write, by the name of its request. */
   private readonly missing: Map<string, string>;
   private note: string;
@@ -86,8 +86,8 @@ export class LostWrites implements Listener {
   }
 }
 
-function appliedWrites({ checker }: World): Writes {
-  const writes: Writes = new Map();
+function appliedWrites({ checker }: World): WriteIndexByRequest {
+  const writes: WriteIndexByRequest = new Map();
   for (const [client, indexes] of checker.effects) {
     indexes.forEach((index, sequence) => {
       if (index !== undefined) writes.set(requestName({ client, sequence }), index);

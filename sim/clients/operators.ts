@@ -11,13 +11,13 @@ import {
   type Output,
 } from '../../core/index.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
-import { activeConfigurations, hasLeft } from '../server/active-configurations.ts';
+import { activeConfigurations, isFormerMember } from '../server/active-configurations.ts';
 import { clientOf, submit } from './simulated-clients.ts';
 import {
   clientEndpoint,
   endpointName,
   isProbe,
-  OPERATORS_FIRST,
+  FIRST_OPERATOR_CLIENT,
   OPERATORS_MAX,
 } from '../common/endpoint.ts';
 import { isMember } from '../common/majority.ts';
@@ -48,7 +48,7 @@ export interface Route {
 export function changeMembers(world: World, change: MemberChange, route: Route): number {
   prepareChange(world, change, world.checker.committedConfiguration.configuration);
   const operator = freeOperator(world);
-  begin(world, operator, change, route);
+  beginMembershipChange(world, operator, change, route);
   return operator;
 }
 
@@ -60,14 +60,14 @@ export function prepareChange(world: World, change: MemberChange, members: Confi
   if (!world.raft.about.can.has('reused-ids') && reusesId(world, change, members)) {
     throw Unsupported.of('reused-ids');
   }
-  const newcomers = newcomersOf(change).map((id) => roomFor(world, id));
+  const newcomers = newcomersOf(change).map((id) => ensureServerExists(world, id));
   for (const server of newcomers) if (server.condition === 'absent') startNew(world, server);
 }
 
 /** Sends a leadership transfer, or a membership change for which `prepareChange` was called. */
 export function sendOrder(world: World, operator: number, ask: Ask, route: Route): void {
-  if (ask.kind === 'change') begin(world, operator, ask.change, route);
-  else request(world, operator, ask, route);
+  if (ask.kind === 'change') beginMembershipChange(world, operator, ask.change, route);
+  else submitAsOperator(world, operator, ask, route);
 }
 
 /**
@@ -76,7 +76,7 @@ export function sendOrder(world: World, operator: number, ask: Ask, route: Route
  */
 function reusesId(world: World, change: MemberChange, members: Configuration): boolean {
   return newcomersOf(change).some(
-    (id) => world.nodes.at(id)?.condition === 'wiped' || hasLeft(world, members, id),
+    (id) => world.nodes.at(id)?.condition === 'wiped' || isFormerMember(world, members, id),
   );
 }
 
@@ -84,23 +84,28 @@ function reusesId(world: World, change: MemberChange, members: Configuration): b
  * Requests a membership change. New members that had stopped at their removal are restarted first, and wiped
  * ones get a new identity, one at a time.
  */
-function begin(world: World, operator: number, change: MemberChange, route: Route): void {
+function beginMembershipChange(
+  world: World,
+  operator: number,
+  change: MemberChange,
+  route: Route,
+): void {
   const newcomers = newcomersOf(change).map((id) => world.node(id));
   for (const server of newcomers) {
     if (server.condition !== 'down' || server.reason !== STOPPED_AT_REMOVAL) continue;
     restart(world, server.id);
   }
   const wiped = newcomers.find(({ condition }) => condition === 'wiped');
-  if (wiped === undefined) request(world, operator, { kind: 'change', change }, route);
+  if (wiped === undefined) submitAsOperator(world, operator, { kind: 'change', change }, route);
   else rejoin(world, operator, wiped, change, route);
 }
 
 /** Requests a leadership transfer. Returns the operator's number. */
 export function transferLeadership(world: World, target: NodeId, route: Route): number {
-  return request(world, freeOperator(world), { kind: 'transfer', target }, route);
+  return submitAsOperator(world, freeOperator(world), { kind: 'transfer', target }, route);
 }
 
-function request(world: World, operator: number, ask: Ask, { through }: Route): number {
+function submitAsOperator(world: World, operator: number, ask: Ask, { through }: Route): number {
   // After a recovery, the leader that the operator remembers may be an old member.
   const survivor = world.checker.survivor?.configuration.voters[0];
   const to = through ?? world.currentLeader()?.id ?? survivor ?? null;
@@ -110,14 +115,18 @@ function request(world: World, operator: number, ask: Ask, { through }: Route): 
 
 /** The client number of the first idle operator, or of the first operator if all are busy. */
 export function freeOperator(world: World): number {
-  for (let number = OPERATORS_FIRST; number < OPERATORS_FIRST + OPERATORS_MAX; number++) {
+  for (
+    let number = FIRST_OPERATOR_CLIENT;
+    number < FIRST_OPERATOR_CLIENT + OPERATORS_MAX;
+    number++
+  ) {
     const client = world.clients.get(number);
     const isFree =
       client === undefined || (client.outstanding === null && client.queue.length === 0);
     const isKept = world.rejoining.has(number) || world.carefulOperator?.reserves(number) === true;
     if (isFree && !isKept) return number;
   }
-  return OPERATORS_FIRST;
+  return FIRST_OPERATOR_CLIENT;
 }
 
 function newcomersOf(change: MemberChange): readonly NodeId[] {
@@ -135,7 +144,7 @@ function newcomersOf(change: MemberChange): readonly NodeId[] {
   }
 }
 
-function roomFor(world: World, id: NodeId): Server {
+function ensureServerExists(world: World, id: NodeId): Server {
   world.makeRoom(id);
   return world.node(id);
 }
@@ -165,8 +174,8 @@ function rejoin(
 ): void {
   world.rejoining.set(operator, { node: server.id, change, through: route.through });
   const { id: node } = server;
-  if (isCountedOn(world, node)) {
-    request(world, operator, { kind: 'change', change: { kind: 'remove', node } }, route);
+  if (isInActiveConfiguration(world, node)) {
+    submitAsOperator(world, operator, { kind: 'change', change: { kind: 'remove', node } }, route);
   } else {
     finishRejoin(world, operator);
   }
@@ -176,7 +185,7 @@ function rejoin(
  * Whether a node's votes and acknowledgements may still count: it is a member by what is committed,
  * or by what is in some log. Operators know that even while the nodes with these logs are down.
  */
-function isCountedOn(world: World, id: NodeId): boolean {
+function isInActiveConfiguration(world: World, id: NodeId): boolean {
   const servers = world.nodes.filter(({ generation }) => generation === world.generation);
   return activeConfigurations(world, servers).some(({ configuration }) =>
     isMember(configuration, id),
@@ -200,14 +209,14 @@ function finishRejoin(world: World, operator: number): void {
   if (plan === undefined) return;
   const server = world.node(plan.node);
   // The removal may have happened in a generation that a disaster recovery has since replaced.
-  if (server.condition === 'wiped' && isCountedOn(world, plan.node)) return;
-  if (server.condition === 'wiped') renew(world, server);
+  if (server.condition === 'wiped' && isInActiveConfiguration(world, plan.node)) return;
+  if (server.condition === 'wiped') restartWithNewIdentity(world, server);
   if (world.halted || server.condition === 'wiped') return;
-  begin(world, operator, plan.change, plan);
+  beginMembershipChange(world, operator, plan.change, plan);
 }
 
 /** Gives a wiped node a new identity, which is not bound by what the old one promised. */
-function renew(world: World, server: Server): void {
+function restartWithNewIdentity(world: World, server: Server): void {
   world.noteFault(server.id, 'renew', 'comes back as a new node', { kind: 'renew' });
   server.disk.wiped = false;
   server.initialConfiguration = NO_CONFIGURATION;
@@ -238,21 +247,21 @@ export function attach(
   id: NodeId,
   source: NodeId,
 ): AttachOutcome | { readonly ok: false; readonly reason: 'down' | 'loop' } {
-  const server = roomFor(world, id);
+  const server = ensureServerExists(world, id);
   if (server.condition === 'absent') startNew(world, server);
-  else if (server.condition === 'wiped' && !isCountedOn(world, id)) {
-    renew(world, server);
+  else if (server.condition === 'wiped' && !isInActiveConfiguration(world, id)) {
+    restartWithNewIdentity(world, server);
   }
   const { core } = server;
   if (core === null || !server.isLive) return { ok: false, reason: 'down' };
-  if (source !== id && feeds(world, id, source)) return { ok: false, reason: 'loop' };
+  if (source !== id && isUpstreamOf(world, id, source)) return { ok: false, reason: 'loop' };
   world.noteFault(id, `attach ${source}`, `is instructed to copy from ${endpointName(source)}`);
   const attach = (out: Output): AttachOutcome => world.raft.attach(core, source, out);
   return world.guarded(() => callNode(world, server, core, attach)) ?? { ok: true };
 }
 
 /** Whether `source` replicates from the node `id`, directly or through other read-only nodes. */
-function feeds(world: World, id: NodeId, source: NodeId): boolean {
+function isUpstreamOf(world: World, id: NodeId, source: NodeId): boolean {
   let at = source;
   for (let steps = 0; steps <= world.nodes.length; steps++) {
     if (at === id) return true;
@@ -267,7 +276,7 @@ function feeds(world: World, id: NodeId, source: NodeId): boolean {
 export function silenceOperators(world: World): void {
   world.carefulOperator = null;
   for (const client of world.clients.values()) {
-    if (client.number < OPERATORS_FIRST || isProbe(client.number)) continue;
+    if (client.number < FIRST_OPERATOR_CLIENT || isProbe(client.number)) continue;
     dropInFlight(world, { from: [clientEndpoint(client.number)] });
     world.clients.delete(client.number);
   }

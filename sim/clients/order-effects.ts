@@ -5,7 +5,7 @@ import type { Configuration, LogIndex, Term } from '../../core/index.ts';
 import type { World } from '../world.ts';
 
 /** A request, and the cluster as it was when that request was first sent. */
-export interface Outset {
+export interface RequestBaseline {
   readonly ask: Ask;
   readonly tick: number;
   /** The leader's term; undefined without a leader. */
@@ -19,15 +19,20 @@ export interface Outset {
   readonly wasSo: boolean;
 }
 
-export function outsetOf(world: World, ask: Ask): Outset {
+export function requestBaselineOf(world: World, ask: Ask): RequestBaseline {
   const { index, configuration } = world.checker.committedConfiguration;
   const wasSo =
-    ask.kind === 'change' ? headsFor(configuration, ask.change) : targetLeads(world, ask);
+    ask.kind === 'change'
+      ? fulfilsOrWillFulfil(configuration, ask.change)
+      : targetLeads(world, ask);
   return { ask, tick: world.now, term: world.currentLeader()?.core.currentTerm, index, wasSo };
 }
 
 /** The success answer for a request that has taken effect since it was first sent; otherwise undefined. */
-export function effectSince(world: World, { ask, index: since }: Outset): Answer | undefined {
+export function effectSince(
+  world: World,
+  { ask, index: since }: RequestBaseline,
+): Answer | undefined {
   if (ask.kind !== 'change')
     return targetLeads(world, ask) ? { ok: true, kind: 'transferring' } : undefined;
   const { configurations, committedIndex } = world.checker;
@@ -46,7 +51,7 @@ function targetLeads(world: World, ask: Ask): boolean {
  * Whether a configuration fulfils a change, or is a joint configuration that will do so when it ends by
  * itself.
  */
-function headsFor(configuration: Configuration, change: MemberChange): boolean {
+function fulfilsOrWillFulfil(configuration: Configuration, change: MemberChange): boolean {
   const settled = configuration.staysJoint ? configuration : { ...configuration, outgoing: [] };
   return isDone(settled, change);
 }

@@ -32,7 +32,7 @@ export function recover(
   const [source] = intact.sort(newestFirst);
   const state = recoveredState(voters, { ...source.disk.read(), term: newestTerm(survivors) });
   const how = voters.length === 1 ? '' : `, with the data of ${source.name}`;
-  const facts = logFacts(world, source);
+  const facts = describeLogLoss(world, source);
   restartAll(world, { survivors, source, stateOf: () => state, how, facts, fencing });
   return true;
 }
@@ -61,7 +61,7 @@ export function recoverEach(
     }),
   );
   const stateOf = (server: Server): DurableState => states.get(server) ?? server.disk.read();
-  const source = surestOf(world, survivors);
+  const source = survivorWithGuaranteedLog(world, survivors);
   const how = ', each with its own disk';
   restartAll(world, { survivors, source, stateOf, how, fencing });
 }
@@ -71,7 +71,7 @@ export function recoverEach(
  * the one with the fewest. It must also have all that any survivor's snapshot or durable state machine holds,
  * because that cannot be undone.
  */
-function surestOf({ checker }: World, survivors: readonly Server[]): Server {
+function survivorWithGuaranteedLog({ checker }: World, survivors: readonly Server[]): Server {
   const held = (server: Server): number => checker.heldBy(server) ?? 0;
   const canWin = (server: Server): boolean =>
     2 * survivors.filter((other) => newestFirst(server, other) <= 0).length > survivors.length;
@@ -87,7 +87,7 @@ function newestTerm(survivors: readonly Server[]): number {
 
 function stopAll(world: World, voters: readonly NodeId[], fencing: readonly NodeId[]): void {
   for (const id of fencing) fence(world, world.node(id));
-  for (const id of voters) stop(world, world.node(id));
+  for (const id of voters) stopForRecovery(world, world.node(id));
   // These messages belong to the old generation, although both ends are about to join the new one.
   if (voters.length > 1) dropInFlight(world, { from: voters, to: voters });
 }
@@ -109,9 +109,9 @@ function restartAll(world: World, recovery: Recovery): void {
   const voters = survivors.map(({ id }) => id);
   const role = voters.length === 1 ? 'the sole voter' : 'the only voters';
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;
-  const facts = [...(recovery.facts ?? []), ...unfencedFacts(world, voters)];
+  const facts = [...(recovery.facts ?? []), ...describeUnfencedNodes(world, voters)];
   world.notes.push([`unsafe: ${what}${how}`, ...facts].join('; '));
-  endChecks(world, what, fencing);
+  suspendChecksForRecovery(world, what, fencing);
   beginGeneration(world, recovery);
   for (const server of survivors) {
     world.noteFault(server.id, 'recover', 'is made a voter of a new generation');
@@ -123,7 +123,7 @@ function restartAll(world: World, recovery: Recovery): void {
  * Checks the clients' answers so far, and turns off the properties that the statement `recover` can
  * break.
  */
-function endChecks(world: World, why: string, fencing: readonly NodeId[]): void {
+function suspendChecksForRecovery(world: World, why: string, fencing: readonly NodeId[]): void {
   const { rules } = world.checks;
   const voided = VOIDED_BY_RECOVERY.filter((property) => world.checker.checks(property));
   if (world.setup.machine === undefined) checkClientHistory(world);
@@ -146,7 +146,7 @@ function endChecks(world: World, why: string, fencing: readonly NodeId[]): void 
   for (const property of voided) world.suspend(property, why, 'recovery');
 }
 
-function stop(world: World, { id, disk }: Server): void {
+function stopForRecovery(world: World, { id, disk }: Server): void {
   crash(world, id, 'an operator recovers it');
   // Cut off a torn tail. No node relied on it, and the new configuration cannot be appended after it.
   const verdict = disk.inspect();
@@ -181,7 +181,7 @@ function beginGeneration(world: World, { survivors, source, stateOf }: Recovery)
 }
 
 /** How the recovered log differs from the committed one. */
-function logFacts({ checker }: World, source: Server): readonly string[] {
+function describeLogLoss({ checker }: World, source: Server): readonly string[] {
   const held = checker.heldBy(source);
   if (held === undefined) return [`${source.name} has the log of an earlier generation`];
   const { readableIndex, snapshot } = source.disk;
@@ -195,7 +195,7 @@ function logFacts({ checker }: World, source: Server): readonly string[] {
   return facts;
 }
 
-function unfencedFacts({ nodes }: World, voters: readonly NodeId[]): readonly string[] {
+function describeUnfencedNodes({ nodes }: World, voters: readonly NodeId[]): readonly string[] {
   const ids = nodes
     .filter(({ id, condition }) => !voters.includes(id) && ['up', 'down'].includes(condition))
     .map(({ id }) => id);

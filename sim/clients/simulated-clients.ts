@@ -8,7 +8,12 @@ import {
   type Patience,
 } from '../../core/client/index.ts';
 import type { NodeId, RequestId } from '../../core/index.ts';
-import { clientEndpoint, clientNumber, isProbe, OPERATORS_FIRST } from '../common/endpoint.ts';
+import {
+  clientEndpoint,
+  clientNumber,
+  isProbe,
+  FIRST_OPERATOR_CLIENT,
+} from '../common/endpoint.ts';
 import { NEVER } from '../common/latency.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import { send } from '../send.ts';
@@ -17,14 +22,14 @@ import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
 /** Ticks that a client waits before it retries after a temporary rejection. */
-const PAUSE = 2;
+const RETRY_PAUSE_TICKS = 2;
 
 /** The fewest ticks before one of the checks' own clients retries. It waits longer on a slow network or disk. */
-const PROBE_RETRY = 20;
-const REQUEST_TRIPS = 4;
+const PROBE_RETRY_TICKS = 20;
+const HOPS_PER_REQUEST = 4;
 
 /** A cache of the lists of node ids from 0 to n - 1, indexed by n. */
-const FIRST_NODES: (readonly NodeId[] | undefined)[] = [];
+const NODE_IDS_BY_COUNT: (readonly NodeId[] | undefined)[] = [];
 
 /** Returns the client with this number, and creates it on first use. */
 export function clientOf(world: World, number: number): Client {
@@ -81,7 +86,7 @@ export function tickClients(world: World): void {
 
 function advance(world: World, client: Client): void {
   const out: Outbox = { requests: [], ended: [] };
-  client.advance(world.now, nodesOf(world, client), patienceOf(world, client), out);
+  client.advance(world.now, nodesToAsk(world, client), clientTimeoutsOf(world, client), out);
   emptyOutbox(world, client, out);
 }
 
@@ -114,12 +119,12 @@ function receive(
   answer: Answer,
 ): void {
   const out: Outbox = { requests: [], ended: [] };
-  let patience = patienceOf(world, client);
+  let patience = clientTimeoutsOf(world, client);
   if (!answer.ok && answer.reason === 'not-leader' && !world.edition.distrustsHints)
-    patience = { ...patience, redirects: redirectsFrom(world.nodes[from], answer.leader) };
+    patience = { ...patience, redirects: redirectLimit(world.nodes[from], answer.leader) };
   if (!answer.ok && answer.reason === 'no-change' && !trustsRefusals(world))
     patience = { ...patience, doubtsRefusals: true };
-  client.receive(from, request, answer, world.now, nodesOf(world, client), patience, out);
+  client.receive(from, request, answer, world.now, nodesToAsk(world, client), patience, out);
   emptyOutbox(world, client, out);
 }
 
@@ -135,7 +140,7 @@ function trustsRefusals({ edition, raft }: World): boolean {
  * How many redirects in a row a client follows in editions that trust every leader hint. The limit ends a
  * redirect loop, but is so high that other runs keep their hashes.
  */
-function redirectsFrom({ id, state }: Server, hint: NodeId): number {
+function redirectLimit({ id, state }: Server, hint: NodeId): number {
   return hint === id && state !== 'leader' ? 10 : 300;
 }
 
@@ -161,14 +166,14 @@ function emptyOutbox(world: World, client: Client, out: Outbox): void {
  * The nodes that a client may ask: all that were ever started. Operators skip those that a recovery left out.
  * The checks' own clients also skip stopped nodes, because waiting for each would use up the check's time.
  */
-function nodesOf({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
+function nodesToAsk({ nodes, generation }: World, { number }: Client): readonly NodeId[] {
   if (generation === 0 && !isProbe(number) && nodes.every(isPresent)) {
-    return (FIRST_NODES[nodes.length] ??= nodes.map(({ id }) => id));
+    return (NODE_IDS_BY_COUNT[nodes.length] ??= nodes.map(({ id }) => id));
   }
   const mayAsk = (server: Server): boolean => {
     const isCurrent = server.generation === generation;
     if (isProbe(number)) return isCurrent && server.isLive;
-    return isPresent(server) && (isCurrent || number < OPERATORS_FIRST);
+    return isPresent(server) && (isCurrent || number < FIRST_OPERATOR_CLIENT);
   };
   return nodes.filter(mayAsk).map(({ id }) => id);
 }
@@ -178,10 +183,18 @@ function isPresent({ condition }: Server): boolean {
 }
 
 /** A client's timeouts. The checks' own clients never give up, because each check has its own deadline. */
-function patienceOf({ settings, network }: World, { number }: Client): Patience {
+function clientTimeoutsOf({ settings, network }: World, { number }: Client): Patience {
   const { clientTimeout, clientRetry, diskLatency } = settings;
   if (!isProbe(number))
-    return { timeout: clientTimeout, retry: clientRetry, pause: PAUSE, reportsRejections: true };
-  const retry = Math.max(PROBE_RETRY, REQUEST_TRIPS * (network.latency.max + diskLatency.max));
-  return { timeout: NEVER, retry, pause: PAUSE, reportsRejections: true };
+    return {
+      timeout: clientTimeout,
+      retry: clientRetry,
+      pause: RETRY_PAUSE_TICKS,
+      reportsRejections: true,
+    };
+  const retry = Math.max(
+    PROBE_RETRY_TICKS,
+    HOPS_PER_REQUEST * (network.latency.max + diskLatency.max),
+  );
+  return { timeout: NEVER, retry, pause: RETRY_PAUSE_TICKS, reportsRejections: true };
 }

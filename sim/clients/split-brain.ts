@@ -2,7 +2,7 @@
 
 import { hasRunningQuorum } from '../checks/facts/generations.ts';
 import { commandAsk } from '../common/command.ts';
-import { PROBE } from '../common/endpoint.ts';
+import { PROBE_CLIENT } from '../common/endpoint.ts';
 import { isRunning } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { clientOf, submit } from './simulated-clients.ts';
@@ -20,8 +20,8 @@ export function probeOldClusters(world: World, ticks: number): void {
       .filter((server) => server.generation < world.generation && hasRunningQuorum(world, server));
     if (able.length === 0) return;
     const leader = able.find(({ core }) => core.role.kind === 'leader');
-    if (leader !== undefined && clientOf(world, PROBE).outstanding === null) {
-      submit(world, PROBE, { ask, to: leader.id, redirects: false });
+    if (leader !== undefined && clientOf(world, PROBE_CLIENT).outstanding === null) {
+      submit(world, PROBE_CLIENT, { ask, to: leader.id, redirects: false });
     }
   }
 }

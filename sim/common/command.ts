@@ -33,15 +33,15 @@ export function commandAsk(command: Command): Ask {
   return { kind: 'command', command: encodeCommand(command) };
 }
 
-const READ = [SEPARATOR, 'read', ''].join(SEPARATOR);
+const READ_PREFIX = [SEPARATOR, 'read', ''].join(SEPARATOR);
 
 /** Encodes a read that goes through the log. The read changes no state, and is answered when it is applied. */
 export function readCommand(key: string): string {
-  return `${READ}${key}`;
+  return `${READ_PREFIX}${key}`;
 }
 
 export function isReadCommand(text: string): boolean {
-  return !isPlainValue(text) && text.startsWith(READ);
+  return !isPlainValue(text) && text.startsWith(READ_PREFIX);
 }
 
 /** Whether an encoded command is a bare value, as in `client foo`, and not an operation on a key. */
@@ -52,13 +52,13 @@ export function isPlainValue(text: string): boolean {
 /**
  * Caches the last decoded command. One entry is enough, since all nodes apply a command at about the same time.
  */
-let last: { readonly text: string; readonly command: Command } | undefined;
+let lastDecoded: { readonly text: string; readonly command: Command } | undefined;
 
 /** The inverse of `encodeCommand`. */
 export function decodeCommand(text: string): Command {
   if (isPlainValue(text)) return { kind: 'value', value: text };
-  if (last?.text !== text) last = { text, command: splitCommand(text) };
-  return last.command;
+  if (lastDecoded?.text !== text) lastDecoded = { text, command: splitCommand(text) };
+  return lastDecoded.command;
 }
 
 function splitCommand(text: string): Command {
@@ -71,7 +71,7 @@ function splitCommand(text: string): Command {
 
 /** A command in words: `foo`, `x = 5`, `x from 5 to 6`. */
 export function commandText(text: string): string {
-  if (isReadCommand(text)) return `read ${text.slice(READ.length)}`;
+  if (isReadCommand(text)) return `read ${text.slice(READ_PREFIX.length)}`;
   const command = decodeCommand(text);
   switch (command.kind) {
     case 'value':
@@ -88,7 +88,7 @@ export function commandText(text: string): string {
 }
 
 /** Formats a value as a list item: quoted, unless it is a single word. */
-export function itemText(value: string): string {
+export function listItemText(value: string): string {
   return /^[^\s"]+$/.test(value) ? value : JSON.stringify(value);
 }
 
@@ -96,8 +96,8 @@ export function itemText(value: string): string {
  * The value of a key after an `append`: `[a b]` and `c` give `[a b c]`. A missing key counts as an empty list,
  * and an old value that is not a list becomes the first item.
  */
-export function appended(list: string | undefined, value: string): string {
-  if (list === undefined || list === '' || list === '[]') return `[${itemText(value)}]`;
+export function appendToList(list: string | undefined, value: string): string {
+  if (list === undefined || list === '' || list === '[]') return `[${listItemText(value)}]`;
   const isList = list.startsWith('[') && list.endsWith(']');
-  return `[${isList ? list.slice(1, -1) : itemText(list)} ${itemText(value)}]`;
+  return `[${isList ? list.slice(1, -1) : listItemText(list)} ${listItemText(value)}]`;
 }

@@ -16,39 +16,39 @@ const FIRST_CLIENT = 4096;
  * A pseudo-endpoint in network faults that stands for all nodes not created yet. A new node inherits its
  * faults.
  */
-export const LATER: Endpoint = FIRST_CLIENT - 1;
+export const FUTURE_NODES: Endpoint = FIRST_CLIENT - 1;
 
 /**
  * The number of the client that sends the final check's write. A probe is a client that the checks own, not the
  * test. Scenarios can name clients only up to c999.
  */
-export const PROBE = 1023;
+export const PROBE_CLIENT = 1023;
 
 /** The client number of the first operator. An operator is a client that requests membership changes. */
-export const OPERATORS_FIRST = 1024;
+export const FIRST_OPERATOR_CLIENT = 1024;
 export const OPERATORS_MAX = 2048;
 
 /**
  * The highest client number of an extra probe. The checks take extra probes from the top of the operators'
  * range, counting down, when a probe's session has expired.
  */
-export const PROBES_LAST = OPERATORS_FIRST + OPERATORS_MAX - 1;
-const PROBES_MAX = 64;
+export const LAST_EXTRA_PROBE = FIRST_OPERATOR_CLIENT + OPERATORS_MAX - 1;
+const EXTRA_PROBES_MAX = 64;
 /** The lowest client number of an extra probe. */
-export const PROBES_FIRST = PROBES_LAST - PROBES_MAX + 1;
+export const FIRST_EXTRA_PROBE = LAST_EXTRA_PROBE - EXTRA_PROBES_MAX + 1;
 /** The clients from `PROBES_FIRST + 1` up to this number send the final check's reads. */
-export const READS_LAST = PROBES_FIRST + 5;
+export const LAST_READ_PROBE = FIRST_EXTRA_PROBE + 5;
 
 /** Whether the checks, not the test, own this client. */
 export function isProbe(client: number): boolean {
-  return client === PROBE || client > PROBES_LAST - PROBES_MAX;
+  return client === PROBE_CLIENT || client > LAST_EXTRA_PROBE - EXTRA_PROBES_MAX;
 }
 
 /** Whether the named client sends the final check's read or its write. Undefined for the test's own clients. */
 export function probeRequestOf(name: string): 'read' | 'write' | undefined {
   const client = clientNamed(name) ?? 0;
   if (!isProbe(client)) return undefined;
-  return client > PROBES_FIRST && client <= READS_LAST ? 'read' : 'write';
+  return client > FIRST_EXTRA_PROBE && client <= LAST_READ_PROBE ? 'read' : 'write';
 }
 
 /** The maximum number of nodes in a cluster. */
@@ -71,7 +71,7 @@ export function clientNumber(endpoint: Endpoint): number {
 /** The name of an endpoint in reports: `n0`, `c1`, `probe` or `world`. */
 export function endpointName(endpoint: Endpoint): string {
   if (endpoint < 0) return 'world';
-  if (endpoint === LATER) return 'later nodes';
+  if (endpoint === FUTURE_NODES) return 'later nodes';
   return isClient(endpoint) ? clientName(clientNumber(endpoint)) : `n${endpoint}`;
 }
 
@@ -88,18 +88,21 @@ export function endpointNamed(name: string): Endpoint | undefined {
  * The name of a client in reports: `c1`, `probe`, `operator`, or `operator2` for a second concurrent operator.
  */
 export function clientName(client: number): string {
-  if (client < PROBE) return `c${client}`;
-  if (client === PROBE) return 'probe';
-  return client === OPERATORS_FIRST ? 'operator' : `operator${client - OPERATORS_FIRST + 1}`;
+  if (client < PROBE_CLIENT) return `c${client}`;
+  if (client === PROBE_CLIENT) return 'probe';
+  return client === FIRST_OPERATOR_CLIENT
+    ? 'operator'
+    : `operator${client - FIRST_OPERATOR_CLIENT + 1}`;
 }
 
 /** The client of a name, the inverse of `clientName`; undefined when there is none. */
 export function clientNamed(name: string): number | undefined {
-  if (name === 'probe') return PROBE;
+  if (name === 'probe') return PROBE_CLIENT;
   const [, kind, digits = ''] = /^(c|operator)(0|[1-9]\d{0,3})?$/.exec(name) ?? [];
   let number = -1;
   if (kind === 'c' && digits !== '') number = Number(digits);
-  else if (kind === 'operator') number = OPERATORS_FIRST + (digits === '' ? 0 : Number(digits) - 1);
+  else if (kind === 'operator')
+    number = FIRST_OPERATOR_CLIENT + (digits === '' ? 0 : Number(digits) - 1);
   return number >= 0 && clientName(number) === name ? number : undefined;
 }
 

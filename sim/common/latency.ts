@@ -24,10 +24,10 @@ export interface Latency extends Range {
 /**
  * A point of a quantile function: `share`/1024 of the messages take at most `part`/32768 of the latency range.
  */
-type Knot = readonly [share: number, part: number];
+type QuantilePoint = readonly [share: number, part: number];
 
 /** The quantile function of each distribution, as points with linear interpolation between them. */
-const QUANTILES: Readonly<Record<LatencyShape, readonly Knot[]>> = {
+const QUANTILES: Readonly<Record<LatencyShape, readonly QuantilePoint[]>> = {
   // -ln(1 - share) / 5, cut off at the whole range.
   exponential: [
     [0, 0],
@@ -53,12 +53,12 @@ export function drawLatency(salt: Salt, tick: number, ordinal: number, latency: 
   const { min, max, shape } = latency;
   if (shape === undefined) return drawBetween(salt, tick, ordinal, min, max);
   const share = drawBetween(salt, tick, ordinal, 0, 1023);
-  const ticks = (max - min + 1) * partAt(QUANTILES[shape], share);
+  const ticks = (max - min + 1) * interpolateQuantile(QUANTILES[shape], share);
   return min + Math.floor(ticks / 32768);
 }
 
 /** Interpolates a quantile function at `share` (0 to 1023). Returns a fraction of the range, from 0 to 32767. */
-function partAt(knots: readonly Knot[], share: number): number {
+function interpolateQuantile(knots: readonly QuantilePoint[], share: number): number {
   let below = knots[0];
   for (const knot of knots) {
     if (knot[0] > share) {

@@ -1,5 +1,5 @@
 /** A copy of `items` with `item` appended, trimmed to the last `most` items. */
-export function withLatest<Item>(items: readonly Item[], item: Item, most: number): Item[] {
+export function appendBounded<Item>(items: readonly Item[], item: Item, most: number): Item[] {
   const latest = items.slice(items.length < most ? 0 : items.length - most);
   if (latest.length < most) return latest.concat([item]);
   // Shift in place instead of pushing, because an array that grows reserves room for many more items.

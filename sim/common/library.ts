@@ -54,7 +54,7 @@ export type Notice =
   | { readonly kind: 'late-read'; readonly name: string; readonly index: LogIndex }
   /** An injected storage error has been returned to the library. */
   | { readonly kind: 'raised'; readonly access: StorageAccess }
-  | Stopped
+  | StoppedNotice
   /**
    * A wiped node leads as the sole voter of an old configuration that it has received. It does not
    * know that it was added again.
@@ -93,15 +93,15 @@ export type Notice =
       readonly kind: 'exempt';
       readonly name: 'two-leaders/during-write' | 'vote-not-asked-for/earlier-term-in-reply';
     }
-  | StoredMembers
-  | CoveredApply
+  | StoredConfigurationNotice
+  | CoveredApplyNotice
   /** An adapter, or a `Raft` that a user's program supplies, has found a violation by itself. */
   | { readonly kind: 'violation'; readonly violation: Omit<Violation, 'tick' | 'node'> };
 
 /**
  * Notice that the library has stopped itself. The rest of its response is dropped, so its log may not show why.
  */
-export interface Stopped {
+export interface StoppedNotice {
   readonly kind: 'stopped';
   readonly why: string;
   /** Set if the test injected no storage error. The node may then stop only if it is not a member. */
@@ -117,13 +117,13 @@ export interface Stopped {
  * Notice that the host skips an entry which the library wants applied, because a snapshot in the same response
  * covers it.
  */
-export interface CoveredApply {
+export interface CoveredApplyNotice {
   readonly kind: 'covered-apply';
   readonly entry: Entry;
 }
 
 /** The library has stored a configuration apart from its log, and uses it. */
-export interface StoredMembers {
+export interface StoredConfigurationNotice {
   readonly kind: 'stored-members';
   readonly members: ConfigurationAt;
 }
@@ -165,7 +165,7 @@ export interface FailingAccess {
 }
 
 /** A call of the adapter protocol: its name and its parameters, without the target node. */
-export interface Order {
+export interface ProtocolCallRequest {
   readonly call: string;
   readonly [parameter: string]: unknown;
 }
@@ -182,7 +182,12 @@ export interface Library {
    * Forwards a call of the adapter protocol to a node. `packet` is the message for the call `step`. Returns the
    * reason if the call was rejected.
    */
-  order(node: Node, order: Order, out: Output, packet?: OtherMessage): string | undefined;
+  order(
+    node: Node,
+    order: ProtocolCallRequest,
+    out: Output,
+    packet?: OtherMessage,
+  ): string | undefined;
   /**
    * Runs up to `most` of a node's next ticks in one round trip, until one has output. Never changes a run's
    * result.

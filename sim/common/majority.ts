@@ -10,11 +10,14 @@ export function hasMajority(
   { voters, outgoing }: Configuration,
   counts: (id: NodeId) => boolean,
 ): boolean {
-  return isMost(voters, counts) && (outgoing.length === 0 || isMost(outgoing, counts));
+  return (
+    holdsForMajority(voters, counts) &&
+    (outgoing.length === 0 || holdsForMajority(outgoing, counts))
+  );
 }
 
 /** Whether `counts` holds for at least half of the voters, old and new. Such a set overlaps every majority. */
-export function hasHalf(
+export function hasHalfOfVoters(
   { voters, outgoing }: Configuration,
   counts: (id: NodeId) => boolean,
 ): boolean {
@@ -22,8 +25,8 @@ export function hasHalf(
 }
 
 /** The implementation's test for a commit quorum. A commit quorum can also block any other node's election. */
-export function quorumOf(about: Implementation): typeof hasMajority {
-  return designOf(about).commitQuorum === 'half' ? hasHalf : hasMajority;
+export function commitQuorumTestOf(about: Implementation): typeof hasMajority {
+  return designOf(about).commitQuorum === 'half' ? hasHalfOfVoters : hasMajority;
 }
 
 /** Whether a node is a voter, in either half of a joint configuration. */
@@ -61,7 +64,7 @@ export function areSameNodes(one: readonly NodeId[], other: readonly NodeId[]): 
   return one.length === other.length && one.every((id, offset) => id === other[offset]);
 }
 
-function isMost(voters: readonly NodeId[], counts: (id: NodeId) => boolean): boolean {
+function holdsForMajority(voters: readonly NodeId[], counts: (id: NodeId) => boolean): boolean {
   let count = 0;
   for (let at = 0; at < voters.length && 2 * count <= voters.length; at++) {
     if (counts(voters[at])) count += 1;

@@ -15,11 +15,11 @@ import type {
 } from '../../core/index.ts';
 
 /** A log index for each peer id. All are undefined if the implementation lacks the capability `progress`. */
-type Progress = readonly (LogIndex | undefined)[];
+type IndexByPeer = readonly (LogIndex | undefined)[];
 
 type RoleView =
   | { readonly kind: Exclude<RoleKind, 'leader'> }
-  | { readonly kind: 'leader'; readonly matchIndex: Progress; readonly nextIndex: Progress };
+  | { readonly kind: 'leader'; readonly matchIndex: IndexByPeer; readonly nextIndex: IndexByPeer };
 
 /**
  * A node's state, as known from its status, its writes and its host. `Node` satisfies this type, so a view is
@@ -60,6 +60,6 @@ export interface NodeView {
 /**
  * The node with its internal state, such as timers, pipelines and leases. Undefined if it is down or a mirror.
  */
-export function insideOf(node: NodeView | null): Node | undefined {
+export function internalStateOf(node: NodeView | null): Node | undefined {
   return node === null || node.isMirror === true ? undefined : (node as Node);
 }

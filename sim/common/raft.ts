@@ -7,7 +7,7 @@ import type { ClientRequest, OtherMessage } from './packet.ts';
 import { CAPABILITIES, type Capability, type Implementation } from './declared/implementation.ts';
 import type { FailingAccess, Library } from './library.ts';
 import type { SettingValues } from './declared/own-settings.ts';
-import type { Goroutines } from './declared/places.ts';
+import type { GoroutinePauseMode } from './declared/places.ts';
 
 type Core = typeof core;
 
@@ -30,7 +30,7 @@ export interface Boot {
   /** The values that the test has chosen for library-specific settings. */
   readonly settings?: SettingValues;
   /** For each pause point, by name: which goroutines are paused there. */
-  readonly pauses?: ReadonlyMap<string, Goroutines>;
+  readonly pauses?: ReadonlyMap<string, GoroutinePauseMode>;
   /** The storage operations that will fail the next time the node tries them. */
   readonly failing?: readonly FailingAccess[];
   /** The configuration as of the last entry that a durable state machine has applied. */
@@ -132,7 +132,7 @@ export interface Raft extends Pick<
 }
 
 /** The state of an adapter process that is kept running after panics. The implementation sets both fields. */
-export interface Survival {
+export interface PanicSurvival {
   hasPanicked: boolean;
   /** Whether the process has ended after a panic. */
   hasEnded: boolean;
@@ -146,7 +146,7 @@ export interface RaftFactory {
    * afterwards serves only clusters with the same `survival`. A panic can damage global state, so confirm
    * results in a run without `survival`.
    */
-  begin(survival?: Survival): Raft;
+  begin(survival?: PanicSurvival): Raft;
   /**
    * A caching factory for many similar runs: a node with the same history of calls reuses the earlier response.
    * The cache hides nondeterminism in the implementation, so confirm results without it.

@@ -29,18 +29,24 @@ type RefusalOrigin = { readonly because: string } | { readonly words: string };
  * The key for a rejection's origin. A symbol survives an object spread, but stays out of traces and JSON
  * reports.
  */
-const ORIGIN = Symbol('origin');
+const REJECTION_ORIGIN = Symbol('origin');
 
 /** Marks a rejection as made by the host, not by the library. */
-export function byHost<const Refusal extends object>(refusal: Refusal, because: string): Refusal {
-  return { ...refusal, [ORIGIN]: { because } };
+export function markRejectedByHost<const Refusal extends object>(
+  refusal: Refusal,
+  because: string,
+): Refusal {
+  return { ...refusal, [REJECTION_ORIGIN]: { because } };
 }
 
 /** Marks a rejection by the library whose error code the host inferred from the node's state. */
-export function namedByHost<Refusal extends object>(refusal: Refusal, words: string): Refusal {
-  return { ...refusal, [ORIGIN]: { words } };
+export function markErrorInferredByHost<Refusal extends object>(
+  refusal: Refusal,
+  words: string,
+): Refusal {
+  return { ...refusal, [REJECTION_ORIGIN]: { words } };
 }
 
 export function originOfRefusal(refusal: object): RefusalOrigin | undefined {
-  return (refusal as { readonly [ORIGIN]?: RefusalOrigin })[ORIGIN];
+  return (refusal as { readonly [REJECTION_ORIGIN]?: RefusalOrigin })[REJECTION_ORIGIN];
 }

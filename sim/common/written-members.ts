@@ -3,12 +3,17 @@
 
 import type { Configuration, Entry } from '../../core/index.ts';
 
-type WithMembers = Entry & { readonly writtenMembers?: Configuration };
+type EntryWithWrittenMembers = Entry & { readonly writtenMembers?: Configuration };
 
-export function withWrittenMembers(entry: Entry, writtenMembers: Configuration): WithMembers {
+export function withWrittenMembers(
+  entry: Entry,
+  writtenMembers: Configuration,
+): EntryWithWrittenMembers {
   return { ...entry, writtenMembers };
 }
 
-export function writtenMembersOf({ writtenMembers }: WithMembers): Configuration | undefined {
+export function writtenMembersOf({
+  writtenMembers,
+}: EntryWithWrittenMembers): Configuration | undefined {
   return writtenMembers;
 }

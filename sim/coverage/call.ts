@@ -9,9 +9,9 @@ import type { World } from '../world.ts';
 import type { SituationId } from './catalogue.ts';
 
 /** The context that every coverage detector gets. */
-export interface Watched {
+export interface DetectorContext {
   readonly world: World;
-  readonly memory: Memory;
+  readonly memory: DetectorMemory;
   /** Records that the run has reached a coverage point. */
   readonly reach: (id: SituationId) => void;
 }
@@ -20,7 +20,7 @@ export interface Watched {
  * A call into a node, after it returned and before the host acts on its output. The object is reused for the
  * next call, so a detector must not keep it.
  */
-export interface Call extends Watched {
+export interface ObservedCall extends DetectorContext {
   readonly server: Server;
   readonly core: NodeView;
   /** The node's state before the call. */
@@ -37,7 +37,7 @@ export interface Call extends Watched {
  * What the coverage detectors remember of a run. All fields must be plain data, because a copied world clones
  * them.
  */
-export class Memory {
+export class DetectorMemory {
   /** The leader of each term. */
   leaderOf = new Map<Term, NodeId>();
   /** How many nodes were candidates of each term. */
@@ -77,13 +77,13 @@ export class Memory {
   /** The last packet that was delivered before the latest cut, if that was in the same tick. */
   deliveredBeforeCut: Packet | null = null;
 
-  copy(): Memory {
-    return Object.assign(new Memory(), structuredClone({ ...this }));
+  copy(): DetectorMemory {
+    return Object.assign(new DetectorMemory(), structuredClone({ ...this }));
   }
 }
 
 /** Whether a call made its node the leader of a term. */
-export function isElected({ core, before }: Call): boolean {
+export function becameLeaderInCall({ core, before }: ObservedCall): boolean {
   const led = before.role === 'leader' && before.term === core.currentTerm;
   return core.role.kind === 'leader' && !led;
 }

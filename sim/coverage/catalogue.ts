@@ -2,7 +2,7 @@
 // now and then. The detect-*.ts files define exactly when each point is reached.
 
 /** The description of each coverage point, keyed by family, then by source in the literature, then by id. */
-const CATALOGUE = {
+const COVERAGE_POINT_CATALOGUE = {
   elections: {
     'paper section 5.2': {
       'split-vote': 'Several candidates of one term get votes, and none is elected.',
@@ -337,7 +337,7 @@ const CATALOGUE = {
   },
 };
 
-type Catalogue = typeof CATALOGUE;
+type Catalogue = typeof COVERAGE_POINT_CATALOGUE;
 
 /** A group of related coverage points, such as `elections`. */
 export type Family = keyof Catalogue;
@@ -358,16 +358,17 @@ export interface Situation {
 }
 
 /** The families of coverage points, in catalogue order. */
-export const FAMILIES = Object.keys(CATALOGUE) as readonly Family[];
+export const FAMILIES = Object.keys(COVERAGE_POINT_CATALOGUE) as readonly Family[];
 
 /** All coverage points, in catalogue order. */
 export const SITUATIONS: readonly Situation[] = FAMILIES.flatMap((family) =>
-  Object.entries<Readonly<Record<string, string>>>(CATALOGUE[family]).flatMap(([source, group]) =>
-    Object.entries(group).map(([id, sentence]) => ({
-      id: id as SituationId,
-      family,
-      sentence,
-      source,
-    })),
+  Object.entries<Readonly<Record<string, string>>>(COVERAGE_POINT_CATALOGUE[family]).flatMap(
+    ([source, group]) =>
+      Object.entries(group).map(([id, sentence]) => ({
+        id: id as SituationId,
+        family,
+        sentence,
+        source,
+      })),
   ),
 );

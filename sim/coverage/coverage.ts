@@ -62,9 +62,9 @@ export class Coverage {
   /** Adds the counts of other runs to this coverage. */
   merge({ runs, situations, messages, cases = {} }: CoverageData): void {
     this.runs += runs;
-    add(this.situations, situations);
-    add(this.cases, cases);
-    for (const receiver of RECEIVERS) add(this.messages[receiver], messages[receiver] ?? {});
+    addCounts(this.situations, situations);
+    addCounts(this.cases, cases);
+    for (const receiver of RECEIVERS) addCounts(this.messages[receiver], messages[receiver] ?? {});
   }
 
   /** The counts as plain data. Keys are in a fixed order, so equal coverage gives equal JSON. */
@@ -85,12 +85,12 @@ export class Coverage {
    */
   static fromJSON(data: CoverageData): Coverage {
     const coverage = new Coverage(0);
-    mustCount({ runs: data.runs }, coverage, 'count');
-    mustCount(data.situations, coverage.situations, 'situation');
-    if (data.cases !== undefined) mustCount(data.cases, data.cases, 'case');
+    assertValidCounts({ runs: data.runs }, coverage, 'count');
+    assertValidCounts(data.situations, coverage.situations, 'situation');
+    if (data.cases !== undefined) assertValidCounts(data.cases, data.cases, 'case');
     for (const [receiver, kinds] of Object.entries(data.messages)) {
-      mustKnow(receiver, coverage.messages, 'receiver');
-      mustCount(kinds, coverage.messages.client, 'kind of message');
+      assertKnownName(receiver, coverage.messages, 'receiver');
+      assertValidCounts(kinds, coverage.messages.client, 'kind of message');
     }
     coverage.merge(data);
     return coverage;
@@ -109,7 +109,7 @@ function recordOf<Name extends string, Value>(names: readonly Name[], value: () 
 
 type Counts = Readonly<Record<string, number>>;
 
-function add(sum: Partial<Record<string, number>>, counts: Counts): void {
+function addCounts(sum: Partial<Record<string, number>>, counts: Counts): void {
   for (const [name, count] of Object.entries(counts)) sum[name] = (sum[name] ?? 0) + count;
 }
 
@@ -117,15 +117,15 @@ function withoutZeros(counts: Counts): Counts {
   return Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));
 }
 
-function mustCount(counts: Counts, known: object, what: string): void {
+function assertValidCounts(counts: Counts, known: object, what: string): void {
   for (const [name, count] of Object.entries(counts)) {
-    mustKnow(name, known, what);
+    assertKnownName(name, known, what);
     if (Number.isSafeInteger(count) && count >= 0) continue;
     throw new RangeError(`a count is a whole number from 0 (got ${String(count)} for ${name})`);
   }
 }
 
-function mustKnow(name: string, known: object, what: string): void {
+function assertKnownName(name: string, known: object, what: string): void {
   if (!Object.hasOwn(known, name)) {
     throw new RangeError(`there is no ${what} ${name} in this version`);
   }

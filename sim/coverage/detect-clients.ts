@@ -3,33 +3,36 @@
 
 import type { Ended, Refusal } from '../../core/client/index.ts';
 import type { Entry, Output } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { clientNumber } from '../common/endpoint.ts';
 import type { ClientResponse } from '../common/packet.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
-import type { Call, Watched } from './call.ts';
+import type { ObservedCall, DetectorContext } from './call.ts';
 import type { SituationId } from './catalogue.ts';
 
 /** Runs before a node handles a ReadIndex request that a follower has forwarded. */
-export function seeReadRequest({ reach }: Watched, core: NodeView): void {
+export function coverForwardedRead({ reach }: DetectorContext, core: NodeView): void {
   reach(core.role.kind === 'leader' ? 'read-through-follower' : 'read-asked-of-former-leader');
 }
 
 /** Detects the coverage points of reads, after a call into a node. */
-export function seeReads(call: Call): void {
+export function coverReads(call: ObservedCall): void {
   const { core, out, message, request, reach } = call;
-  if (out.reads.count > 0) seeOutcomes(call, out);
-  if (request?.ask.kind === 'read') seeOwnRead(call, request.ask.manner);
+  if (out.reads.count > 0) coverReadOutcomes(call, out);
+  if (request?.ask.kind === 'read') coverStaleOrLeaseRead(call, request.ask.manner);
   const isAsked = request?.ask.kind === 'read' || message?.kind === 'read-request';
-  const role = insideOf(core)?.role;
+  const role = internalStateOf(core)?.role;
   if (!isAsked || role?.kind !== 'leader') return;
   // A negative read index means that the leader does not know the index yet.
   if ((role.reads.at(-1)?.readIndex ?? 0) < 0) reach('read-waits-for-first-commit');
 }
 
-function seeOutcomes({ core, before, reach }: Call, { reads }: Output): void {
+function coverReadOutcomes({ core, before, reach }: ObservedCall, { reads }: Output): void {
   for (const outcome of reads) {
-    if (outcome.ok && outcome.readIndex > (insideOf(core)?.handedOutIndex ?? core.commitIndex))
+    if (
+      outcome.ok &&
+      outcome.readIndex > (internalStateOf(core)?.handedOutIndex ?? core.commitIndex)
+    )
       reach('read-waits-for-apply');
     if (!outcome.ok && before.role === 'leader' && core.role.kind !== 'leader') {
       reach('read-fails-with-its-leader');
@@ -37,7 +40,7 @@ function seeOutcomes({ core, before, reach }: Call, { reads }: Output): void {
   }
 }
 
-function seeOwnRead(call: Call, manner: 'index' | 'lease' | 'stale'): void {
+function coverStaleOrLeaseRead(call: ObservedCall, manner: 'index' | 'lease' | 'stale'): void {
   const { world, server, core, out, reach } = call;
   if (manner === 'stale') {
     const isBehind = server.machine.lastApplied < world.checker.committedIndex;
@@ -48,7 +51,7 @@ function seeOwnRead(call: Call, manner: 'index' | 'lease' | 'stale'): void {
 }
 
 /** The coverage point that each reason for a rejection reaches. */
-const SITUATION_OF_REFUSAL: Readonly<Partial<Record<Refusal['reason'], SituationId>>> = {
+const COVERAGE_POINT_BY_REJECTION: Readonly<Partial<Record<Refusal['reason'], SituationId>>> = {
   'transfer-in-progress': 'request-refused-in-transfer',
   'change-in-progress': 'change-refused-in-progress',
   'not-caught-up': 'promotion-refused',
@@ -57,14 +60,14 @@ const SITUATION_OF_REFUSAL: Readonly<Partial<Record<Refusal['reason'], Situation
 };
 
 /** Detects late answers, rejections and redirects, before a client handles a response. */
-export function seeClientAnswer(
-  { world, memory, reach }: Watched,
+export function coverClientResponse(
+  { world, memory, reach }: DetectorContext,
   { to, request, answer }: ClientResponse,
 ): void {
   const outstanding = world.clients.get(clientNumber(to))?.outstanding;
   if (outstanding?.request.sequence !== request.sequence) reach('late-answer-ignored');
   if (answer.ok) return;
-  const situation = SITUATION_OF_REFUSAL[answer.reason];
+  const situation = COVERAGE_POINT_BY_REJECTION[answer.reason];
   if (situation !== undefined) reach(situation);
   if (answer.reason !== 'not-leader') return;
   if (answer.leader >= 0) reach('client-redirected');
@@ -72,7 +75,10 @@ export function seeClientAnswer(
 }
 
 /** Detects a failed compare-and-set or a timeout when a client's request ends. */
-export function seeEnd({ memory, reach }: Watched, { request, outcome }: Ended): void {
+export function coverRequestEnd(
+  { memory, reach }: DetectorContext,
+  { request, outcome }: Ended,
+): void {
   if (outcome.status === 'error' && outcome.reason === 'cas-mismatch') reach('compare-fails');
   if (outcome.status !== 'unknown' || outcome.reason !== 'timed-out') return;
   reach('request-times-out');
@@ -82,8 +88,8 @@ export function seeEnd({ memory, reach }: Watched, { request, outcome }: Ended):
 /**
  * Detects deduplicated and abandoned requests when an entry is applied. `hadEffect`: the command was executed.
  */
-export function seeApply(
-  { memory, reach }: Watched,
+export function coverAppliedEntry(
+  { memory, reach }: DetectorContext,
   entry: Entry,
   result: ApplyResult,
   hadEffect: boolean,

@@ -2,13 +2,13 @@
 // Source: paper sections 5.1 and 5.2; thesis chapters 3, 4, 6 and 9.
 
 import type { CoreEvent, Message, StepDownReason } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isJoint, isMember, mayVote } from '../common/majority.ts';
-import { type Call, isElected, type Watched } from './call.ts';
+import { type ObservedCall, becameLeaderInCall, type DetectorContext } from './call.ts';
 
 /** Detects duplicate and late election messages, before the node handles them. */
-export function seeLateElection(
-  { world, memory, reach }: Watched,
+export function coverLateElectionMessage(
+  { world, memory, reach }: DetectorContext,
   core: NodeView,
   message: Message,
 ): void {
@@ -25,7 +25,7 @@ export function seeLateElection(
       }
       return;
     case 'pre-vote-response': {
-      const inside = insideOf(core)?.role;
+      const inside = internalStateOf(core)?.role;
       if (inside?.kind === 'pre-candidate' && message.round !== inside.round) {
         reach('late-pre-vote-ignored');
       }
@@ -42,21 +42,21 @@ export function seeLateElection(
 }
 
 /** Detects the coverage points of a change of role or term, after a call into a node. */
-export function seeRole(call: Call): void {
+export function coverRoleChange(call: ObservedCall): void {
   const { core, before, memory } = call;
   const isSame = before.role === core.role.kind && before.term === core.currentTerm;
   if (isSame) return;
-  if (before.role === 'candidate') seeLostCandidacy(call);
-  else if (before.role === 'pre-candidate') seeLostPreCandidacy(call);
-  else if (before.role === 'leader' && core.role.kind !== 'leader') seeLostLeadership(call);
+  if (before.role === 'candidate') coverLostCandidacy(call);
+  else if (before.role === 'pre-candidate') coverLostPreCandidacy(call);
+  else if (before.role === 'leader' && core.role.kind !== 'leader') coverLostLeadership(call);
   if (core.role.kind === 'candidate') {
     const { currentTerm: term } = core;
     memory.candidatesOf.set(term, (memory.candidatesOf.get(term) ?? 0) + 1);
   }
-  if (isElected(call)) seeElection(call);
+  if (becameLeaderInCall(call)) coverElectionWin(call);
 }
 
-function seeLostCandidacy({ core, before, message, memory, reach }: Call): void {
+function coverLostCandidacy({ core, before, message, memory, reach }: ObservedCall): void {
   if (core.role.kind === 'leader') return;
   if (message !== null && core.currentTerm > before.term) {
     reach('candidate-meets-higher-term');
@@ -69,18 +69,18 @@ function seeLostCandidacy({ core, before, message, memory, reach }: Call): void 
   }
 }
 
-function seeLostPreCandidacy({ core, before, message, reach }: Call): void {
+function coverLostPreCandidacy({ core, before, message, reach }: ObservedCall): void {
   if (core.role.kind !== 'follower' || message === null) return;
   if (core.currentTerm > before.term) reach('candidate-meets-higher-term');
   else if (message.kind === 'pre-vote-response') reach('pre-vote-lost');
 }
 
-function seeLostLeadership({ core, before, message, reach }: Call): void {
+function coverLostLeadership({ core, before, message, reach }: ObservedCall): void {
   if (message !== null && core.currentTerm > before.term) reach('leader-meets-higher-term');
   if (core.log.termAt(before.commitIndex) !== before.term) reach('reign-without-commit');
 }
 
-function seeElection({ world, server, core, memory, reach }: Call): void {
+function coverElectionWin({ world, server, core, memory, reach }: ObservedCall): void {
   const { id, currentTerm: term } = core;
   for (const other of world.nodes) {
     const rival = other.core;
@@ -101,14 +101,14 @@ function seeElection({ world, server, core, memory, reach }: Call): void {
 }
 
 /** Detects coverage points in the events that a node emits about elections and leadership transfers. */
-export function seeElectionEvent(call: Call, event: CoreEvent): void {
+export function coverElectionEvent(call: ObservedCall, event: CoreEvent): void {
   const { world, core, message, request, reach } = call;
   switch (event.kind) {
     case 'vote-refused':
-      seeRefusal(call, event);
+      coverVoteRejection(call, event);
       return;
     case 'stepped-down':
-      seeStepDown(call, insideOf(core) === undefined ? undefined : event.reason);
+      coverStepDown(call, internalStateOf(core) === undefined ? undefined : event.reason);
       return;
     case 'campaign-started': {
       const leader = world.leader()?.core;
@@ -129,7 +129,7 @@ export function seeElectionEvent(call: Call, event: CoreEvent): void {
 /**
  * Detects why a leader stepped down. If it gives no reason and was not removed, it must have lost its quorum.
  */
-function seeStepDown({ core, reach }: Call, reason: StepDownReason | undefined): void {
+function coverStepDown({ core, reach }: ObservedCall, reason: StepDownReason | undefined): void {
   const { configuration, configurationIndex, commitIndex, id } = core;
   const isRemoved = !mayVote(configuration, id) && configurationIndex <= commitIndex;
   if (reason === undefined) reach(isRemoved ? 'leader-removed' : 'leader-loses-quorum');
@@ -137,8 +137,8 @@ function seeStepDown({ core, reach }: Call, reason: StepDownReason | undefined):
   else if (reason === 'removed') reach('leader-removed');
 }
 
-function seeRefusal(
-  { server, memory, reach }: Call,
+function coverVoteRejection(
+  { server, memory, reach }: ObservedCall,
   { reason, pre, term }: Extract<CoreEvent, { kind: 'vote-refused' }>,
 ): void {
   if (reason === 'hears-leader') {

@@ -1,13 +1,20 @@
 // Detects the coverage points of a healthy, busy cluster.
 
 import type { WorldView } from '../listener.ts';
-import type { Call } from './call.ts';
+import type { ObservedCall } from './call.ts';
 
 /** A cluster is busy when this many requests wait for an answer. */
 const BUSY_REQUESTS = 3;
 
 /** Detects commits, transfers, promotions and reads under load, after a call into a node. */
-export function seeLoad({ world, core, before, out, message, reach }: Call): void {
+export function coverProgressUnderLoad({
+  world,
+  core,
+  before,
+  out,
+  message,
+  reach,
+}: ObservedCall): void {
   const commits = before.role === 'leader' && core.commitIndex > before.commitIndex;
   const takesOver = message?.kind === 'timeout-now' && core.currentTerm > before.term;
   const promotes =

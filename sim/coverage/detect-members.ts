@@ -2,20 +2,24 @@
 
 import { type Ballot, type Configuration, majorityOf, type NodeId } from '../../core/index.ts';
 import { areSameNodes, isJoint, isMember } from '../common/majority.ts';
-import type { Call } from './call.ts';
+import type { ObservedCall } from './call.ts';
 
 /** Runs when a new configuration takes effect at a node. */
-export function seeAdoption(call: Call, configuration: Configuration): void {
+export function coverAdoptedConfiguration(call: ObservedCall, configuration: Configuration): void {
   const { core, before, reach } = call;
   const earlier = before.configuration;
   const { learners } = configuration;
   const isNew = call.server.initialConfiguration.voters.length === 0 && !isMember(earlier, core.id);
   if (earlier.voters.length === 0 || isNew) reach('newcomer-fed');
   if (earlier.voters.some((id) => learners.includes(id))) reach('voter-demoted');
-  if (core.role.kind === 'leader') seeOwnChange(call, earlier, configuration);
+  if (core.role.kind === 'leader') coverLeaderMembershipChange(call, earlier, configuration);
 }
 
-function seeOwnChange(call: Call, earlier: Configuration, configuration: Configuration): void {
+function coverLeaderMembershipChange(
+  call: ObservedCall,
+  earlier: Configuration,
+  configuration: Configuration,
+): void {
   const { server, message, request, reach } = call;
   const { voters, outgoing } = configuration;
   if (isJoint(configuration)) {
@@ -32,18 +36,21 @@ function seeOwnChange(call: Call, earlier: Configuration, configuration: Configu
 }
 
 /** Detects a candidate that has a majority in only one half of a joint configuration. */
-export function seeHalfVotes({ world, core, message, reach }: Call): void {
+export function coverJointVoteCount({ world, core, message, reach }: ObservedCall): void {
   if (message?.kind !== 'vote-response' || core.role.kind !== 'candidate') return;
   const { configuration } = core;
   if (!isJoint(configuration)) return;
   const ballots = [...(world.evidence.campaignOf(core.id)?.received ?? [])];
   ballots[core.id] = 'granted';
-  const byNew = isGranted(configuration.voters, ballots);
-  const byOld = isGranted(configuration.outgoing, ballots);
+  const byNew = isGrantedByMajority(configuration.voters, ballots);
+  const byOld = isGrantedByMajority(configuration.outgoing, ballots);
   if (byNew !== byOld) reach('votes-of-one-half');
 }
 
-function isGranted(voters: readonly NodeId[], ballots: readonly (Ballot | undefined)[]): boolean {
+function isGrantedByMajority(
+  voters: readonly NodeId[],
+  ballots: readonly (Ballot | undefined)[],
+): boolean {
   const granted = voters.filter((id) => ballots[id] === 'granted').length;
   return granted >= majorityOf(voters);
 }

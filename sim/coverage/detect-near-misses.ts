@@ -2,7 +2,7 @@
 
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
-import type { Watched } from './call.ts';
+import type { DetectorContext } from './call.ts';
 
 /** For each kind of response, the role that waits for it and times out without it. */
 const WAITING_ROLES: Readonly<Partial<Record<Packet['kind'], string>>> = {
@@ -12,14 +12,20 @@ const WAITING_ROLES: Readonly<Partial<Record<Packet['kind'], string>>> = {
 };
 
 /** Records when the network first holds back a response on a link. */
-export function seeHeld({ world, memory }: Watched, { kind, from, to }: Packet): void {
+export function recordHeldResponse(
+  { world, memory }: DetectorContext,
+  { kind, from, to }: Packet,
+): void {
   const link = `${from}/${to}`;
   if (WAITING_ROLES[kind] === undefined || memory.heldAnswers.has(link)) return;
   memory.heldAnswers.set(link, { tick: world.now, term: world.nodes[to].core?.currentTerm ?? -1 });
 }
 
 /** Records a delivery, and detects a held response that arrives just before its receiver would time out. */
-export function seeArrival({ world, memory, reach }: Watched, packet: Packet): void {
+export function coverJustInTimeResponse(
+  { world, memory, reach }: DetectorContext,
+  packet: Packet,
+): void {
   memory.delivered = packet;
   memory.deliveredAt = world.now;
   if (memory.heldAnswers.size === 0) return;
@@ -39,14 +45,17 @@ export function seeArrival({ world, memory, reach }: Watched, packet: Packet): v
 }
 
 /** When links are cut, records the last packet that was delivered in the same tick. */
-export function seeCut({ world, memory }: Watched): void {
+export function recordDeliveryBeforeCut({ world, memory }: DetectorContext): void {
   memory.deliveredBeforeCut = memory.deliveredAt === world.now ? memory.delivered : null;
 }
 
 /**
  * Runs when a cut link drops a packet. Detects a cut in the middle of a broadcast, or of the responses to one.
  */
-export function seeCutOff({ world, memory, reach }: Watched, { kind, from, to }: Packet): void {
+export function coverPacketLostToCut(
+  { world, memory, reach }: DetectorContext,
+  { kind, from, to }: Packet,
+): void {
   reach('message-cut-off-under-way');
   const last = memory.deliveredBeforeCut;
   if (last?.kind !== kind || isClient(from) || isClient(to)) return;

@@ -1,19 +1,19 @@
 // Detects the coverage points of crashes, restarts, disks and deliveries. Source: paper Figure 2, section 5.5.
 
 import { NOBODY } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { PendingWrite } from '../server/disk.ts';
 import { isClient } from '../common/endpoint.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Server } from '../server/server.ts';
-import type { Call, Watched } from './call.ts';
+import type { ObservedCall, DetectorContext } from './call.ts';
 
 /** Runs just before a node crashes, and detects which state the crash loses. */
-export function seeCrash({ world, reach }: Watched, server: Server): void {
+export function coverCrash({ world, reach }: DetectorContext, server: Server): void {
   const { core, disk } = server;
   if (core === null) return;
   if (core.role.kind === 'leader') reach('leader-crashes');
-  if (insideOf(core)?.receiving) reach('crash-while-receiving-snapshot');
+  if (internalStateOf(core)?.receiving) reach('crash-while-receiving-snapshot');
   for (const { entries, term, votedFor } of disk.pending) {
     if (entries.length > 0) reach('crash-loses-entries');
     if (term !== disk.term || votedFor !== disk.votedFor) reach('crash-loses-term-or-vote');
@@ -23,7 +23,11 @@ export function seeCrash({ world, reach }: Watched, server: Server): void {
 }
 
 /** Records a node's restart, and detects a leader that restarts in its own term. */
-export function seeStart({ memory, reach }: Watched, server: Server, core: NodeView): void {
+export function coverRestart(
+  { memory, reach }: DetectorContext,
+  server: Server,
+  core: NodeView,
+): void {
   if (server.incarnation <= 1) return;
   const { id, currentTerm, votedFor } = core;
   memory.idAtRestart[id] = memory.newestId;
@@ -32,7 +36,7 @@ export function seeStart({ memory, reach }: Watched, server: Server, core: NodeV
 }
 
 /** Detects damaged records when a server reads its disk, whether or not the node then starts. */
-export function seeDamage({ reach }: Watched, { disk }: Server): void {
+export function coverDiskDamage({ reach }: DetectorContext, { disk }: Server): void {
   const { entries, snapshot, termAndVote } = disk.damage;
   if (termAndVote !== null) reach('damaged-term-or-vote-read');
   const records: { readonly index: number }[] = entries.map(([, entry]) => entry);
@@ -43,7 +47,11 @@ export function seeDamage({ reach }: Watched, { disk }: Server): void {
 /**
  * Runs when a write becomes durable. Detects messages that waited for it, and a write that is already outdated.
  */
-export function seeWritten({ reach }: Watched, core: NodeView, write: PendingWrite): void {
+export function coverCompletedWrite(
+  { reach }: DetectorContext,
+  core: NodeView,
+  write: PendingWrite,
+): void {
   if (write.waiting.length > 0) reach('answer-waits-for-disk');
   const isCurrent =
     write.term === core.currentTerm && core.log.holds(write.lastIndex, write.lastTerm);
@@ -51,12 +59,12 @@ export function seeWritten({ reach }: Watched, core: NodeView, write: PendingWri
 }
 
 /** Detects a node that must write while its disk is full. */
-export function seeFullDisk({ server, out, reach }: Call): void {
+export function coverFullDisk({ server, out, reach }: ObservedCall): void {
   if (out.write.needed && server.disk.fullSince >= 0) reach('write-waits-for-room');
 }
 
 /** Detects one-way links and responses from before a restart, just before a packet is delivered. */
-export function seeDelivery({ world, memory, reach }: Watched, packet: Packet): void {
+export function coverDelivery({ world, memory, reach }: DetectorContext, packet: Packet): void {
   const { network } = world;
   const { from, to, id } = packet;
   if (network.hasCuts && network.isCut(to, from) && !network.isCut(from, to)) reach('one-way-link');

@@ -10,19 +10,19 @@ import {
   type NodeId,
   quorumIndex,
 } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isJoint } from '../common/majority.ts';
-import type { Call, Watched } from './call.ts';
+import type { ObservedCall, DetectorContext } from './call.ts';
 
 /** The multiplier that packs two node ids into one key. It must exceed every id: see `NODES_MAX`. */
-const NODES = 8192;
+const NODE_PAIR_STRIDE = 8192;
 
 /**
  * Detects duplicate and late AppendEntries responses, before the node handles them. Also saves the leader's
  * progress for that peer, to compare it after the call.
  */
-export function seeAnswer(
-  { memory, reach }: Watched,
+export function coverLateAppendResponse(
+  { memory, reach }: DetectorContext,
   core: NodeView,
   message: AppendResponse,
 ): void {
@@ -31,10 +31,10 @@ export function seeAnswer(
     if (memory.led.has(core.id)) reach('answer-to-former-leader');
     return;
   }
-  memory.flow = leaderIn(core)?.peers[message.from]?.flow ?? null;
+  memory.flow = leaderStateOf(core)?.peers[message.from]?.flow ?? null;
   memory.nextIndex = core.role.nextIndex[message.from] ?? 0;
   if (!message.success || message.term !== core.currentTerm) return;
-  const pair = core.id * NODES + message.from;
+  const pair = core.id * NODE_PAIR_STRIDE + message.from;
   const newest = memory.acknowledged.get(pair) ?? -1;
   if (message.id === newest) reach('duplicate-answer-ignored');
   else if (message.id < newest) reach('overtaken-answer-ignored');
@@ -42,27 +42,28 @@ export function seeAnswer(
 }
 
 /** Detects the coverage points of replication and commitment, after a call into a node. */
-export function seeReplication(call: Call): void {
+export function coverReplication(call: ObservedCall): void {
   const { core, message, request } = call;
-  if (message?.kind === 'append-request') seeAppend(call, message);
+  if (message?.kind === 'append-request') coverAppendRequest(call, message);
   if (core.role.kind !== 'leader') return;
-  const leader = leaderIn(core);
+  const leader = leaderStateOf(core);
   if (message?.kind === 'append-response') {
-    if (leader !== undefined) seeAcknowledged(call, leader, message);
-    if (message.term === core.currentTerm && message.matchIndex > core.commitIndex) seeQuorum(call);
+    if (leader !== undefined) coverHandledAppendResponse(call, leader, message);
+    if (message.term === core.currentTerm && message.matchIndex > core.commitIndex)
+      coverUncommittedOnQuorum(call);
   } else if (request !== null && leader !== undefined) {
-    for (const peer of leader.targets) seeFlow(call, leader, peer);
+    for (const peer of leader.targets) coverPipelining(call, leader, peer);
   }
-  if (core.commitIndex > call.before.commitIndex) seeCommit(call);
+  if (core.commitIndex > call.before.commitIndex) coverCommit(call);
 }
 
 /** A leader's internal replication state. Undefined for other roles, and for an external library. */
-function leaderIn(node: NodeView): Leader | undefined {
-  const role = insideOf(node)?.role;
+function leaderStateOf(node: NodeView): Leader | undefined {
+  const role = internalStateOf(node)?.role;
   return role?.kind === 'leader' ? role : undefined;
 }
 
-function seeAppend(call: Call, message: AppendRequest): void {
+function coverAppendRequest(call: ObservedCall, message: AppendRequest): void {
   const { server, core, before, out, memory, reach } = call;
   const { fromIndex } = out.write;
   const { entries, prevLogIndex, leaderCommit } = message;
@@ -70,7 +71,7 @@ function seeAppend(call: Call, message: AppendRequest): void {
     reach('conflicting-suffix-overwritten');
     if (memory.leaderOf.get(before.lastTerm) === server.id) reach('deposed-leader-drops-entries');
   }
-  if (out.events.count > 0 && seeRefusal(call)) return;
+  if (out.events.count > 0 && coverAppendRejection(call)) return;
   const matched = prevLogIndex + entries.length;
   if (entries.length > 0 && fromIndex === 0 && matched <= before.lastIndex) {
     reach('entries-repeated');
@@ -86,7 +87,7 @@ function seeAppend(call: Call, message: AppendRequest): void {
 }
 
 /** Returns whether the node rejected the AppendEntries, and records the coverage point for the reason. */
-function seeRefusal({ out, reach }: Call): boolean {
+function coverAppendRejection({ out, reach }: ObservedCall): boolean {
   for (const event of out.events) {
     if (event.kind !== 'append-refused') continue;
     if (event.reason === 'log-mismatch') reach('log-mismatch-refused');
@@ -97,11 +98,15 @@ function seeRefusal({ out, reach }: Call): boolean {
   return false;
 }
 
-function seeAcknowledged(call: Call, leader: Leader, message: AppendResponse): void {
+function coverHandledAppendResponse(
+  call: ObservedCall,
+  leader: Leader,
+  message: AppendResponse,
+): void {
   const { core, before, memory, reach } = call;
   const { from } = message;
   if (message.term !== core.currentTerm || before.role !== 'leader') return;
-  seeFlow(call, leader, from);
+  coverPipelining(call, leader, from);
   if (message.refusal === 'log-mismatch') {
     const next = leader.nextIndex[from] ?? 0;
     const flow = leader.peers[from]?.flow ?? null;
@@ -113,7 +118,7 @@ function seeAcknowledged(call: Call, leader: Leader, message: AppendResponse): v
 }
 
 /** Detects an entry that stays uncommitted although a quorum, or one half of a joint configuration, has it. */
-function seeQuorum({ world, core, reach }: Call): void {
+function coverUncommittedOnQuorum({ world, core, reach }: ObservedCall): void {
   const matchIndex = world.nodes.map(({ id }) =>
     id === core.id ? core.stableIndex : world.evidence.acknowledged(core, id),
   );
@@ -122,18 +127,18 @@ function seeQuorum({ world, core, reach }: Call): void {
   if (held > commitIndex && (log.termAt(held) ?? 0) < currentTerm) reach('older-entry-waits');
   if (!isJoint(configuration)) return;
   const { voters, outgoing } = configuration;
-  const byNew = quorumIndex(halfOf(voters), matchIndex);
-  const byOld = quorumIndex(halfOf(outgoing), matchIndex);
+  const byNew = quorumIndex(configurationOfVoters(voters), matchIndex);
+  const byOld = quorumIndex(configurationOfVoters(outgoing), matchIndex);
   if (Math.max(byNew, byOld) > Math.max(commitIndex, held)) reach('one-half-is-not-enough');
 }
 
 /** A simple configuration with only these voters, for counting one half of a joint configuration. */
-export function halfOf(voters: readonly NodeId[]): Configuration {
+export function configurationOfVoters(voters: readonly NodeId[]): Configuration {
   return { voters, outgoing: [], learners: [], staged: [] };
 }
 
 /** Detects several AppendEntries in flight to a peer, and a full window. */
-function seeFlow({ core, reach }: Call, leader: Leader, peer: NodeId): void {
+function coverPipelining({ core, reach }: ObservedCall, leader: Leader, peer: NodeId): void {
   const progress = leader.peers[peer];
   if (progress?.flow !== 'replicate' || progress.inflight.length < 2) return;
   reach('pipelined');
@@ -141,7 +146,7 @@ function seeFlow({ core, reach }: Call, leader: Leader, peer: NodeId): void {
   if (progress.inflight.length >= core.options.inflightMax && isWaiting) reach('window-full');
 }
 
-function seeCommit(call: Call): void {
+function coverCommit(call: ObservedCall): void {
   const { world, core, before, message, request, reach } = call;
   const { commitIndex, log, currentTerm, stableIndex, configuration } = core;
   const first: LogIndex = before.commitIndex + 1;

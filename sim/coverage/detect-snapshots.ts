@@ -1,21 +1,29 @@
 // Detects the coverage points of snapshots and of read-only peers. Source: paper section 7.
 
 import type { AppendRequest, Snapshot, SnapshotRequest } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { haveSameMembers, isJoint } from '../common/majority.ts';
-import type { Call, Watched } from './call.ts';
+import type { ObservedCall, DetectorContext } from './call.ts';
 
 /** Compares a snapshot chunk with the receiver's term, log and partial snapshot, before the node handles it. */
-export function seePiece({ reach }: Watched, core: NodeView, message: SnapshotRequest): void {
+export function coverSnapshotChunk(
+  { reach }: DetectorContext,
+  core: NodeView,
+  message: SnapshotRequest,
+): void {
   const { index, indexTerm, term } = message;
   if (term < core.currentTerm) reach('old-snapshot-refused');
   else if (index <= core.commitIndex) reach('snapshot-no-news');
   else if (core.log.holds(index, indexTerm)) reach('snapshot-confirms-log');
-  else seeArrival(reach, core, message);
+  else coverChunkDuringTransfer(reach, core, message);
 }
 
-function seeArrival(reach: Watched['reach'], core: NodeView, message: SnapshotRequest): void {
-  const receiving = insideOf(core)?.receiving ?? null;
+function coverChunkDuringTransfer(
+  reach: DetectorContext['reach'],
+  core: NodeView,
+  message: SnapshotRequest,
+): void {
+  const receiving = internalStateOf(core)?.receiving ?? null;
   if (receiving === null) return;
   const { index, indexTerm, dataChecksum, offset } = message;
   const isSame =
@@ -27,9 +35,9 @@ function seeArrival(reach: Watched['reach'], core: NodeView, message: SnapshotRe
 }
 
 /** Detects installed snapshots and the progress of read-only peers, after a call into a node. */
-export function seeSnapshots(call: Call): void {
+export function coverSnapshots(call: ObservedCall): void {
   const { out, message, before, core, reach } = call;
-  if (out.install !== null) seeInstall(call, out.install);
+  if (out.install !== null) coverSnapshotInstall(call, out.install);
   if (message?.kind === 'fetch-response' && core.commitIndex > before.commitIndex) {
     reach('peer-fed');
     if (message.upstream.length > 0) reach('peer-fed-by-peer');
@@ -41,7 +49,10 @@ export function seeSnapshots(call: Call): void {
   }
 }
 
-function seeInstall({ core, before, message, reach }: Call, snapshot: Snapshot): void {
+function coverSnapshotInstall(
+  { core, before, message, reach }: ObservedCall,
+  snapshot: Snapshot,
+): void {
   if (before.role === 'read-only' && message?.kind === 'fetch-response') {
     reach('peer-fed-by-snapshot');
   }
@@ -57,14 +68,14 @@ function seeInstall({ core, before, message, reach }: Call, snapshot: Snapshot):
 }
 
 /** Detects a snapshot that is taken in a joint configuration. */
-export function seeSnapshotTaken({ core, reach }: Call): void {
+export function coverSnapshotTaken({ core, reach }: ObservedCall): void {
   if (core.snapshot !== null && isJoint(core.snapshot.configuration)) {
     reach('snapshot-of-joint-configuration');
   }
 }
 
 /** Detects a follower that compacts its log after its last AppendEntries response was lost. */
-export function seeCompaction({ world, core, memory, reach }: Call): void {
+export function coverCompaction({ world, core, memory, reach }: ObservedCall): void {
   if (core.role.kind !== 'follower' || core.leaderId < 0) return;
   const loss = world.network.lastLoss(core.id, core.leaderId);
   if (loss?.kind === 'append-response' && loss.tick > (memory.answeredAt[core.id] ?? -1)) {
@@ -73,7 +84,11 @@ export function seeCompaction({ world, core, memory, reach }: Call): void {
 }
 
 /** Detects an AppendEntries that starts in the compacted part of the receiver's log. */
-export function seeEntries({ reach }: Watched, core: NodeView, request: AppendRequest): void {
+export function coverCompactedEntries(
+  { reach }: DetectorContext,
+  core: NodeView,
+  request: AppendRequest,
+): void {
   if (request.term !== core.currentTerm || request.entries.length === 0) return;
   if (request.prevLogIndex < core.log.baseIndex) reach('compacted-entries-repeated');
 }

@@ -3,7 +3,7 @@
 import {
   type Capability,
   type Implementation,
-  lacking,
+  firstMissingCapability,
 } from '../common/declared/implementation.ts';
 import { type Family, type Situation, type SituationId, SITUATIONS } from './catalogue.ts';
 
@@ -16,7 +16,7 @@ const FAMILY_NEEDS: Readonly<Partial<Record<Family, Capability>>> = {
 };
 
 /** By capability: the coverage points that need it, in addition to what their family needs. */
-const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> = {
+const POINTS_BY_CAPABILITY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> = {
   'automatic-promotion': ['learner-caught-up', 'learner-promotes-itself', 'promotion-refused'],
   'check-quorum': ['leader-loses-quorum'],
   'concurrent-writes': ['commit-before-own-disk', 'overtaken-write', 'answer-waits-for-disk'],
@@ -74,16 +74,16 @@ const NEEDED_BY: Readonly<Partial<Record<Capability, readonly SituationId[]>>> =
   transfer: ['transfer-under-load'],
 };
 
-function needsOf({ id, family }: Situation): readonly Capability[] {
-  const own = (Object.keys(NEEDED_BY) as Capability[]).filter((capability) =>
-    NEEDED_BY[capability]?.includes(id),
+function capabilitiesNeededFor({ id, family }: Situation): readonly Capability[] {
+  const own = (Object.keys(POINTS_BY_CAPABILITY) as Capability[]).filter((capability) =>
+    POINTS_BY_CAPABILITY[capability]?.includes(id),
   );
   return own.concat(FAMILY_NEEDS[family] ?? []);
 }
 
 /** The coverage points that can occur and be observed on an implementation, in catalogue order. */
-export function situationsOn(about: Implementation): readonly SituationId[] {
-  return SITUATIONS.filter((situation) => lacking(needsOf(situation), about) === undefined).map(
-    ({ id }) => id,
-  );
+export function reachableCoveragePoints(about: Implementation): readonly SituationId[] {
+  return SITUATIONS.filter(
+    (situation) => firstMissingCapability(capabilitiesNeededFor(situation), about) === undefined,
+  ).map(({ id }) => id);
 }

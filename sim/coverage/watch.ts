@@ -12,72 +12,87 @@ import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';
-import { type Call, Memory, type Watched } from './call.ts';
-import { CaseWatch } from './cases/watch.ts';
+import { type ObservedCall, DetectorMemory, type DetectorContext } from './call.ts';
+import { ProtocolCaseListener } from './cases/watch.ts';
 import type { SituationId } from './catalogue.ts';
 import { Coverage } from './coverage.ts';
-import { seeApply, seeClientAnswer, seeEnd, seeReadRequest, seeReads } from './detect-clients.ts';
-import { seeElectionEvent, seeLateElection, seeRole } from './detect-elections.ts';
-import { seeLoad } from './detect-load.ts';
-import { seeAdoption, seeHalfVotes } from './detect-members.ts';
-import { seeArrival, seeCut, seeCutOff, seeHeld } from './detect-near-misses.ts';
 import {
-  seeCrash,
-  seeDamage,
-  seeDelivery,
-  seeFullDisk,
-  seeStart,
-  seeWritten,
+  coverAppliedEntry,
+  coverClientResponse,
+  coverRequestEnd,
+  coverForwardedRead,
+  coverReads,
+} from './detect-clients.ts';
+import {
+  coverElectionEvent,
+  coverLateElectionMessage,
+  coverRoleChange,
+} from './detect-elections.ts';
+import { coverProgressUnderLoad } from './detect-load.ts';
+import { coverAdoptedConfiguration, coverJointVoteCount } from './detect-members.ts';
+import {
+  coverJustInTimeResponse,
+  recordDeliveryBeforeCut,
+  coverPacketLostToCut,
+  recordHeldResponse,
+} from './detect-near-misses.ts';
+import {
+  coverCrash,
+  coverDiskDamage,
+  coverDelivery,
+  coverFullDisk,
+  coverRestart,
+  coverCompletedWrite,
 } from './detect-persistence.ts';
-import { seeAnswer, seeReplication } from './detect-replication.ts';
+import { coverLateAppendResponse, coverReplication } from './detect-replication.ts';
 import {
-  seeCompaction,
-  seeEntries,
-  seePiece,
-  seeSnapshots,
-  seeSnapshotTaken,
+  coverCompaction,
+  coverCompactedEntries,
+  coverSnapshotChunk,
+  coverSnapshots,
+  coverSnapshotTaken,
 } from './detect-snapshots.ts';
 
 /** The coverage points that a fault reaches just by happening, keyed by the fault's code. */
-const SITUATION_OF_FAULT = new Map<string, SituationId>([
+const COVERAGE_POINT_BY_FAULT = new Map<string, SituationId>([
   ['torn', 'torn-tail-cut-off'],
   ['renew', 'wiped-server-comes-back'],
   ['recover', 'cluster-recovered'],
 ]);
 
-type Changing<T> = { -readonly [Key in keyof T]: T[Key] };
+type WithoutReadonly<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** Collects the coverage of one run. A copied world gets a copy, which keeps the points reached so far. */
-export class CoverageWatch implements Listener, Watched {
+export class CoverageWatch implements Listener, DetectorContext {
   readonly world: World;
   readonly coverage: Coverage;
-  readonly memory: Memory;
+  readonly memory: DetectorMemory;
   /** @internal A second listener, which adds the cases of the protocol to the same coverage. */
-  cases: CaseWatch;
+  cases: ProtocolCaseListener;
   /** The message or client request that the next call into a node handles. */
   private message: Message | null = null;
   private request: ClientRequest | null = null;
-  private call: Changing<Call> | null = null;
+  private call: WithoutReadonly<ObservedCall> | null = null;
   /** A bound function instead of a closure, for the same reason as `World.reportViolation`. */
   readonly reach: (id: SituationId) => void;
 
-  constructor(world: World, coverage = new Coverage(1), memory = new Memory()) {
+  constructor(world: World, coverage = new Coverage(1), memory = new DetectorMemory()) {
     this.world = world;
     this.coverage = coverage;
     this.reach = coverage.reach.bind(coverage);
     this.memory = memory;
-    this.cases = new CaseWatch(world, coverage);
+    this.cases = new ProtocolCaseListener(world, coverage);
   }
 
   faulted(_endpoint: Endpoint, code: string): void {
-    const id = SITUATION_OF_FAULT.get(code);
+    const id = COVERAGE_POINT_BY_FAULT.get(code);
     if (id !== undefined) this.reach(id);
-    if (/^(cut|isolate|partition)\b/.test(code)) seeCut(this);
+    if (/^(cut|isolate|partition)\b/.test(code)) recordDeliveryBeforeCut(this);
   }
 
   retired(server: Server, during: 'start' | 'apply' | 'recovery'): void {
     const { condition } = server;
-    if (during === 'start') seeDamage(this, server);
+    if (during === 'start') coverDiskDamage(this, server);
     if (condition === 'wiped') this.reach('wiped-node-stays-out');
     else if (condition === 'fenced') this.reach('server-fenced-off');
     else if (during === 'start') this.reach('damaged-disk-refused');
@@ -95,11 +110,11 @@ export class CoverageWatch implements Listener, Watched {
 
   held(packet: Packet, why: 'clogged' | 'rule' | 'paused'): void {
     if (why === 'paused') this.reach('message-waits-for-paused-node');
-    else seeHeld(this, packet);
+    else recordHeldResponse(this, packet);
   }
 
   lost(packet: Packet, reason: LossReason): void {
-    if (reason === 'cut') seeCutOff(this, packet);
+    if (reason === 'cut') coverPacketLostToCut(this, packet);
     else if (reason === 'down') this.reach('message-to-dead-node');
   }
 
@@ -107,8 +122,8 @@ export class CoverageWatch implements Listener, Watched {
     const { world } = this;
     const { to } = packet;
     if (packet.kind === 'other') return;
-    seeDelivery(this, packet);
-    seeArrival(this, packet);
+    coverDelivery(this, packet);
+    coverJustInTimeResponse(this, packet);
     const core = isClient(to) ? null : world.nodes[to].core;
     if (core !== null) {
       this.coverage.noteMessage(core.role.kind, packet.kind);
@@ -117,23 +132,23 @@ export class CoverageWatch implements Listener, Watched {
       return;
     }
     this.coverage.noteMessage('client', packet.kind);
-    if (packet.kind === 'client-response') seeClientAnswer(this, packet);
+    if (packet.kind === 'client-response') coverClientResponse(this, packet);
   }
 
   private takeMessage(core: NodeView, message: Message): void {
     this.message = message;
     switch (message.kind) {
       case 'append-request':
-        return seeEntries(this, core, message);
+        return coverCompactedEntries(this, core, message);
       case 'append-response':
         this.memory.answeredAt[message.from] = this.world.now;
-        return seeAnswer(this, core, message);
+        return coverLateAppendResponse(this, core, message);
       case 'snapshot-request':
-        return seePiece(this, core, message);
+        return coverSnapshotChunk(this, core, message);
       case 'read-request':
-        return seeReadRequest(this, core);
+        return coverForwardedRead(this, core);
       default:
-        seeLateElection(this, core, message);
+        coverLateElectionMessage(this, core, message);
     }
   }
 
@@ -147,19 +162,20 @@ export class CoverageWatch implements Listener, Watched {
     call.message = message;
     call.request = request;
     // Detect role changes first, because the other detectors look up who led each term.
-    seeRole(call);
-    seeReplication(call);
-    seeSnapshots(call);
-    seeHalfVotes(call);
-    seeReads(call);
-    seeFullDisk(call);
-    seeLoad(call);
+    coverRoleChange(call);
+    coverReplication(call);
+    coverSnapshots(call);
+    coverJointVoteCount(call);
+    coverReads(call);
+    coverFullDisk(call);
+    coverProgressUnderLoad(call);
     const { events } = out;
-    for (let offset = 0; offset < events.count; offset++) seeEvent(call, events.items[offset]);
+    for (let offset = 0; offset < events.count; offset++)
+      coverNodeEvent(call, events.items[offset]);
   }
 
   /** Fills in and returns the one shared call object, to avoid an allocation for every message. */
-  private callOf(server: Server, core: NodeView): Changing<Call> {
+  private callOf(server: Server, core: NodeView): WithoutReadonly<ObservedCall> {
     const { call } = this;
     if (call === null) {
       const { world, memory, reach } = this;
@@ -183,29 +199,29 @@ export class CoverageWatch implements Listener, Watched {
   }
 
   crashing(server: Server): void {
-    seeCrash(this, server);
+    coverCrash(this, server);
   }
 
   started(server: Server, core: NodeView): void {
-    seeDamage(this, server);
-    seeStart(this, server, core);
+    coverDiskDamage(this, server);
+    coverRestart(this, server, core);
   }
 
   written(_server: Server, core: NodeView, write: PendingWrite): void {
-    seeWritten(this, core, write);
+    coverCompletedWrite(this, core, write);
   }
 
   applied(_server: Server, entry: Entry, result: ApplyResult, hadEffect: boolean): void {
-    seeApply(this, entry, result, hadEffect);
+    coverAppliedEntry(this, entry, result, hadEffect);
   }
 
   requestEnded(ended: Ended): void {
-    seeEnd(this, ended);
+    coverRequestEnd(this, ended);
   }
 
   copy(world: World): CoverageWatch {
     const copy = new CoverageWatch(world, this.coverage.copy(), this.memory.copy());
-    copy.cases = new CaseWatch(world, copy.coverage, this.cases);
+    copy.cases = new ProtocolCaseListener(world, copy.coverage, this.cases);
     return copy;
   }
 }
@@ -218,7 +234,7 @@ function isUnchanged(before: Before, core: NodeView): boolean {
   );
 }
 
-function seeEvent(call: Call, event: CoreEvent): void {
+function coverNodeEvent(call: ObservedCall, event: CoreEvent): void {
   switch (event.kind) {
     case 'configuration-rolled-back':
     case 'learner-caught-up':
@@ -227,12 +243,12 @@ function seeEvent(call: Call, event: CoreEvent): void {
     case 'source-lost':
       return call.reach('peer-changes-source');
     case 'configuration-adopted':
-      return seeAdoption(call, event.configuration);
+      return coverAdoptedConfiguration(call, event.configuration);
     case 'log-compacted':
-      return seeCompaction(call);
+      return coverCompaction(call);
     case 'snapshot-taken':
-      return seeSnapshotTaken(call);
+      return coverSnapshotTaken(call);
     default:
-      seeElectionEvent(call, event);
+      coverElectionEvent(call, event);
   }
 }

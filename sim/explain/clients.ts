@@ -2,20 +2,20 @@
 
 import type { Client, Ended, Outstanding } from '../../core/client/index.ts';
 import type { NodeId } from '../../core/index.ts';
-import { clientEndpoint, OPERATORS_FIRST } from '../common/endpoint.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { clientEndpoint, FIRST_OPERATOR_CLIENT } from '../common/endpoint.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isSameRequest } from '../common/packet.ts';
 import { changesNotInEffect } from '../server/active-configurations.ts';
 import type { World } from '../world.ts';
 import { cutEvent, nodeObstacle } from './links.ts';
-import { type Clause, clause, type Reason, separately } from './reason.ts';
-import { commitOf, confirmedAt } from './seen.ts';
+import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
+import { commitEventOf, knownMatchIndex } from './seen.ts';
 
 /** How many of the operators' most recently finished requests an explanation lists. */
-const ENDED_LISTED = 4;
+const FINISHED_REQUESTS_LISTED = 4;
 
 /** A reason for each client that waits for an answer. */
-export function whyWaiting(
+export function whyClientsWait(
   world: World,
   clients: readonly Client[] = [...world.clients.values()],
 ): readonly Reason[] {
@@ -56,21 +56,28 @@ function requestObstacle(
 }
 
 /** Explains the membership: the leader's configuration, the learners' progress, and the operators' requests. */
-export function whyMembers(world: World): readonly Reason[] {
+export function explainMembership(world: World): readonly Reason[] {
   const leader = world.leader();
-  const operators = [...world.clients.values()].filter(({ number }) => number >= OPERATORS_FIRST);
+  const operators = [...world.clients.values()].filter(
+    ({ number }) => number >= FIRST_OPERATOR_CLIENT,
+  );
   const ended = operators
     .flatMap((client) => client.ended)
     .sort((one, other) => one.endedAt - other.endedAt);
   return [
-    ...(leader === undefined ? [] : membersAt(world, leader.core)),
-    ...ended.slice(-ENDED_LISTED).map((each) => [endOf(each), ...givenUp(world, each)]),
-    ...whyWaiting(world, operators),
+    ...(leader === undefined ? [] : leaderConfigurationReasons(world, leader.core)),
+    ...ended
+      .slice(-FINISHED_REQUESTS_LISTED)
+      .map((each) => [requestOutcomeClause(each), ...abortedTransferReason(world, each)]),
+    ...whyClientsWait(world, operators),
   ];
 }
 
 /** Says that the leader aborted the leadership transfer which this request started. Empty if it did not. */
-function givenUp({ nodes }: World, { operation: { ask }, outcome, submittedAt }: Ended): Reason {
+function abortedTransferReason(
+  { nodes }: World,
+  { operation: { ask }, outcome, submittedAt }: Ended,
+): Reason {
   if (ask.kind !== 'transfer' || outcome.status !== 'ok') return [];
   return nodes.flatMap(({ id, transferAborted: aborted }) =>
     aborted?.target === ask.target && aborted.tick >= submittedAt
@@ -92,18 +99,18 @@ export function whyOldConfiguration(world: World, ids: readonly NodeId[]): reado
     return clause('change-not-applied', [node], { index, term }, { kind: 'append', node, index });
   });
   // Mention only the first such node. The state table shows the entries of the others.
-  return separately(facts.at(0));
+  return oneReasonPerClause(facts.at(0));
 }
 
-function membersAt(world: World, leader: NodeView): readonly Reason[] {
+function leaderConfigurationReasons(world: World, leader: NodeView): readonly Reason[] {
   const { id, configuration: members, configurationIndex: index, log, options } = leader;
   const isCommitted =
     index <= leader.commitIndex ||
-    commitOf(world, { index, term: log.termAt(index) ?? 0 }) !== undefined;
-  const role = insideOf(leader)?.role;
+    commitEventOf(world, { index, term: log.termAt(index) ?? 0 }) !== undefined;
+  const role = internalStateOf(leader)?.role;
   const learners = members.learners.map((learner) => {
     const head = clause('learner', [learner], {
-      count: confirmedAt(world, leader, learner),
+      count: knownMatchIndex(world, leader, learner),
       last: log.lastIndex,
     });
     const catchUp = role?.kind === 'leader' ? role.peers[learner]?.catchUp : null;
@@ -118,7 +125,7 @@ function membersAt(world: World, leader: NodeView): readonly Reason[] {
 }
 
 /** The clause that says how a client request ended. */
-export function endOf(ended: Ended): Clause {
+export function requestOutcomeClause(ended: Ended): Clause {
   const isTransfer = ended.operation.ask.kind === 'transfer' && ended.outcome.status === 'ok';
   return clause(isTransfer ? 'transfer-began' : 'ended', [], ended, {
     kind: 'client',

@@ -25,7 +25,7 @@ export function hasMembershipChange({ checker, nodes, initialConfiguration }: Wo
   const isChange = ({ configuration }: Pick<Entry, 'configuration'>): boolean =>
     configuration === null || !haveSameMembers(configuration, initialConfiguration);
   const inLog = ({ core, disk }: Server): readonly Pick<Entry, 'configuration'>[] => {
-    if (core === null) return changesIn(disk.read().entries);
+    if (core === null) return configurationEntriesIn(disk.read().entries);
     return [...(core.configurationIndex > 0 ? [core] : []), ...changesNotInEffect(core)];
   };
   return checker.configurations.some(isChange) || nodes.some((one) => inLog(one).some(isChange));
@@ -37,26 +37,28 @@ export function configurationCells(
   hasChange: boolean,
 ): ConfigurationCells {
   const { configuration, entries } =
-    server.core === null ? onDisk(world, server) : inUse(server.core);
+    server.core === null ? configurationOnDisk(world, server) : configurationInUse(server.core);
   return {
-    configuration: cellOf(configuration),
+    configuration: configurationCellText(configuration),
     ...(hasChange && { configurationEntries: entries.join(', ') || '-' }),
   };
 }
 
-interface Known {
+interface KnownConfiguration {
   readonly configuration: Configuration | null;
   readonly entries: readonly string[];
 }
 
-function inUse(node: NodeView): Known {
+function configurationInUse(node: NodeView): KnownConfiguration {
   const { configuration, configurationIndex: index, commitIndex, log } = node;
   const stage = (at: number): string => (at <= commitIndex ? 'committed' : 'not committed');
   const entry = log.entryAt(index);
   const own =
-    entry === undefined ? 'committed, in its snapshot' : `${placeOf(entry)} ${stage(index)}`;
+    entry === undefined
+      ? 'committed, in its snapshot'
+      : `${indexAndTermText(entry)} ${stage(index)}`;
   const later = changesNotInEffect(node).map(
-    (each) => `${placeOf(each)} ${stage(each.index)} (not applied)`,
+    (each) => `${indexAndTermText(each)} ${stage(each.index)} (not applied)`,
   );
   return { configuration, entries: [...(index > 0 ? [own] : []), ...later] };
 }
@@ -65,26 +67,29 @@ function inUse(node: NodeView): Known {
  * Reads the configuration of a stopped node from its disk. If configurations take effect when they are applied,
  * the result is unknown, because a stopped node does not know what is committed.
  */
-function onDisk({ raft }: World, { disk, condition, initialConfiguration }: Server): Known {
+function configurationOnDisk(
+  { raft }: World,
+  { disk, condition, initialConfiguration }: Server,
+): KnownConfiguration {
   const { snapshot, entries } = disk.read();
-  const last = changesIn(entries).at(-1);
+  const last = configurationEntriesIn(entries).at(-1);
   const isKnown = raft.about.membersCountOn === 'append' && condition === 'down';
   const configuration = last?.configuration ?? snapshot?.configuration ?? initialConfiguration;
   return {
     configuration: isKnown ? configuration : null,
-    entries: last === undefined ? [] : [`${placeOf(last)} on its disk`],
+    entries: last === undefined ? [] : [`${indexAndTermText(last)} on its disk`],
   };
 }
 
-function changesIn(entries: readonly Entry[]): readonly Entry[] {
+function configurationEntriesIn(entries: readonly Entry[]): readonly Entry[] {
   return entries.filter(({ kind }) => kind === 'configuration');
 }
 
-function placeOf({ index, term }: Entry): string {
+function indexAndTermText({ index, term }: Entry): string {
   return positionName(index, term);
 }
 
-function cellOf(configuration: Configuration | null): string {
+function configurationCellText(configuration: Configuration | null): string {
   if (configuration === null) return '-';
   if (isJoint(configuration)) return `joint ${configurationText(configuration)}`;
   const isEmpty = configuration.voters.length + configuration.learners.length === 0;

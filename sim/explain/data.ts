@@ -8,26 +8,26 @@ import { positionName } from '../common/endpoint.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import { StateMachine } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
-import { endOf } from './clients.ts';
-import { type Clause, clause, type Reason, separately } from './reason.ts';
-import { commitOf, type Seen } from './seen.ts';
-import { lagOf } from './unreported.ts';
+import { requestOutcomeClause } from './clients.ts';
+import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
+import { commitEventOf, type RunningServerView } from './seen.ts';
+import { applyLagClause } from './unreported.ts';
 
 /** Why a key has its value at a node; `key` null stands for the value of the last command. */
 export function whyValue(world: World, id: NodeId, key: string | null): readonly Reason[] {
   const server = world.node(id);
   // Only the built-in state machine has keys.
   if (!isRunning(server) || world.setup.machine !== undefined) return [];
-  if (server.hasOpaqueDisk) return separately(lagOf(world, server));
+  if (server.hasOpaqueDisk) return oneReasonPerClause(applyLagClause(world, server));
   const { lastApplied: applied } = server.machine;
   const { committedIndex: committed } = world.checker;
-  const writes = writesOf(world, server);
+  const writes = effectiveWritesOf(world, server);
   const last = writes.findLast((entry) => isWriteOf(key, entry));
-  const commit = last && commitOf(world, last);
+  const commit = last && commitEventOf(world, last);
   const written = last && clause('written', [id], { ...last, key, tick: commit?.tick }, commit);
-  const missed = missedWrite(world, server, key);
-  return separately(
-    missed ?? written ?? unwritten(server, writes, key),
+  const missed = unappliedWriteClause(world, server, key);
+  return oneReasonPerClause(
+    missed ?? written ?? neverWrittenClause(server, writes, key),
     applied < committed
       ? clause('applied', [id], { applied, committed }, { kind: 'apply', node: id })
       : undefined,
@@ -35,7 +35,7 @@ export function whyValue(world: World, id: NodeId, key: string | null): readonly
 }
 
 /** The commands that took effect at a node after its snapshot, found by applying them again. */
-function writesOf(world: World, server: Seen): readonly Entry[] {
+function effectiveWritesOf(world: World, server: RunningServerView): readonly Entry[] {
   const { log, snapshot } = server.core;
   const replayed =
     log.baseIndex > 0 && snapshot !== null
@@ -60,25 +60,29 @@ function isWriteOf(key: string | null, entry: Entry): boolean {
 }
 
 /** The clause about the last committed write of `key` that the node has not applied, if there is one. */
-function missedWrite(
+function unappliedWriteClause(
   world: World,
-  { id, core, machine }: Seen,
+  { id, core, machine }: RunningServerView,
   key: string | null,
 ): Clause | undefined {
   const isMissed = (entry: Entry): boolean =>
     entry.index > machine.lastApplied &&
     isWriteOf(key, entry) &&
-    commitOf(world, entry) !== undefined;
+    commitEventOf(world, entry) !== undefined;
   const entry = world.nodes
     .flatMap((server) => entriesOf(server).findLast(isMissed) ?? [])
     .sort((one, other) => other.index - one.index)
     .at(0);
   if (entry === undefined) return undefined;
   const isInLog = core.log.termAt(entry.index) === entry.term;
-  return clause('unapplied', [id], { ...entry, isInLog }, commitOf(world, entry));
+  return clause('unapplied', [id], { ...entry, isInLog }, commitEventOf(world, entry));
 }
 
-function unwritten({ id, core }: Seen, writes: readonly Entry[], key: string | null): Clause {
+function neverWrittenClause(
+  { id, core }: RunningServerView,
+  writes: readonly Entry[],
+  key: string | null,
+): Clause {
   if (core.log.baseIndex > 0)
     return clause('compacted', [id], { key, index: core.snapshot?.index ?? 0 });
   if (key === null) return clause('no-effect', [id]);
@@ -100,9 +104,9 @@ export function whereIsCommand(world: World, command: string): readonly Reason[]
     const position = positionName(entry.index, entry.term);
     places.set(position, { entry, holders: [...(places.get(position)?.holders ?? []), server.id] });
   }
-  if (places.size === 0) return separately(...requestsFor(world, command));
+  if (places.size === 0) return oneReasonPerClause(...clausesForUnloggedCommand(world, command));
   return [...places.values()].map(({ entry: { index, term }, holders }) => {
-    const commit = commitOf(world, { index, term });
+    const commit = commitEventOf(world, { index, term });
     const event = commit ?? { kind: 'append', node: holders[0], index };
     return [
       clause('in-logs', holders, { command, index, term, holders, tick: commit?.tick }, event),
@@ -110,17 +114,17 @@ export function whereIsCommand(world: World, command: string): readonly Reason[]
   });
 }
 
-function entriesOf({ core, disk }: Server | Seen): readonly Entry[] {
+function entriesOf({ core, disk }: Server | RunningServerView): readonly Entry[] {
   return core === null ? disk.read().entries : core.log.entriesFrom(core.log.baseIndex + 1);
 }
 
 /** What became of a command that is in no log. */
-function requestsFor(world: World, command: string): readonly Clause[] {
+function clausesForUnloggedCommand(world: World, command: string): readonly Clause[] {
   const clients = [...world.clients.values()];
   const isIt = ({ operation }: { operation: { ask: Ask } }): boolean =>
     askText(operation.ask) === command;
   const facts = clients.flatMap(({ number: client, ended, queue }) => [
-    ...ended.filter(isIt).map(endOf),
+    ...ended.filter(isIt).map(requestOutcomeClause),
     ...queue
       .filter(isIt)
       .map(({ operation: { ask }, sequence }) =>

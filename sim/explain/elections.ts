@@ -2,26 +2,26 @@
 
 import { majorityOf, NOBODY, type NodeId } from '../../core/index.ts';
 import { mayVote } from '../common/majority.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Campaign } from '../checks/facts/evidence.ts';
 import { isRunning, type VoteRefused } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
-import { halvesOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
-import { type Clause, clause, type Reason, separately } from './reason.ts';
-import { roleEvent, type Seen } from './seen.ts';
-import { whyStuck } from './unreported.ts';
+import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
+import { voterGroupsOf, newestConfiguration, whyNoQuorum } from './quorum.ts';
+import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
+import { roleEvent, type RunningServerView } from './seen.ts';
+import { whyStalledWithFewReports } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
 
 /** A follower without a leader is reported as not campaigning after this many maximum election timeouts. */
-const PASSIVE_TIMEOUTS = 3;
+const CAMPAIGN_OVERDUE_TIMEOUTS = 3;
 
 /** What keeps the cluster from electing a leader. */
 export function whyNoLeader(world: World): readonly Reason[] {
-  if (!isReported(world.raft.about, 'messages')) return whyStuck(world);
+  if (!isReported(world.raft.about, 'messages')) return whyStalledWithFewReports(world);
   const members = newestConfiguration(world);
   const missing = whyNoQuorum(world, members);
-  const running: readonly Seen[] = world.nodes.filter(isRunning);
+  const running: readonly RunningServerView[] = world.nodes.filter(isRunning);
   const campaigns = running.filter(isCampaigning).map((server) => whyNotElected(world, server));
   const voters = running.filter(
     ({ id, isLive, core }) => isLive && (mayVote(core.configuration, id) || mayVote(members, id)),
@@ -29,41 +29,45 @@ export function whyNoLeader(world: World): readonly Reason[] {
   // Do not report overdue followers during an election, since granting a vote restarts the timer. Nor is that
   // needed if the explanation shows the timers themselves.
   const isVoting = running.some(({ core }) => core.role.kind === 'candidate');
-  const showsTimers = campaigns.length === 0 && voters.every(({ core }) => insideOf(core));
+  const showsTimers = campaigns.length === 0 && voters.every(({ core }) => internalStateOf(core));
   return [
     ...(missing === undefined ? [] : [missing]),
-    ...(isVoting || showsTimers ? [] : whoWaits(world, voters)),
+    ...(isVoting || showsTimers ? [] : overdueFollowerReasons(world, voters)),
     ...(campaigns.length > 0
       ? campaigns
       : voters.map((server) => whyNotCampaigning(world, server))),
-    ...separately(
-      ...running.map((server) => lateStepDown(world, server)),
-      sameTimeouts(world),
+    ...oneReasonPerClause(
+      ...running.map((server) => recentStepDownClause(world, server)),
+      equalTimeoutsClause(world),
       ...(missing === undefined ? world.nodes.map(nodeObstacle) : []),
     ),
   ];
 }
 
 /** The followers that have let several election timeouts pass without a leader. */
-function whoWaits(world: World, voters: readonly Seen[]): readonly Reason[] {
+function overdueFollowerReasons(
+  world: World,
+  voters: readonly RunningServerView[],
+): readonly Reason[] {
   const clauses = voters.flatMap(({ id, core, options, roleSince, since }) => {
     if (core.role.kind !== 'follower' || !mayVote(core.configuration, id)) return [];
     const asked = world.evidence.campaignOf(id)?.askedAt.filter((each) => each !== undefined) ?? [];
     const tick = Math.max(roleSince, since, world.checks.offers.lastTo(id), ...asked);
-    const isOverdue = world.now - tick > PASSIVE_TIMEOUTS * options.electionTimeoutTicksMax;
+    const isOverdue =
+      world.now - tick > CAMPAIGN_OVERDUE_TIMEOUTS * options.electionTimeoutTicksMax;
     return isOverdue ? clause('passive', [id], { tick }) : [];
   });
   return clauses.length === 0 ? [] : [clauses];
 }
 
-export function isCampaigning({ core: { role } }: Seen): boolean {
+export function isCampaigning({ core: { role } }: RunningServerView): boolean {
   return role.kind === 'candidate' || role.kind === 'pre-candidate';
 }
 
 /** The clause that says a leader recently stepped down by itself. Undefined if it did not. */
-export function lateStepDown(
+export function recentStepDownClause(
   world: World,
-  { id, core, steppedDown, options }: Seen,
+  { id, core, steppedDown, options }: RunningServerView,
 ): Clause | undefined {
   if (steppedDown === null || core.role.kind === 'leader') return undefined;
   const { tick, reason } = steppedDown;
@@ -78,7 +82,7 @@ export function lateStepDown(
 }
 
 /** The clause that says all nodes have the same fixed election timeout. Undefined if the timeouts vary. */
-export function sameTimeouts(world: World): Clause | undefined {
+export function equalTimeoutsClause(world: World): Clause | undefined {
   // Without this capability, the library draws its own timeouts, whatever the options say.
   if (!world.raft.about.can.has('timeouts')) return undefined;
   const started = world.nodes.filter(({ condition }) => condition !== 'absent');
@@ -91,7 +95,7 @@ export function sameTimeouts(world: World): Clause | undefined {
 }
 
 /** Explains how many votes a candidate or pre-candidate has, and why each other vote is missing. */
-export function whyNotElected(world: World, server: Seen): Reason {
+export function whyNotElected(world: World, server: RunningServerView): Reason {
   const { id, core } = server;
   const pre = core.role.kind === 'pre-candidate';
   const last = world.evidence.campaignOf(id);
@@ -100,12 +104,12 @@ export function whyNotElected(world: World, server: Seen): Reason {
     last.term >= core.currentTerm &&
     last.askedAt.some((tick = -1) => tick >= server.roleSince);
   const campaign = isCurrent ? last : undefined;
-  const role = insideOf(core)?.role;
+  const role = internalStateOf(core)?.role;
   const isGranted = (voter: NodeId): boolean =>
     role !== undefined && 'ballots' in role
       ? role.ballots[voter] === 'granted'
       : voter === id || campaign?.received[voter] === 'granted';
-  const tallies = halvesOf(core.configuration).map(({ voters, half }) => ({
+  const tallies = voterGroupsOf(core.configuration).map(({ voters, half }) => ({
     voters,
     half,
     count: voters.filter(isGranted).length,
@@ -128,7 +132,7 @@ export function whyNotElected(world: World, server: Seen): Reason {
   return [head, nodeObstacle(server) ?? [], details].flat();
 }
 
-function whyNoVote(world: World, exchange: Exchange, campaign: Campaign | undefined): Reason {
+function whyNoVote(world: World, exchange: RpcExchange, campaign: Campaign | undefined): Reason {
   const { from, to, term } = exchange;
   const ballot = campaign?.sent[to];
   const obstacle = linkObstacle(world, exchange);
@@ -137,11 +141,14 @@ function whyNoVote(world: World, exchange: Exchange, campaign: Campaign | undefi
   // vote.
   const refused = world.nodes[to].voteRefusals.get(from);
   if (ballot !== 'granted' && refused?.term === term && refused.pre === campaign?.pre) {
-    return [...whyRefused(world, refused, from), ...(obstacle === undefined ? [] : [obstacle])];
+    return [
+      ...whyVoteRejected(world, refused, from),
+      ...(obstacle === undefined ? [] : [obstacle]),
+    ];
   }
   if (campaign?.askedAt[to] === undefined) return [clause('unasked', [to, from])];
   return [
-    linkWeakness(world, exchange) ??
+    unreliableLinkClause(world, exchange) ??
       clause(ballot === undefined ? 'silent' : 'answered', [to, from], {
         isGranted: ballot === 'granted',
       }),
@@ -152,7 +159,7 @@ function whyNoVote(world: World, exchange: Exchange, campaign: Campaign | undefi
  * Explains a rejected vote. If the rejecting node has the better log but is not a voter, adds that it cannot
  * win either.
  */
-export function whyRefused(world: World, refused: VoteRefused, candidate: NodeId): Reason {
+export function whyVoteRejected(world: World, refused: VoteRefused, candidate: NodeId): Reason {
   const { refuser, tick, reason } = refused;
   const { core } = world.nodes[refuser];
   const refusal = clause('vote-refused', [refuser, candidate], refused, {
@@ -164,35 +171,35 @@ export function whyRefused(world: World, refused: VoteRefused, candidate: NodeId
     reason === 'log-behind' &&
     core?.role.kind === 'follower' &&
     !mayVote(core.configuration, refuser);
-  return isPassive ? [refusal, noVoter(core)] : [refusal];
+  return isPassive ? [refusal, nonVoterClause(core)] : [refusal];
 }
 
-function noVoter({ id, configuration, configurationIndex, commitIndex }: NodeView): Clause {
+function nonVoterClause({ id, configuration, configurationIndex, commitIndex }: NodeView): Clause {
   // Until its removal is committed, a node may have to campaign (thesis 4.2.2).
   const isFinal = configurationIndex <= commitIndex;
   return clause('no-voter', [id], { isLearner: configuration.learners.includes(id), isFinal });
 }
 
 /** A node's election timer, the leader it follows, and why its last campaign failed. */
-export function whyNotCampaigning(world: World, server: Seen): Reason {
+export function whyNotCampaigning(world: World, server: RunningServerView): Reason {
   const { id, core } = server;
   const { role, currentTerm: term } = core;
-  if (!mayVote(core.configuration, id)) return [noVoter(core)];
+  if (!mayVote(core.configuration, id)) return [nonVoterClause(core)];
   const refusals = world.nodes.flatMap(({ voteRefusals }) => {
     const refused = voteRefusals.get(id);
-    return refused?.term === term + Number(refused?.pre) ? whyRefused(world, refused, id) : [];
+    return refused?.term === term + Number(refused?.pre) ? whyVoteRejected(world, refused, id) : [];
   });
   return [
     clause('role', [id], { role: role.kind, term }, roleEvent(server)),
-    ...patienceOf(core),
+    ...electionTimerReason(core),
     ...refusals,
   ];
 }
 
-function patienceOf(node: NodeView): Reason {
+function electionTimerReason(node: NodeView): Reason {
   const { leaderId: leader, role } = node;
   if (role.kind === 'leader') return [];
-  const inside = insideOf(node);
+  const inside = internalStateOf(node);
   if (inside === undefined)
     return leader === NOBODY ? [] : [clause('names-leader', [], { leader })];
   return [

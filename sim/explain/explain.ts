@@ -4,12 +4,12 @@
 import type { Client } from '../../core/client/index.ts';
 import type { Configuration, NodeId } from '../../core/index.ts';
 import type { World } from '../world.ts';
-import { whyMembers, whyWaiting } from './clients.ts';
+import { explainMembership, whyClientsWait } from './clients.ts';
 import { whereIsCommand, whyValue } from './data.ts';
 import { whyNoLeader } from './elections.ts';
-import { type Topic, whyLeading, whyNode } from './facts.ts';
+import { type Topic, whyLeading, explainNodeState } from './facts.ts';
 import { whyNoQuorum } from './quorum.ts';
-import { reasonText, told } from './reason.ts';
+import { reasonText, renderClause } from './reason.ts';
 import { clusterObstacle, whyStalled } from './stall.ts';
 
 export { newestConfiguration } from './quorum.ts';
@@ -22,7 +22,7 @@ export function explainStall(world: World): readonly string[] {
 /** What blocks the whole cluster, as one clause of `explainStall`; undefined if nothing does. */
 export function obstacleOf(world: World): string | undefined {
   const obstacle = clusterObstacle(world);
-  return obstacle && told(obstacle).text;
+  return obstacle && renderClause(obstacle).text;
 }
 
 /** What keeps the cluster from electing a leader. */
@@ -38,12 +38,12 @@ export function missingQuorum(world: World, configuration: Configuration): strin
 
 /** A reason for each client that waits for an answer. */
 export function clientReasons(world: World, clients?: readonly Client[]): readonly string[] {
-  return whyWaiting(world, clients).map(reasonText);
+  return whyClientsWait(world, clients).map(reasonText);
 }
 
 /** Describes the leader's configuration, the learners' progress, and the state of the operators' requests. */
 export function memberFacts(world: World): readonly string[] {
-  return whyMembers(world).map(reasonText);
+  return explainMembership(world).map(reasonText);
 }
 
 /** Why a key has its value at a node; `key` null stands for the value of the last command. */
@@ -58,7 +58,7 @@ export function commandFacts(world: World, text: string): readonly string[] {
 
 /** Explains one aspect of a node's state, such as its role or its log. The most important reason comes first. */
 export function nodeFacts(world: World, id: number, topic: Topic): readonly string[] {
-  return whyNode(world, id, topic).map(reasonText);
+  return explainNodeState(world, id, topic).map(reasonText);
 }
 
 /** How the leader was elected, and which node campaigned since; undefined without a leader. */

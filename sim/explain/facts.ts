@@ -2,37 +2,41 @@
 // cluster, see stall.ts.
 
 import { NOBODY, type NodeId } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { type Campaigned, isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import {
   isCampaigning,
-  lateStepDown,
+  recentStepDownClause,
   whyNotCampaigning,
   whyNotElected,
-  whyRefused,
+  whyVoteRejected,
 } from './elections.ts';
 import { nodeObstacle } from './links.ts';
-import { type Clause, clause, type Reason, separately } from './reason.ts';
+import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
 import { followerObstacle } from './replication.ts';
-import { commitOf, roleEvent, type Seen } from './seen.ts';
-import { roleOf } from './unreported.ts';
+import { commitEventOf, roleEvent, type RunningServerView } from './seen.ts';
+import { roleClause } from './unreported.ts';
 import { isReported } from '../common/declared/model.ts';
 
 /** The part of a node's state that is explained. */
 export type Topic = 'role' | 'term' | 'vote' | 'leader' | 'log' | 'commit';
 
 /** Explains one aspect of a node's state, such as its role or its log. The most important reason comes first. */
-export function whyNode(world: World, id: NodeId, topic: Topic): readonly Reason[] {
+export function explainNodeState(world: World, id: NodeId, topic: Topic): readonly Reason[] {
   const server = world.node(id);
-  const facts = isRunning(server) ? factsOf(world, server, topic) : [];
-  return [...facts, ...separately(nodeObstacle(server))];
+  const facts = isRunning(server) ? explainRunningNode(world, server, topic) : [];
+  return [...facts, ...oneReasonPerClause(nodeObstacle(server))];
 }
 
-function factsOf(world: World, server: Seen, topic: Topic): readonly Reason[] {
+function explainRunningNode(
+  world: World,
+  server: RunningServerView,
+  topic: Topic,
+): readonly Reason[] {
   const isOfLog = topic === 'log' || topic === 'commit' || topic === 'vote';
   if (!isReported(world.raft.about, isOfLog ? 'writes' : 'messages'))
-    return isOfLog ? [] : separately(roleOf(world, world.node(server.id)));
+    return isOfLog ? [] : oneReasonPerClause(roleClause(world, world.node(server.id)));
   if (topic === 'vote' && !isReported(world.raft.about, 'messages')) return [];
   switch (topic) {
     case 'role':
@@ -43,14 +47,14 @@ function factsOf(world: World, server: Seen, topic: Topic): readonly Reason[] {
     case 'vote':
       return whyVote(world, server);
     case 'log':
-      return separately(logEnd(server.core));
+      return oneReasonPerClause(logEndClause(server.core));
     case 'commit':
-      return separately(knownCommit(world, server.core));
+      return oneReasonPerClause(commitIndexClause(world, server.core));
   }
 }
 
 /** How a leader was elected, and which node has challenged it since. */
-export function whyLeading(world: World, server: Seen): Reason {
+export function whyLeading(world: World, server: RunningServerView): Reason {
   const { id, core, roleSince: tick, campaigned, since } = server;
   const term = core.currentTerm;
   const isFirst = term === 1 && world.checker.elections === 1;
@@ -62,10 +66,13 @@ export function whyLeading(world: World, server: Seen): Reason {
     { term, tick, isFirst },
     roleEvent(server),
   );
-  return [start, challengeOf(world, server) ?? []].flat();
+  return [start, leaderChallengeClause(world, server) ?? []].flat();
 }
 
-function challengeOf(world: World, { id, core, roleSince }: Seen): Clause | undefined {
+function leaderChallengeClause(
+  world: World,
+  { id, core, roleSince }: RunningServerView,
+): Clause | undefined {
   const newest = world.leader();
   if (newest !== undefined && newest.core.currentTerm > core.currentTerm) {
     return clause(
@@ -93,7 +100,10 @@ type Candidacy = Campaigned & { readonly id: NodeId };
  * A node's latest campaign, from its sent requests or its status, whichever is newer. Neither is enough alone:
  * the status shows only the first round of pre-votes, and requests may still wait for a disk write.
  */
-function lastCampaignOf(world: World, { id, campaigned }: Server | Seen): Candidacy | undefined {
+function lastCampaignOf(
+  world: World,
+  { id, campaigned }: Server | RunningServerView,
+): Candidacy | undefined {
   const asked = world.evidence.campaignOf(id);
   const tick = Math.max(-1, ...(asked?.askedAt.filter((each) => each !== undefined) ?? []));
   if (asked !== undefined && tick > (campaigned?.tick ?? -1)) {
@@ -109,19 +119,22 @@ function campaignClause(
   return clause(code, [id], { tick, term, pre }, { kind: 'send', node: id, tick });
 }
 
-function whyRole(world: World, server: Seen): readonly Reason[] {
-  const revival = separately(revivalOf(world, server));
+function whyRole(world: World, server: RunningServerView): readonly Reason[] {
+  const revival = oneReasonPerClause(restartedAfterRemovalClause(world, server));
   if (server.core.role.kind === 'leader') return [...revival, whyLeading(world, server)];
   return [
     ...(isCampaigning(server) ? revival : []),
     ...whyNotLeading(world, server),
-    ...separately(lateStepDown(world, server)),
+    ...oneReasonPerClause(recentStepDownClause(world, server)),
     ...whyNotFollowing(world, server),
   ];
 }
 
 /** The clause that says a removed leader acts as a voter again only because its host restarted it. */
-function revivalOf({ edition }: World, { id, revival, incarnation }: Seen): Clause | undefined {
+function restartedAfterRemovalClause(
+  { edition }: World,
+  { id, revival, incarnation }: RunningServerView,
+): Clause | undefined {
   if (revival?.incarnation !== incarnation) return undefined;
   const { tick, index } = revival;
   return clause(
@@ -132,8 +145,8 @@ function revivalOf({ edition }: World, { id, revival, incarnation }: Seen): Clau
   );
 }
 
-function whyNotLeading(world: World, server: Seen): readonly Reason[] {
-  const inside = insideOf(server.core);
+function whyNotLeading(world: World, server: RunningServerView): readonly Reason[] {
+  const inside = internalStateOf(server.core);
   if (inside?.role.kind === 'read-only') {
     const { source, silentTicks: ticks } = inside.role;
     return [[clause('read-only', [server.id]), clause('source', [], { source, ticks })]];
@@ -144,20 +157,23 @@ function whyNotLeading(world: World, server: Seen): readonly Reason[] {
   // Blame the timer only for a pre-vote. A real election can also follow won pre-votes or a transfer.
   const cause = inside !== undefined && last?.pre === true ? 'timed-out' : 'campaigned';
   return [
-    ...separately(last && campaignClause(last.isOrdered ? 'ordered' : cause, last)),
+    ...oneReasonPerClause(last && campaignClause(last.isOrdered ? 'ordered' : cause, last)),
     whyNotElected(world, server),
   ];
 }
 
 /** Explains why a node does not follow the current leader. Empty if it does, or if there is no leader. */
-function whyNotFollowing(world: World, { id, core }: Seen): readonly Reason[] {
+function whyNotFollowing(world: World, { id, core }: RunningServerView): readonly Reason[] {
   const leader = world.leader();
   if (leader === undefined) return [];
   if (core.leaderId === leader.id && core.currentTerm === leader.core.currentTerm) return [];
-  return [whyLeading(world, leader), ...separately(followerObstacle(world, leader.core, id))];
+  return [
+    whyLeading(world, leader),
+    ...oneReasonPerClause(followerObstacle(world, leader.core, id)),
+  ];
 }
 
-function whyTerm(world: World, server: Seen): readonly Reason[] {
+function whyTerm(world: World, server: RunningServerView): readonly Reason[] {
   const leader = world.leader();
   if (leader?.core.currentTerm === server.core.currentTerm) return [whyLeading(world, leader)];
   const isQuiet =
@@ -166,33 +182,39 @@ function whyTerm(world: World, server: Seen): readonly Reason[] {
   return [...(isQuiet ? [[clause('no-campaign', [])]] : []), ...whyRole(world, server)];
 }
 
-function whyVote(world: World, { id, core, campaigned, voteRefusals }: Seen): readonly Reason[] {
+function whyVote(
+  world: World,
+  { id, core, campaigned, voteRefusals }: RunningServerView,
+): readonly Reason[] {
   const { currentTerm: term, votedFor } = core;
   if (votedFor === id && campaigned?.pre === false && campaigned.term === term) {
     return [[campaignClause('own-vote', { id, ...campaigned })]];
   }
   if (votedFor !== NOBODY) {
     // Some implementations store the winner in place of their vote.
-    const code = insideOf(core) === undefined ? 'stored-vote' : 'voted';
+    const code = internalStateOf(core) === undefined ? 'stored-vote' : 'voted';
     return [[clause(code, [id, votedFor], { term }, { kind: 'vote', node: id })]];
   }
   const refusals = [...voteRefusals].filter(([, refused]) => refused.term >= term);
   if (refusals.length === 0)
     return [[clause(term === 0 ? 'never-asked' : 'stored-vote', [id], { term })]];
-  return refusals.map(([candidate, refused]) => whyRefused(world, refused, candidate));
+  return refusals.map(([candidate, refused]) => whyVoteRejected(world, refused, candidate));
 }
 
-function logEnd({ id, log }: NodeView): Clause {
+function logEndClause({ id, log }: NodeView): Clause {
   const index = log.lastIndex;
   const last = log.entryAt(index);
   if (last === undefined) return clause('log-empty', [id], { index });
   return clause('log-end', [id], last, { kind: 'append', node: id, index });
 }
 
-function knownCommit(world: World, { id, commitIndex: index, log }: NodeView): Clause | undefined {
+function commitIndexClause(
+  world: World,
+  { id, commitIndex: index, log }: NodeView,
+): Clause | undefined {
   if (index === 0) return clause('no-commit', [id]);
   const term = log.termAt(index) ?? 0;
-  const commit = commitOf(world, { index, term });
+  const commit = commitEventOf(world, { index, term });
   return (
     commit &&
     clause(

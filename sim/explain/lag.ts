@@ -1,78 +1,108 @@
 // Explains why a member lags behind its leader, from the messages between the two.
 
 import type { NodeId } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isRunning } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { type Clause, clause, type Reason, separately } from './reason.ts';
-import type { Seen } from './seen.ts';
+import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
+import type { RunningServerView } from './seen.ts';
 
 /** What a member needs from its leader, what it is sent, and whether it answers. */
-export function whoIsIdle(world: World, leader: Seen, member: NodeView): Reason {
+export function explainLagFromMessages(
+  world: World,
+  leader: RunningServerView,
+  member: NodeView,
+): Reason {
   const { log } = leader.core;
-  const needsSnapshot = isBeforeLog(member, leader.core);
+  const needsSnapshot = needsCompactedEntries(member, leader.core);
   const nodes = [leader.id, member.id];
   const lack = needsSnapshot ? 'snapshot' : 'entries';
   const hasLog = member.log.holds(log.lastIndex, log.lastTerm);
   return [
     needsSnapshot ? clause('dropped', nodes, { index: log.baseIndex }) : undefined,
-    hasLog ? toldCommit(world, leader, member) : sentFor(world, leader, member.id, lack),
-    silenceOf(world, leader, member.id),
+    hasLog
+      ? sentCommitIndexClause(world, leader, member)
+      : lastSentClause(world, leader, member.id, lack),
+    silentFollowerClause(world, leader, member.id),
   ].filter((each) => each !== undefined);
 }
 
-function isBeforeLog(member: NodeView, { log: { baseIndex, baseTerm } }: NodeView): boolean {
+function needsCompactedEntries(
+  member: NodeView,
+  { log: { baseIndex, baseTerm } }: NodeView,
+): boolean {
   return member.commitIndex < baseIndex && !member.log.holds(baseIndex, baseTerm);
 }
 
 /** Whether more than a minimum election timeout has passed since `tick`. Shorter silences are normal. */
-function isLongAgo({ now }: World, { options }: Seen, tick: number): boolean {
+function isOverElectionTimeoutAgo(
+  { now }: World,
+  { options }: RunningServerView,
+  tick: number,
+): boolean {
   return now - tick > options.electionTimeoutTicksMin;
 }
 
-function sentFor(
+function lastSentClause(
   world: World,
-  leader: Seen,
+  leader: RunningServerView,
   id: NodeId,
   lack: 'snapshot' | 'entries',
 ): Clause | undefined {
   const offer = world.checks.offers.of(leader.core, id);
   const nodes = [leader.id, id];
   const sentAt = lack === 'snapshot' ? offer.snapshotAt : offer.entriesAt;
-  if (sentAt >= 0 && !isLongAgo(world, leader, sentAt)) {
-    // For the built-in Raft, `flowTo` gives a more precise explanation.
-    if (insideOf(leader.core) !== undefined) return undefined;
+  if (sentAt >= 0 && !isOverElectionTimeoutAgo(world, leader, sentAt)) {
+    // For the built-in Raft, `replicationModeReason` gives a more precise explanation.
+    if (internalStateOf(leader.core) !== undefined) return undefined;
     return clause('last-sent', nodes, { lack, tick: sentAt });
   }
   const since = Math.max(sentAt, leader.roleSince);
-  if (!isLongAgo(world, leader, since)) return undefined;
-  const isRecent = (tick: number): boolean => !isLongAgo(world, leader, tick);
+  if (!isOverElectionTimeoutAgo(world, leader, since)) return undefined;
+  const isRecent = (tick: number): boolean => !isOverElectionTimeoutAgo(world, leader, tick);
   const other = isRecent(offer.snapshotAt) ? 'snapshots' : 'heartbeats';
   const sent = isRecent(offer.entriesAt) ? 'entries' : other;
-  return nothingSent(world, leader, id) ?? clause('withholds', nodes, { lack, sent, tick: since });
+  return (
+    silentLeaderClause(world, leader, id) ?? clause('withholds', nodes, { lack, sent, tick: since })
+  );
 }
 
-function nothingSent(world: World, leader: Seen, id: NodeId): Clause | undefined {
+function silentLeaderClause(
+  world: World,
+  leader: RunningServerView,
+  id: NodeId,
+): Clause | undefined {
   const { appendAt, snapshotAt } = world.checks.offers.of(leader.core, id);
   const tick = Math.max(appendAt, snapshotAt, leader.roleSince);
-  return isLongAgo(world, leader, tick)
+  return isOverElectionTimeoutAgo(world, leader, tick)
     ? clause('sends-nothing', [leader.id, id], { tick })
     : undefined;
 }
 
-function toldCommit(world: World, leader: Seen, member: NodeView): Clause | undefined {
+function sentCommitIndexClause(
+  world: World,
+  leader: RunningServerView,
+  member: NodeView,
+): Clause | undefined {
   if (member.commitIndex >= leader.core.commitIndex) return undefined;
   const { commitIndex: index, commitAt: tick } = world.checks.offers.of(leader.core, member.id);
   const dueAt = world.checker.commitOf(member.commitIndex + 1)?.tick ?? world.now;
-  const isOverdue = index > 0 && isLongAgo(world, leader, Math.max(dueAt, leader.roleSince));
-  const isTold = index > member.commitIndex && !isLongAgo(world, leader, tick);
+  const isOverdue =
+    index > 0 && isOverElectionTimeoutAgo(world, leader, Math.max(dueAt, leader.roleSince));
+  const isTold = index > member.commitIndex && !isOverElectionTimeoutAgo(world, leader, tick);
   const told = clause('told-commit', [leader.id, member.id], { index, tick, isTold });
-  return nothingSent(world, leader, member.id) ?? (isOverdue ? told : undefined);
+  return silentLeaderClause(world, leader, member.id) ?? (isOverdue ? told : undefined);
 }
 
-function silenceOf(world: World, leader: Seen, id: NodeId): Clause | undefined {
+function silentFollowerClause(
+  world: World,
+  leader: RunningServerView,
+  id: NodeId,
+): Clause | undefined {
   const tick = Math.max(leader.answeredAt[id] ?? 0, leader.roleSince);
-  const isSilent = isLongAgo(world, leader, tick) && nothingSent(world, leader, id) === undefined;
+  const isSilent =
+    isOverElectionTimeoutAgo(world, leader, tick) &&
+    silentLeaderClause(world, leader, id) === undefined;
   return isSilent ? clause('no-response', [id, leader.id], { tick }) : undefined;
 }
 
@@ -85,9 +115,10 @@ export function whyNoSnapshot(world: World, id: NodeId): readonly Reason[] {
   const server = world.node(id);
   if (leader === undefined || !isRunning(server) || server.hasOpaqueDisk) return [];
   if (leader === server)
-    return separately(clause('leads', [id], { term: leader.core.currentTerm }));
+    return oneReasonPerClause(clause('leads', [id], { term: leader.core.currentTerm }));
   const { log, snapshot, commitIndex } = leader.core;
-  if (isBeforeLog(server.core, leader.core) || server.core.commitIndex < commitIndex) return [];
+  if (needsCompactedEntries(server.core, leader.core) || server.core.commitIndex < commitIndex)
+    return [];
   const { baseIndex: base } = log;
   const isInexact = leader.toldToDrop > base && !world.raft.about.can.has('exact-snapshots');
   const isFromLog =

@@ -7,14 +7,14 @@ import { isAmong, type PacketFilter } from '../network/packet-filter.ts';
 import type { Server } from '../server/server.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import type { World } from '../world.ts';
-import { type Clause, clause, told } from './reason.ts';
-import type { Seen } from './seen.ts';
+import { type Clause, clause, renderClause } from './reason.ts';
+import type { RunningServerView } from './seen.ts';
 
 /**
  * The RPCs that one node needs to exchange with another. Faults on other kinds of messages are irrelevant to
  * it.
  */
-export interface Exchange {
+export interface RpcExchange {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly term: Term;
@@ -22,7 +22,7 @@ export interface Exchange {
 }
 
 /** What keeps a node from working; undefined when nothing does. */
-export function nodeObstacle(server: Server | Seen): Clause | undefined {
+export function nodeObstacle(server: Server | RunningServerView): Clause | undefined {
   const { id, condition, disk, clock, since: tick, reason, restartAt, pausedSince } = server;
   const fault = (at: number, verb: string): EventPointer => ({
     kind: 'fault',
@@ -69,11 +69,11 @@ export function nodeObstacle(server: Server | Seen): Clause | undefined {
 /** `nodeObstacle` as text that follows the node's name, such as `has been paused since tick 40`. */
 export function nodeProblem(server: Server): string | undefined {
   const obstacle = nodeObstacle(server);
-  return obstacle && told(obstacle).text.slice(server.name.length + 1);
+  return obstacle && renderClause(obstacle).text.slice(server.name.length + 1);
 }
 
 /** What stops the requests or the responses of an exchange; undefined if nothing does. */
-export function linkObstacle(world: World, exchange: Exchange): Clause | undefined {
+export function linkObstacle(world: World, exchange: RpcExchange): Clause | undefined {
   const { from, to } = exchange;
   const server = world.nodes.at(to);
   if (server === undefined) return clause('absent', [to]);
@@ -85,7 +85,7 @@ export function linkObstacle(world: World, exchange: Exchange): Clause | undefin
       : clause('left-out', [generation < server.generation ? from : to])) ??
     cutBetween(world, exchange) ??
     clogBetween(world, exchange) ??
-    ruleAgainst(world, exchange)
+    blockingPacketRuleClause(world, exchange)
   );
 }
 
@@ -94,7 +94,7 @@ export function cutEvent(tick: number): EventPointer {
   return { kind: 'fault', tick, verbs: ['cut', 'partition', 'isolate', 'heal-to'] };
 }
 
-function cutBetween({ network }: World, { from, to }: Exchange): Clause | undefined {
+function cutBetween({ network }: World, { from, to }: RpcExchange): Clause | undefined {
   const there = network.cutSince(from, to) ?? -1;
   const back = network.cutSince(to, from) ?? -1;
   const tick = Math.max(there, back);
@@ -103,7 +103,7 @@ function cutBetween({ network }: World, { from, to }: Exchange): Clause | undefi
   return clause(code, [to, from], { tick }, cutEvent(tick));
 }
 
-function clogBetween({ network: { clogs } }: World, { from, to }: Exchange): Clause | undefined {
+function clogBetween({ network: { clogs } }: World, { from, to }: RpcExchange): Clause | undefined {
   const until = Math.max(
     clogs.untilOf(linkKey(from, to)) ?? -1,
     clogs.untilOf(linkKey(to, from)) ?? -1,
@@ -112,22 +112,22 @@ function clogBetween({ network: { clogs } }: World, { from, to }: Exchange): Cla
 }
 
 /** One direction of an exchange: either its requests or its responses. */
-interface Way {
+interface ExchangeDirection {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kinds: readonly PacketKind[];
 }
 
-function waysOf({ from, to, topics }: Exchange): readonly Way[] {
+function exchangeDirectionsOf({ from, to, topics }: RpcExchange): readonly ExchangeDirection[] {
   return [
     { from, to, kinds: topics.map((topic) => `${topic}-request` as const) },
     { from: to, to: from, kinds: topics.map((topic) => `${topic}-response` as const) },
   ];
 }
 
-function ruleAgainst({ network }: World, exchange: Exchange): Clause | undefined {
-  const ways = waysOf(exchange);
-  const isOn = ({ from, to }: Way, packet: Packet): boolean =>
+function blockingPacketRuleClause({ network }: World, exchange: RpcExchange): Clause | undefined {
+  const ways = exchangeDirectionsOf(exchange);
+  const isOn = ({ from, to }: ExchangeDirection, packet: Packet): boolean =>
     packet.from === from && packet.to === to;
   const held = network.held.filter(({ packet }) => ways.some((way) => isOn(way, packet)));
   if (
@@ -141,7 +141,8 @@ function ruleAgainst({ network }: World, exchange: Exchange): Clause | undefined
   }
   // A packet rule that has not matched any message yet cannot be the cause.
   const rule = network.rules.find(
-    ({ filter, caught }) => caught > 0 && ways.some((way) => mayCatch(filter, way, exchange.term)),
+    ({ filter, caught }) =>
+      caught > 0 && ways.some((way) => filterMayMatch(filter, way, exchange.term)),
   );
   return (
     rule &&
@@ -154,7 +155,11 @@ function ruleAgainst({ network }: World, exchange: Exchange): Clause | undefined
   );
 }
 
-function mayCatch({ from, to, kind, term, entries }: PacketFilter, way: Way, own: Term): boolean {
+function filterMayMatch(
+  { from, to, kind, term, entries }: PacketFilter,
+  way: ExchangeDirection,
+  own: Term,
+): boolean {
   const needsEntries = (entries?.min ?? 0) > 0;
   return (
     way.kinds.some(
@@ -170,7 +175,7 @@ function mayCatch({ from, to, kind, term, entries }: PacketFilter, way: Way, own
  * The clause about a lossy or slow link, or a recently lost message, in an exchange. Undefined if there is
  * none.
  */
-export function linkWeakness(world: World, exchange: Exchange): Clause | undefined {
+export function unreliableLinkClause(world: World, exchange: RpcExchange): Clause | undefined {
   const { network, now } = world;
   const { from, to } = exchange;
   const percent = Math.max(network.chanceOn(from, to, 'lose'), network.chanceOn(to, from, 'lose'));
@@ -178,7 +183,7 @@ export function linkWeakness(world: World, exchange: Exchange): Clause | undefin
   const trip = network.latencyOf(from, to).max + network.latencyOf(to, from).max;
   const timeout = world.nodes[from].options.electionTimeoutTicksMin;
   if (trip >= timeout) return clause('slow', [to, from], { trip, timeout });
-  for (const way of waysOf(exchange)) {
+  for (const way of exchangeDirectionsOf(exchange)) {
     const loss = network.lastLoss(way.from, way.to);
     if (loss === undefined || now - loss.tick > timeout || !way.kinds.includes(loss.kind)) continue;
     return clause('lost', [way.from, way.to], loss, {

@@ -6,11 +6,11 @@ import { isRunning } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { nodeObstacle } from './links.ts';
 import { clause, type Reason } from './reason.ts';
-import type { Seen } from './seen.ts';
-import type { Voters } from './wording.ts';
+import type { RunningServerView } from './seen.ts';
+import type { VoterGroup } from './wording.ts';
 
 /** The groups of voters that each need a quorum. */
-export function halvesOf(configuration: Configuration): readonly Voters[] {
+export function voterGroupsOf(configuration: Configuration): readonly VoterGroup[] {
   const { voters, outgoing } = configuration;
   if (!isJoint(configuration)) return [{ voters, half: null }];
   return [
@@ -29,7 +29,7 @@ export function whyNoQuorum(
   const running = world.nodes.map(
     ({ isLive, generation }) => isLive && generation === world.generation,
   );
-  for (const { voters, half } of halvesOf(configuration)) {
+  for (const { voters, half } of voterGroupsOf(configuration)) {
     const absent = voters.filter((id) => !running[id]);
     const count = voters.length - absent.length;
     const needed = quorumOf(voters);
@@ -49,7 +49,7 @@ export function whyNoQuorum(
  * The configuration of the running node with the highest commitIndex, or else the committed one.
  */
 export function newestConfiguration(world: World): Configuration {
-  let best: Seen | undefined;
+  let best: RunningServerView | undefined;
   for (const server of world.nodes) {
     if (!isRunning(server) || server.core.configuration.voters.length === 0) continue;
     if (server.generation !== world.generation) continue;

@@ -5,10 +5,10 @@ import type { NodeId } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
 import type { Subjects } from '../common/findings/violation.ts';
 import type { EventPointer } from '../trace/find-event.ts';
-import { WORDING } from './wording.ts';
+import { CLAUSE_TEXTS } from './wording.ts';
 
-export type ClauseCode = keyof typeof WORDING;
-type ValuesOf<Code extends ClauseCode> = Parameters<(typeof WORDING)[Code]>[1];
+export type ClauseCode = keyof typeof CLAUSE_TEXTS;
+type ValuesOf<Code extends ClauseCode> = Parameters<(typeof CLAUSE_TEXTS)[Code]>[1];
 
 /**
  * One fact in an explanation. `nodes` and `values` must fit the function for `code` in wording.ts, so build a
@@ -29,7 +29,7 @@ export interface Clause {
 export type Reason = readonly Clause[];
 
 /** A clause as results contain it. It includes its text, so that a consumer need not know every code. */
-export interface ToldClause {
+export interface RenderedClause {
   readonly code: string;
   readonly nodes: readonly NodeId[];
   readonly event?: EventPointer | undefined;
@@ -47,12 +47,12 @@ export function clause<Code extends ClauseCode>(
 }
 
 /** Makes each clause a reason of its own, and skips the undefined ones. */
-export function separately(...clauses: readonly (Clause | undefined)[]): readonly Reason[] {
+export function oneReasonPerClause(...clauses: readonly (Clause | undefined)[]): readonly Reason[] {
   return clauses.flatMap((each) => (each === undefined ? [] : [[each]]));
 }
 
 /** Removes repeated reasons, and each clause about a node that an earlier reason already has. */
-export function distinct(reasons: readonly Reason[]): readonly Reason[] {
+export function withoutRepeatedClauses(reasons: readonly Reason[]): readonly Reason[] {
   const said = new Set<string>();
   const isNew = (fact: Reason | Clause): boolean => {
     const key = JSON.stringify(fact);
@@ -73,11 +73,11 @@ export function subjectsOf(reason: Reason): Subjects {
   return { nodes, index: values.index, term: values.term };
 }
 
-export function told({ code, nodes, values, event }: Clause): ToldClause {
-  const text = WORDING[code](nodes.map(endpointName), values as never);
+export function renderClause({ code, nodes, values, event }: Clause): RenderedClause {
+  const text = CLAUSE_TEXTS[code](nodes.map(endpointName), values as never);
   return { code, nodes, ...(event && { event }), text };
 }
 
 export function reasonText(reason: Reason): string {
-  return reason.map((each) => told(each).text).join('; ');
+  return reason.map((each) => renderClause(each).text).join('; ');
 }

@@ -2,24 +2,24 @@
 
 import { majorityOf, type NodeId } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { lateStepDown } from './elections.ts';
-import { whoIsIdle } from './lag.ts';
-import { type Exchange, linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
-import { halvesOf, whyNoQuorum } from './quorum.ts';
-import { type Clause, clause, type Reason, separately } from './reason.ts';
-import { commitOf, confirmedAt, roleEvent, type Seen } from './seen.ts';
+import { recentStepDownClause } from './elections.ts';
+import { explainLagFromMessages } from './lag.ts';
+import { type RpcExchange, linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
+import { voterGroupsOf, whyNoQuorum } from './quorum.ts';
+import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
+import { commitEventOf, knownMatchIndex, roleEvent, type RunningServerView } from './seen.ts';
 
 /** What keeps a leader from bringing its log to all members. */
-export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
+export function whyUnreplicated(world: World, leader: RunningServerView): readonly Reason[] {
   const { core } = leader;
-  const running: readonly Seen[] = world.nodes.filter(isRunning);
-  const leading = (code: 'leads' | 'still-leads', server: Seen): Clause =>
+  const running: readonly RunningServerView[] = world.nodes.filter(isRunning);
+  const leading = (code: 'leads' | 'still-leads', server: RunningServerView): Clause =>
     clause(code, [server.id], { term: server.core.currentTerm }, roleEvent(server));
   const own = nodeObstacle(leader);
-  const role = insideOf(core)?.role;
+  const role = internalStateOf(core)?.role;
   // List the members here: a planted bug may drop one from the leader's targets, or from `membersOf`.
   const targets = role?.kind === 'leader' ? role.targets : [];
   const { voters, outgoing, learners } = core.configuration;
@@ -27,10 +27,10 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
   const peers = [...new Set([...targets, ...members])];
   return [
     own && [leading('leads', leader), own],
-    whyPowerless(world, leader),
+    whyLeaderCannotCommit(world, leader),
     whyUncommitted(world, leader),
     ...peers.map((id) => whyBehind(world, leader, id)),
-    ...separately(...running.map((server) => lateStepDown(world, server))),
+    ...oneReasonPerClause(...running.map((server) => recentStepDownClause(world, server))),
     ...running
       .filter((rival) => rival !== leader && rival.core.role.kind === 'leader')
       .map((rival) => [leading('still-leads', rival), leading('leads', leader)]),
@@ -38,12 +38,15 @@ export function whyUnreplicated(world: World, leader: Seen): readonly Reason[] {
 }
 
 /** Explains why a leader cannot commit at all: another node has a higher term, or no quorum is running. */
-export function whyPowerless(world: World, { id, core, generation }: Seen): Reason | undefined {
+export function whyLeaderCannotCommit(
+  world: World,
+  { id, core, generation }: RunningServerView,
+): Reason | undefined {
   const peers = world.nodes.filter((each) => each.generation === generation);
   const termOf = (server: Server): number => server.core?.currentTerm ?? server.disk.term;
   const term = Math.max(...peers.map(termOf));
   if (term <= core.currentTerm) {
-    return whyNoQuorum(world, core.configuration, (voters) => commitQuorum(world, voters));
+    return whyNoQuorum(world, core.configuration, (voters) => commitQuorumSize(world, voters));
   }
   const ahead = peers.filter((each) => termOf(each) === term).map((each) => each.id);
   return [
@@ -56,23 +59,28 @@ export function whyPowerless(world: World, { id, core, generation }: Seen): Reas
   ];
 }
 
-function commitQuorum(world: World, voters: readonly NodeId[]): number {
+function commitQuorumSize(world: World, voters: readonly NodeId[]): number {
   const isHalf = designOf(world.raft.about).commitQuorum === 'half';
   return isHalf ? Math.ceil(voters.length / 2) : majorityOf(voters);
 }
 
-function whyUncommitted(world: World, leader: Seen): Reason | undefined {
+function whyUncommitted(world: World, leader: RunningServerView): Reason | undefined {
   const { id, core } = leader;
   const { log, currentTerm: own } = core;
   const index = core.commitIndex + 1;
   const term = log.termAt(index);
   if (term === undefined) return undefined;
-  const entry = { index, term, own, isCommitted: commitOf(world, { index, term }) !== undefined };
+  const entry = {
+    index,
+    term,
+    own,
+    isCommitted: commitEventOf(world, { index, term }) !== undefined,
+  };
   const event = { kind: 'append', node: id, index } as const;
-  const halves = halvesOf(core.configuration);
+  const halves = voterGroupsOf(core.configuration);
   for (const { voters, half } of halves) {
-    const holders = voters.filter((voter) => confirmedAt(world, core, voter) >= index);
-    const needed = commitQuorum(world, voters);
+    const holders = voters.filter((voter) => knownMatchIndex(world, core, voter) >= index);
+    const needed = commitQuorumSize(world, voters);
     if (holders.length >= needed) continue;
     const details = voters
       .filter((voter) => !holders.includes(voter))
@@ -86,8 +94,11 @@ function whyUncommitted(world: World, leader: Seen): Reason | undefined {
       ...details,
     ];
   }
-  const hasOwn = (voter: NodeId): boolean => log.termAt(confirmedAt(world, core, voter)) === own;
-  if (halves.every(({ voters }) => voters.filter(hasOwn).length >= commitQuorum(world, voters))) {
+  const hasOwn = (voter: NodeId): boolean =>
+    log.termAt(knownMatchIndex(world, core, voter)) === own;
+  if (
+    halves.every(({ voters }) => voters.filter(hasOwn).length >= commitQuorumSize(world, voters))
+  ) {
     return [clause('commit-overdue', [id], entry, event)];
   }
   return [clause(log.lastTerm < own ? 'no-own-entry' : 'own-entry-open', [id], entry, event)];
@@ -95,7 +106,7 @@ function whyUncommitted(world: World, leader: Seen): Reason | undefined {
 
 /** What keeps a node from taking a leader's entries; undefined if nothing is known to. */
 export function followerObstacle(world: World, leader: NodeView, id: NodeId): Clause | undefined {
-  const exchange: Exchange = {
+  const exchange: RpcExchange = {
     from: leader.id,
     to: id,
     term: leader.currentTerm,
@@ -110,7 +121,10 @@ export function followerObstacle(world: World, leader: NodeView, id: NodeId): Cl
   if (refused?.reason === 'checksum-mismatch') return clause('bad-checksum', nodes, refused, event);
   if ((core?.currentTerm ?? 0) > leader.currentTerm)
     return clause('left-term', nodes, undefined, { kind: 'term', node: id });
-  const index = Math.min(confirmedAt(world, leader, id), world.evidence.acknowledged(leader, id));
+  const index = Math.min(
+    knownMatchIndex(world, leader, id),
+    world.evidence.acknowledged(leader, id),
+  );
   if (index > (core?.log.lastIndex ?? 0)) {
     return clause(
       'lost-entries',
@@ -122,12 +136,12 @@ export function followerObstacle(world: World, leader: NodeView, id: NodeId): Cl
   const isRecent =
     refused !== undefined && world.now - refused.tick <= options.electionTimeoutTicksMin;
   return (
-    linkWeakness(world, exchange) ??
+    unreliableLinkClause(world, exchange) ??
     (isRecent ? clause('append-refused', nodes, refused, event) : undefined)
   );
 }
 
-function whyBehind(world: World, leading: Seen, id: NodeId): Reason | undefined {
+function whyBehind(world: World, leading: RunningServerView, id: NodeId): Reason | undefined {
   const leader = leading.core;
   const server = world.nodes.at(id);
   if (server === undefined) return [clause('absent', [id])];
@@ -156,13 +170,13 @@ function whyBehind(world: World, leading: Seen, id: NodeId): Reason | undefined 
   return [
     head,
     ...(obstacle === undefined ? [] : [obstacle]),
-    ...(isUpToThem && node !== null ? whoIsIdle(world, leading, node) : []),
-    ...flowTo(leader, id),
+    ...(isUpToThem && node !== null ? explainLagFromMessages(world, leading, node) : []),
+    ...replicationModeReason(leader, id),
   ];
 }
 
-function flowTo(leader: NodeView, id: NodeId): Reason {
-  const role = insideOf(leader)?.role;
+function replicationModeReason(leader: NodeView, id: NodeId): Reason {
+  const role = internalStateOf(leader)?.role;
   if (role?.kind !== 'leader') return [];
   const progress = role.peers[id];
   switch (progress?.flow) {

@@ -1,24 +1,24 @@
 // Helpers through which explanations read a server, limited to the state that every implementation exposes.
 
 import type { LogIndex, NodeId, Term } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { EventPointer } from '../trace/find-event.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
 /** A server whose node runs. */
-export type Seen = Omit<Server, 'core'> & { readonly core: NodeView };
+export type RunningServerView = Omit<Server, 'core'> & { readonly core: NodeView };
 
 /** The highest index that the leader knows to be durable at node `id`, which may be the leader itself. */
-export function confirmedAt(world: World, leader: NodeView, id: NodeId): LogIndex {
+export function knownMatchIndex(world: World, leader: NodeView, id: NodeId): LogIndex {
   // A library reports its progress only between writes, so messages are the better evidence.
-  const role = insideOf(leader)?.role;
+  const role = internalStateOf(leader)?.role;
   if (role?.kind === 'leader') return role.matchIndex[id] ?? 0;
   return id === leader.id ? leader.stableIndex : world.evidence.acknowledged(leader, id);
 }
 
 /** A pointer to the event in which an entry was first committed. Undefined if the entry is not committed. */
-export function commitOf(
+export function commitEventOf(
   world: World,
   { index, term }: { readonly index: LogIndex; readonly term: Term },
 ): (EventPointer & { readonly node: NodeId; readonly tick: number }) | undefined {
@@ -29,6 +29,6 @@ export function commitOf(
 }
 
 /** The event in which a node took its present role. */
-export function roleEvent({ id, roleSince }: Seen): EventPointer {
+export function roleEvent({ id, roleSince }: RunningServerView): EventPointer {
   return { kind: 'role', node: id, tick: roleSince };
 }

@@ -2,7 +2,7 @@
 
 import { NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/declared/model.ts';
@@ -43,7 +43,7 @@ export function stateRows(world: World): readonly StateRow[] {
   const { about } = world.raft;
   const servers = world.nodes.filter(({ condition }) => condition !== 'absent');
   if (!isReported(about, 'writes'))
-    return servers.map((server) => opaqueRow(server, isReported(about, 'status')));
+    return servers.map((server) => rowWithoutLog(server, isReported(about, 'status')));
   const hasChange = hasMembershipChange(world);
   return servers.map((server) => ({
     ...stateRow(server),
@@ -63,7 +63,7 @@ function isLearner({ id, role, configuration }: NodeView): boolean {
 
 function stateRow(server: Server): StateRow {
   const { core, disk, name, state } = server;
-  const stored = endText(disk.readableIndex, disk.readableTerm);
+  const stored = logEndText(disk.readableIndex, disk.readableTerm);
   const count = disk.pending.length;
   const pending = count === 0 ? '' : ` (${count} ${count === 1 ? 'write' : 'writes'} pending)`;
   return {
@@ -73,7 +73,7 @@ function stateRow(server: Server): StateRow {
     term: `${core?.currentTerm ?? disk.term}`,
     vote: nameOrDash(core?.votedFor ?? disk.votedFor),
     leader: nameOrDash(core?.leaderId ?? NOBODY),
-    log: core === null ? stored : endText(core.log.lastIndex, core.log.lastTerm),
+    log: core === null ? stored : logEndText(core.log.lastIndex, core.log.lastTerm),
     commit: `${core?.commitIndex ?? '-'}`,
     applied: `${core?.lastApplied ?? '-'}`,
     timer: timerText(core),
@@ -83,7 +83,7 @@ function stateRow(server: Server): StateRow {
 }
 
 /** The row of a node whose adapter does not report writes. `applied` then counts commands, not log entries. */
-function opaqueRow(server: Server, hasStatus: boolean): StateRow {
+function rowWithoutLog(server: Server, hasStatus: boolean): StateRow {
   const { core, disk, pausedSince } = server;
   const row = { ...stateRow(server), vote: '', log: '', commit: '', timer: '' };
   const { length } = disk.pending;
@@ -98,7 +98,7 @@ function opaqueRow(server: Server, hasStatus: boolean): StateRow {
 
 function timerText(core: NodeView | null): string {
   if (core === null || core.role.kind === 'leader') return '-';
-  const inside = insideOf(core);
+  const inside = internalStateOf(core);
   if (inside === undefined) return '?';
   return `${inside.electionElapsed}/${inside.electionTimeout < 0 ? '?' : inside.electionTimeout}`;
 }
@@ -122,6 +122,6 @@ function nameOrDash(id: number): string {
   return id === NOBODY ? '-' : endpointName(id);
 }
 
-function endText(index: number, term: number): string {
+function logEndText(index: number, term: number): string {
   return index === 0 ? '-' : positionName(index, term);
 }

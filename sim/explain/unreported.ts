@@ -3,40 +3,48 @@
 import { isReported } from '../common/declared/model.ts';
 import { isRunning, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { linkObstacle, linkWeakness, nodeObstacle } from './links.ts';
+import { linkObstacle, unreliableLinkClause, nodeObstacle } from './links.ts';
 import { newestConfiguration, whyNoQuorum } from './quorum.ts';
-import { type Clause, clause, distinct, type Reason, separately } from './reason.ts';
+import {
+  type Clause,
+  clause,
+  withoutRepeatedClauses,
+  type Reason,
+  oneReasonPerClause,
+} from './reason.ts';
 
 /** Explains a stall by the injected faults, the nodes that lag, and the roles if the adapter reports them. */
-export function whyStuck(world: World): readonly Reason[] {
+export function whyStalledWithFewReports(world: World): readonly Reason[] {
   const missing = whyNoQuorum(world, newestConfiguration(world));
   const nodes = world.nodes.filter(({ condition }) => condition !== 'absent');
-  return distinct([
+  return withoutRepeatedClauses([
     ...(missing === undefined ? [] : [missing]),
-    ...separately(...nodes.map((server) => nodeObstacle(server) ?? linkOf(world, server))),
-    ...separately(...nodes.map((server) => lagOf(world, server))),
-    nodes.flatMap((server) => roleOf(world, server) ?? []),
+    ...oneReasonPerClause(
+      ...nodes.map((server) => nodeObstacle(server) ?? faultyLinkClause(world, server)),
+    ),
+    ...oneReasonPerClause(...nodes.map((server) => applyLagClause(world, server))),
+    nodes.flatMap((server) => roleClause(world, server) ?? []),
   ]);
 }
 
-export function roleOf({ raft }: World, { id, core }: Server): Clause | undefined {
+export function roleClause({ raft }: World, { id, core }: Server): Clause | undefined {
   if (core === null || !isReported(raft.about, 'status')) return undefined;
   return clause('role', [id], { role: core.role.kind, term: core.currentTerm });
 }
 
 /** The clause about the first faulty link between this node and a running node with a lower id. */
-function linkOf(world: World, { id: to }: Server): Clause | undefined {
+function faultyLinkClause(world: World, { id: to }: Server): Clause | undefined {
   for (const { id: from, core } of world.nodes.filter(isRunning)) {
     if (from >= to) break;
     const exchange = { from, to, term: core.currentTerm, topics: ['vote', 'append'] } as const;
-    const obstacle = linkObstacle(world, exchange) ?? linkWeakness(world, exchange);
+    const obstacle = linkObstacle(world, exchange) ?? unreliableLinkClause(world, exchange);
     if (obstacle !== undefined) return obstacle;
   }
   return undefined;
 }
 
 /** The clause that says a node has applied fewer commands than others. Undefined if it has applied all. */
-export function lagOf({ checks }: World, { id, core }: Server): Clause | undefined {
+export function applyLagClause({ checks }: World, { id, core }: Server): Clause | undefined {
   const all = checks.commands?.all ?? [];
   if (core === null || core.lastApplied >= all.length) return undefined;
   const { by, tick } = all[core.lastApplied];

@@ -19,92 +19,95 @@ import type { VoteRefused } from '../server/server.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { voteRefusalText } from '../trace/refusals.ts';
 
-type Names = readonly string[];
-type Numbers<Name extends string> = Readonly<Record<Name, number>>;
-type Tick = Numbers<'tick'>;
-type Place = Numbers<'index' | 'term'>;
-type Asking = Numbers<'tick' | 'term'> & { readonly pre: boolean };
-type Lack = Tick & { readonly lack: 'snapshot' | 'entries' };
-type Stop = Tick & { readonly reason: string };
+type NodeNames = readonly string[];
+type NumberFields<Name extends string> = Readonly<Record<Name, number>>;
+type TickField = NumberFields<'tick'>;
+type EntryPosition = NumberFields<'index' | 'term'>;
+type CampaignValues = NumberFields<'tick' | 'term'> & { readonly pre: boolean };
+type MissingDataValues = TickField & { readonly lack: 'snapshot' | 'entries' };
+type NodeStopValues = TickField & { readonly reason: string };
 
 /** Voters that need a quorum of their own. `half` says which ones, in a joint configuration. */
-export interface Voters {
+export interface VoterGroup {
   readonly voters: readonly NodeId[];
   readonly half: 'old' | 'new' | null;
 }
-type Tally = Voters & Numbers<'count' | 'needed'>;
+type Tally = VoterGroup & NumberFields<'count' | 'needed'>;
 
 /** The maximum number of keys that a sentence lists. */
 const KEYS_LISTED = 8;
 
-const NODES = {
-  absent: ([node]: Names) => `${node} was never started`,
-  wiped: ([node]: Names, { tick, reason }: Stop) =>
+const NODE_CLAUSE_TEXTS = {
+  absent: ([node]: NodeNames) => `${node} was never started`,
+  wiped: ([node]: NodeNames, { tick, reason }: NodeStopValues) =>
     `${node} has been out since tick ${tick}: ${reason}`,
-  fenced: ([node]: Names, { tick, reason }: Stop) =>
+  fenced: ([node]: NodeNames, { tick, reason }: NodeStopValues) =>
     `${node} has been fenced off since tick ${tick}: ${reason}`,
-  corrupt: ([node]: Names, { tick, reason }: Stop) =>
+  corrupt: ([node]: NodeNames, { tick, reason }: NodeStopValues) =>
     `${node} has been kept out by its host since tick ${tick}: ${reason}`,
-  down: ([node]: Names, { tick, reason, restartAt }: Stop & Numbers<'restartAt'>) =>
+  down: (
+    [node]: NodeNames,
+    { tick, reason, restartAt }: NodeStopValues & NumberFields<'restartAt'>,
+  ) =>
     `${node} has been down since tick ${tick} (${reason})${restartAt > 0 ? `, and restarts in tick ${restartAt}` : ''}`,
-  paused: ([node]: Names, { tick }: Tick) => `${node} has been paused since tick ${tick}`,
-  'disk-full': ([node]: Names, { tick }: Tick) =>
+  paused: ([node]: NodeNames, { tick }: TickField) => `${node} has been paused since tick ${tick}`,
+  'disk-full': ([node]: NodeNames, { tick }: TickField) =>
     `${node} has had a full disk since tick ${tick}, so none of its writes become durable`,
-  'disk-fails': ([node]: Names, { tick }: Tick) =>
+  'disk-fails': ([node]: NodeNames, { tick }: TickField) =>
     `${node} has had a disk that fails all writes since tick ${tick}`,
-  writing: ([node]: Names, { count, until }: Numbers<'count' | 'until'>) =>
-    `${node} waits for its disk: ${countIs(count, 'write')} not durable yet, the first until tick ${until}`,
-  'forbidden-read': ([node]: Names) =>
+  writing: ([node]: NodeNames, { count, until }: NumberFields<'count' | 'until'>) =>
+    `${node} waits for its disk: ${countWithVerb(count, 'write')} not durable yet, the first until tick ${until}`,
+  'forbidden-read': ([node]: NodeNames) =>
     `${node} served the read, but the test forbids that result: a value may be stale unless a quorum has confirmed the leader`,
-  'clock-stopped': ([node]: Names) => `${node} has a stopped clock`,
-  'clock-waits': ([node]: Names, { until }: Numbers<'until'>) =>
+  'clock-stopped': ([node]: NodeNames) => `${node} has a stopped clock`,
+  'clock-waits': ([node]: NodeNames, { until }: NumberFields<'until'>) =>
     `${node} has a clock that is stopped until tick ${until}`,
-  'left-out': ([node]: Names) => `${node} belongs to a cluster that was recovered without it`,
+  'left-out': ([node]: NodeNames) => `${node} belongs to a cluster that was recovered without it`,
   revived: (
-    [node]: Names,
-    { tick, index, isOfEdition }: Tick & { index: number; isOfEdition: boolean },
+    [node]: NodeNames,
+    { tick, index, isOfEdition }: TickField & { index: number; isOfEdition: boolean },
   ) =>
     `the simulated host stopped ${node} in tick ${tick}, because it led after its removal, and restarted it from a disk whose commit index is before that removal in entry ${index}${isOfEdition ? ' (with `edition 0.7`, the host stores the commit index first)' : ''}`,
-  'stopped-again': ([node]: Names, { times }: { times: number }) =>
+  'stopped-again': ([node]: NodeNames, { times }: { times: number }) =>
     `the simulated host stopped ${node} ${times} times, because it led after its removal, and no quorum of the new voters has applied that removal (with \`edition 0.9\`, the host lets it lead until they have)`,
   'no-time': () => 'no tick has passed yet',
 };
 
-const LINKS = {
-  cut: ([node, peer]: Names, { tick }: Tick) =>
+const LINK_CLAUSE_TEXTS = {
+  cut: ([node, peer]: NodeNames, { tick }: TickField) =>
     `${node} has been cut off from ${peer} since tick ${tick}`,
-  'cut-inward': ([node, peer]: Names, { tick }: Tick) =>
+  'cut-inward': ([node, peer]: NodeNames, { tick }: TickField) =>
     `${node} cannot hear ${peer}: that direction was cut in tick ${tick}`,
-  'cut-outward': ([node, peer]: Names, { tick }: Tick) =>
+  'cut-outward': ([node, peer]: NodeNames, { tick }: TickField) =>
     `${node} cannot reach ${peer}: that direction was cut in tick ${tick}`,
-  clogged: ([node, peer]: Names, { until }: Numbers<'until'>) =>
+  clogged: ([node, peer]: NodeNames, { until }: NumberFields<'until'>) =>
     `${node} has a link to ${peer} that is clogged until tick ${until}`,
-  held: ([node, peer]: Names, { kinds }: { kinds: readonly PacketKind[] }) =>
-    `${node} is held up on its link to ${peer}: ${countIs(kinds.length, 'message')} held between them (${[...new Set(kinds)].join(', ')})`,
-  rule: ([node]: Names, { action, filter, remaining, since, caught }: Rule) =>
+  held: ([node, peer]: NodeNames, { kinds }: { kinds: readonly PacketKind[] }) =>
+    `${node} is held up on its link to ${peer}: ${countWithVerb(kinds.length, 'message')} held between them (${[...new Set(kinds)].join(', ')})`,
+  rule: ([node]: NodeNames, { action, filter, remaining, since, caught }: Rule) =>
     `${node} is subject to a rule from tick ${since} that ${action}s ${filterText(filter, remaining)} (${caught} so far)`,
-  lossy: ([node, peer]: Names, { percent }: Numbers<'percent'>) =>
+  lossy: ([node, peer]: NodeNames, { percent }: NumberFields<'percent'>) =>
     `${node} has a link to ${peer} that loses ${percent} % of the messages`,
-  slow: ([node, peer]: Names, { trip, timeout }: Numbers<'trip' | 'timeout'>) =>
+  slow: ([node, peer]: NodeNames, { trip, timeout }: NumberFields<'trip' | 'timeout'>) =>
     `${node} may answer ${peer} too late: a round trip may take ${trip} ticks, but elections begin after ${timeout}`,
-  lost: ([from, to]: Names, { kind, tick, reason }: Loss) =>
+  lost: ([from, to]: NodeNames, { kind, tick, reason }: Loss) =>
     `${from}’s ${kind} to ${to} was lost in tick ${tick}${reason === 'lost' ? '' : ` (${reason})`}`,
 };
 
-const ELECTIONS = {
-  'no-quorum': (_: Names, tally: Tally & { idle: readonly NodeId[] }) => {
+const ELECTION_CLAUSE_TEXTS = {
+  'no-quorum': (_: NodeNames, tally: Tally & { idle: readonly NodeId[] }) => {
     const { count, needed, voters, idle } = tally;
     const shortage =
       count === 0
-        ? `no voter${halfText(tally)} is running`
-        : `only ${count} of ${voters.length} voters${halfText(tally)} ${isOrAre(count)} running, but ${needed} are needed`;
+        ? `no voter${jointHalfText(tally)} is running`
+        : `only ${count} of ${voters.length} voters${jointHalfText(tally)} ${isOrAre(count)} running, but ${needed} are needed`;
     if (idle.length === 0) return shortage;
     return `${shortage}, and ${endpointNames(idle)} ${idle.length === 1 ? 'does' : 'do'} not vote`;
   },
-  'same-timeouts': (_: Names, { ticks }: Numbers<'ticks'>) =>
+  'same-timeouts': (_: NodeNames, { ticks }: NumberFields<'ticks'>) =>
     `every node campaigns after exactly ${ticks} ticks, so all elections may tie`,
   campaigning: (
-    [node]: Names,
+    [node]: NodeNames,
     {
       term,
       pre,
@@ -113,119 +116,134 @@ const ELECTIONS = {
     }: { term: number; pre: boolean; withholds: boolean; tallies: readonly Tally[] },
   ) => {
     const counts = tallies.map(
-      (each) => `${each.count} of ${each.needed} ${voteWord(pre)}s${halfText(each)}`,
+      (each) => `${each.count} of ${each.needed} ${voteWord(pre)}s${jointHalfText(each)}`,
     );
     return `${node} is a ${pre ? 'pre-' : ''}candidate in term ${term} with ${counts.join(' and ')}${withholds ? ', not counting its own' : ''}`;
   },
-  passive: ([node]: Names, { tick }: Tick) =>
+  passive: ([node]: NodeNames, { tick }: TickField) =>
     `${node} has not campaigned since tick ${tick}, although no leader has sent it AppendEntries since then`,
-  unasked: ([node, candidate]: Names) => `${node} has not been asked by ${candidate} yet`,
-  silent: ([node, candidate]: Names) => `${node} has not answered ${candidate} yet`,
-  answered: ([node, candidate]: Names, { isGranted }: { isGranted: boolean }) =>
+  unasked: ([node, candidate]: NodeNames) => `${node} has not been asked by ${candidate} yet`,
+  silent: ([node, candidate]: NodeNames) => `${node} has not answered ${candidate} yet`,
+  answered: ([node, candidate]: NodeNames, { isGranted }: { isGranted: boolean }) =>
     isGranted
       ? `${node} has agreed, but ${candidate} has not counted that`
       : `${node} has rejected ${candidate}`,
-  'vote-refused': ([node, candidate]: Names, refused: VoteRefused) =>
+  'vote-refused': ([node, candidate]: NodeNames, refused: VoteRefused) =>
     `${node} rejected ${candidate}’s ${voteWord(refused.pre)} request for term ${refused.term} in tick ${refused.tick}${voteRefusalText(refused)}`,
-  'no-voter': ([node]: Names, { isLearner, isFinal }: { isLearner: boolean; isFinal: boolean }) =>
+  'no-voter': (
+    [node]: NodeNames,
+    { isLearner, isFinal }: { isLearner: boolean; isFinal: boolean },
+  ) =>
     `${node} ${isLearner ? 'takes itself for a learner' : 'does not take itself for a voter'}${isFinal ? ', so it does not campaign' : ''}`,
-  role: ([node]: Names, { role, term }: { role: string; term: number }) =>
+  role: ([node]: NodeNames, { role, term }: { role: string; term: number }) =>
     `${node} is a ${role} in term ${term}`,
-  timer: (_: Names, { elapsed, timeout, leader }: Numbers<'elapsed' | 'timeout' | 'leader'>) =>
+  timer: (
+    _: NodeNames,
+    { elapsed, timeout, leader }: NumberFields<'elapsed' | 'timeout' | 'leader'>,
+  ) =>
     `its election timer is at ${elapsed} of ${timeout < 0 ? 'a timeout that is not drawn yet' : timeout}${leader < 0 ? '' : `, and it follows ${endpointName(leader)}`}`,
-  'names-leader': (_: Names, { leader }: Numbers<'leader'>) =>
+  'names-leader': (_: NodeNames, { leader }: NumberFields<'leader'>) =>
     `it names ${endpointName(leader)} as its leader`,
-  'stepped-down': ([node]: Names, { tick, lostQuorum }: Tick & { lostQuorum: boolean }) =>
+  'stepped-down': ([node]: NodeNames, { tick, lostQuorum }: TickField & { lostQuorum: boolean }) =>
     `${node} stepped down in tick ${tick}${lostQuorum ? ', because no quorum had answered it for an election timeout' : ''}`,
-  won: ([node]: Names, { term, tick, isFirst }: Numbers<'tick' | 'term'> & { isFirst: boolean }) =>
+  won: (
+    [node]: NodeNames,
+    { term, tick, isFirst }: NumberFields<'tick' | 'term'> & { isFirst: boolean },
+  ) =>
     `${node} won the ${isFirst ? `first election, of term ${term},` : `election of term ${term}`} in tick ${tick}`,
-  'leads-since': ([node]: Names, { term, tick }: Numbers<'tick' | 'term'>) =>
+  'leads-since': ([node]: NodeNames, { term, tick }: NumberFields<'tick' | 'term'>) =>
     `${node} began to lead term ${term} in tick ${tick}`,
-  replaced: ([node, winner]: Names, { term, own }: Numbers<'term' | 'own'>) =>
+  replaced: ([node, winner]: NodeNames, { term, own }: NumberFields<'term' | 'own'>) =>
     `${winner} won term ${term}, but ${node} is still in term ${own}`,
   unchallenged: () => 'no other node has campaigned since',
   'no-campaign': () => 'no node has campaigned yet',
-  campaigned: ([node]: Names, { pre, term, tick }: Asking) =>
+  campaigned: ([node]: NodeNames, { pre, term, tick }: CampaignValues) =>
     `${node} ${pre ? 'asked for pre-votes' : 'campaigned'} for term ${term} in tick ${tick}`,
-  ordered: ([node]: Names, { pre, term, tick }: Asking) =>
+  ordered: ([node]: NodeNames, { pre, term, tick }: CampaignValues) =>
     `${node} ${pre ? 'asks for pre-votes' : 'campaigns'} for term ${term}, as the scenario ordered in tick ${tick}`,
-  'timed-out': ([node]: Names, { term, tick }: Asking) =>
+  'timed-out': ([node]: NodeNames, { term, tick }: CampaignValues) =>
     `${node}’s election timer ran out in tick ${tick}, so it asks for pre-votes for term ${term}`,
-  'own-vote': ([node]: Names, { term, tick }: Asking) =>
+  'own-vote': ([node]: NodeNames, { term, tick }: CampaignValues) =>
     `${node} voted for itself when it campaigned for term ${term}, in tick ${tick}`,
-  voted: ([node, candidate]: Names, { term }: Numbers<'term'>) =>
+  voted: ([node, candidate]: NodeNames, { term }: NumberFields<'term'>) =>
     `${node} gave its vote of term ${term} to ${node === candidate ? 'itself' : candidate}, and a node votes once per term (5.2)`,
-  'stored-vote': ([node, candidate = 'no node']: Names, { term }: Numbers<'term'>) =>
+  'stored-vote': ([node, candidate = 'no node']: NodeNames, { term }: NumberFields<'term'>) =>
     `${node} names ${candidate} as its vote of term ${term}`,
-  'never-asked': ([node]: Names, { term }: Numbers<'term'>) =>
+  'never-asked': ([node]: NodeNames, { term }: NumberFields<'term'>) =>
     `no node has asked ${node} for its vote in term ${term}`,
-  'read-only': ([node]: Names) => `${node} is a read-only peer, which never campaigns`,
-  source: (_: Names, { source, ticks }: Numbers<'source' | 'ticks'>) =>
+  'read-only': ([node]: NodeNames) => `${node} is a read-only peer, which never campaigns`,
+  source: (_: NodeNames, { source, ticks }: NumberFields<'source' | 'ticks'>) =>
     ticks === 0
       ? `its source is ${endpointName(source)}`
       : `its source, ${endpointName(source)}, last answered ${ticks} tick${ticks === 1 ? '' : 's'} ago`,
 };
 
-const REPLICATION = {
-  leads: ([node]: Names, { term }: Numbers<'term'>) => `${node} leads term ${term}`,
-  'still-leads': ([node]: Names, { term }: Numbers<'term'>) => `${node} still leads term ${term}`,
+const REPLICATION_CLAUSE_TEXTS = {
+  leads: ([node]: NodeNames, { term }: NumberFields<'term'>) => `${node} leads term ${term}`,
+  'still-leads': ([node]: NodeNames, { term }: NumberFields<'term'>) =>
+    `${node} still leads term ${term}`,
   'stale-leader': (
-    [leader]: Names,
-    { ahead, term, own }: Numbers<'term' | 'own'> & { ahead: readonly NodeId[] },
+    [leader]: NodeNames,
+    { ahead, term, own }: NumberFields<'term' | 'own'> & { ahead: readonly NodeId[] },
   ) =>
     `${endpointNames(ahead)} ${isOrAre(ahead.length)} in term ${term}, but the leader ${leader} is in term ${own}`,
-  'left-term': ([node, leader]: Names) => `${node} no longer accepts ${leader} as leader`,
+  'left-term': ([node, leader]: NodeNames) => `${node} no longer accepts ${leader} as leader`,
   'few-copies': (
-    [leader]: Names,
-    entry: Open & Voters & { holders: readonly NodeId[]; needed: number },
+    [leader]: NodeNames,
+    entry: UncommittedEntry & VoterGroup & { holders: readonly NodeId[]; needed: number },
   ) =>
-    `${openText(leader, entry)} yet: the leader knows it to be durable on ${endpointNames(entry.holders)}, ${entry.holders.length} of the ${entry.needed} voters needed${halfText(entry)}`,
-  'commit-overdue': ([leader]: Names, entry: Open) =>
-    `${openText(leader, entry)}, although a quorum has acknowledged an entry of term ${entry.own}`,
-  'no-own-entry': ([leader]: Names, entry: Open) =>
-    `${openText(leader, entry)}: entries from older terms are committed with the first entry of term ${entry.own} (5.4.2), and there is none yet`,
-  'own-entry-open': ([leader]: Names, entry: Open) =>
-    `${openText(leader, entry)}: no later entry of term ${entry.own} is known to be on a quorum yet`,
-  'not-durable': ([node]: Names) => `${node} has not made it durable yet`,
-  unacknowledged: ([node]: Names) => `no acknowledgement of it has arrived from ${node} yet`,
+    `${uncommittedEntryText(leader, entry)} yet: the leader knows it to be durable on ${endpointNames(entry.holders)}, ${entry.holders.length} of the ${entry.needed} voters needed${jointHalfText(entry)}`,
+  'commit-overdue': ([leader]: NodeNames, entry: UncommittedEntry) =>
+    `${uncommittedEntryText(leader, entry)}, although a quorum has acknowledged an entry of term ${entry.own}`,
+  'no-own-entry': ([leader]: NodeNames, entry: UncommittedEntry) =>
+    `${uncommittedEntryText(leader, entry)}: entries from older terms are committed with the first entry of term ${entry.own} (5.4.2), and there is none yet`,
+  'own-entry-open': ([leader]: NodeNames, entry: UncommittedEntry) =>
+    `${uncommittedEntryText(leader, entry)}: no later entry of term ${entry.own} is known to be on a quorum yet`,
+  'not-durable': ([node]: NodeNames) => `${node} has not made it durable yet`,
+  unacknowledged: ([node]: NodeNames) => `no acknowledgement of it has arrived from ${node} yet`,
   behind: (
-    [node, leader]: Names,
+    [node, leader]: NodeNames,
     {
       last,
       commit,
       leaderLast,
       leaderCommit,
-    }: Numbers<'last' | 'leaderLast' | 'leaderCommit'> & { commit: number | undefined },
+    }: NumberFields<'last' | 'leaderLast' | 'leaderCommit'> & { commit: number | undefined },
   ) =>
     commit === undefined
       ? `${node} has entries up to ${last} on its disk, and the leader ${leader} has ${leaderLast}`
       : `${node} has entries up to ${last} and commitIndex ${commit}, and the leader ${leader} has ${leaderLast} and ${leaderCommit}`,
-  'fewer-commands': ([node, by]: Names, { count, all, tick }: Numbers<'count' | 'all' | 'tick'>) =>
+  'fewer-commands': (
+    [node, by]: NodeNames,
+    { count, all, tick }: NumberFields<'count' | 'all' | 'tick'>,
+  ) =>
     `${node} has applied ${count} of ${all} commands, and ${by} applied the next one in tick ${tick}`,
-  'apply-lags': ([node]: Names, { applied, index }: Numbers<'applied' | 'index'>) =>
+  'apply-lags': ([node]: NodeNames, { applied, index }: NumberFields<'applied' | 'index'>) =>
     `${node} knows that entries up to ${index} are committed, but has applied only those up to ${applied}`,
-  dropped: ([leader, node]: Names, { index }: Numbers<'index'>) =>
+  dropped: ([leader, node]: NodeNames, { index }: NumberFields<'index'>) =>
     `${leader} has dropped its log up to entry ${index}, so ${node} needs a snapshot`,
-  'last-sent': ([leader, node]: Names, { lack, tick }: Lack) =>
+  'last-sent': ([leader, node]: NodeNames, { lack, tick }: MissingDataValues) =>
     `${leader} last sent ${node} ${lack === 'snapshot' ? 'a snapshot' : 'entries'} in tick ${tick}`,
-  withholds: ([leader, node]: Names, { lack, sent, tick }: Lack & { sent: string }) =>
-    `${leader} sends ${node} ${sent}, but has sent it no ${lack} since tick ${tick}`,
-  'sends-nothing': ([leader, node]: Names, { tick }: Tick) =>
+  withholds: (
+    [leader, node]: NodeNames,
+    { lack, sent, tick }: MissingDataValues & { sent: string },
+  ) => `${leader} sends ${node} ${sent}, but has sent it no ${lack} since tick ${tick}`,
+  'sends-nothing': ([leader, node]: NodeNames, { tick }: TickField) =>
     `${leader} has sent ${node} no AppendEntries and no snapshot since tick ${tick}`,
   'told-commit': (
-    [leader, node]: Names,
-    { index, tick, isTold }: Tick & { index: number; isTold: boolean },
+    [leader, node]: NodeNames,
+    { index, tick, isTold }: TickField & { index: number; isTold: boolean },
   ) =>
     `the last commit index that ${leader} sent ${node} is ${index}, in tick ${tick}${isTold ? `, and ${node} has not adopted it` : ''}`,
-  'no-response': ([node, leader]: Names, { tick }: Tick) =>
+  'no-response': ([node, leader]: NodeNames, { tick }: TickField) =>
     `no AppendEntries or snapshot response from ${node} has reached ${leader} since tick ${tick}`,
-  'caught-up-by-log': ([node]: Names, { index }: Numbers<'index'>) =>
+  'caught-up-by-log': ([node]: NodeNames, { index }: NumberFields<'index'>) =>
     `${node} got the entries up to ${index} from the log, so it needed no snapshot`,
-  'counted-elsewhere': (_: Names, { event, role }: { event: string; role: string }) =>
+  'counted-elsewhere': (_: NodeNames, { event, role }: { event: string; role: string }) =>
     `the event \`${event}\` happens on the ${role}`,
-  'needs-no-snapshot': ([node]: Names) => `${node} needs no snapshot now`,
-  'keeps-log': ([leader, node]: Names, { base, covered }: Numbers<'base' | 'covered'>) => {
-    const kept = keptText(base);
+  'needs-no-snapshot': ([node]: NodeNames) => `${node} needs no snapshot now`,
+  'keeps-log': ([leader, node]: NodeNames, { base, covered }: NumberFields<'base' | 'covered'>) => {
+    const kept = retainedLogText(base);
     const fact =
       covered > base
         ? `has a snapshot up to entry ${covered}, but keeps ${kept}: \`snapshot\` drops no entries`
@@ -236,33 +254,39 @@ const REPLICATION = {
         : '';
     return `the leader ${leader} ${fact}, so write \`compact ${leader.slice(1)}\` while ${node} is behind${inFlight}`;
   },
-  'compacts-inexactly': ([leader, node]: Names, { base, index }: Numbers<'base' | 'index'>) =>
-    `the leader ${leader} was told to drop its log up to entry ${index}, but keeps ${keptText(base)}: this library does not compact exactly as told, so send more commands before and after \`compact\` while ${node} is behind`,
-  'lost-entries': ([node, leader]: Names, { index }: Numbers<'index'>) =>
+  'compacts-inexactly': (
+    [leader, node]: NodeNames,
+    { base, index }: NumberFields<'base' | 'index'>,
+  ) =>
+    `the leader ${leader} was told to drop its log up to entry ${index}, but keeps ${retainedLogText(base)}: this library does not compact exactly as told, so send more commands before and after \`compact\` while ${node} is behind`,
+  'lost-entries': ([node, leader]: NodeNames, { index }: NumberFields<'index'>) =>
     `${node} has lost entries, after it acknowledged those up to ${index} to ${leader}`,
-  'not-sent-again': (_: Names, { next }: Numbers<'next'>) =>
+  'not-sent-again': (_: NodeNames, { next }: NumberFields<'next'>) =>
     `the leader does not send them again, and goes on from entry ${next}`,
-  'append-refused': ([node, leader]: Names, { tick }: Tick) =>
+  'append-refused': ([node, leader]: NodeNames, { tick }: TickField) =>
     `${node} rejected entries from ${leader} in tick ${tick}`,
-  'bad-checksum': ([node, leader]: Names, { index, tick }: Numbers<'index' | 'tick'>) =>
+  'bad-checksum': ([node, leader]: NodeNames, { index, tick }: NumberFields<'index' | 'tick'>) =>
     `${node} rejected entry ${index} from ${leader} in tick ${tick}, because it does not match its checksum`,
-  'sending-snapshot': (_: Names, { index, offset, size }: Numbers<'index' | 'offset' | 'size'>) =>
-    `a snapshot up to ${index} is being sent, ${offset} of ${size} so far`,
-  probing: (_: Names, { next }: Numbers<'next'>) =>
+  'sending-snapshot': (
+    _: NodeNames,
+    { index, offset, size }: NumberFields<'index' | 'offset' | 'size'>,
+  ) => `a snapshot up to ${index} is being sent, ${offset} of ${size} so far`,
+  probing: (_: NodeNames, { next }: NumberFields<'next'>) =>
     `the leader asks whether their logs agree before entry ${next}`,
-  'in-flight': (_: Names, { count }: Numbers<'count'>) => `${countIs(count, 'request')} unanswered`,
-  'log-end': ([node]: Names, entry: Entry) =>
+  'in-flight': (_: NodeNames, { count }: NumberFields<'count'>) =>
+    `${countWithVerb(count, 'request')} unanswered`,
+  'log-end': ([node]: NodeNames, entry: Entry) =>
     `${node}’s log ends with ${entryText(entry)}${entry.request.sequence > 0 ? `, of ${requestName(entry.request)}` : ''}`,
-  'log-empty': ([node]: Names, { index }: Numbers<'index'>) =>
+  'log-empty': ([node]: NodeNames, { index }: NumberFields<'index'>) =>
     `${node}’s log is empty${index > 0 ? ` after a snapshot up to entry ${index}` : ''}`,
-  'no-commit': ([node]: Names) => `${node} does not know of any committed entry`,
+  'no-commit': ([node]: NodeNames) => `${node} does not know of any committed entry`,
   'knows-commit': (
-    [node, by]: Names,
-    { index, term, tick, last }: Place & Numbers<'tick' | 'last'>,
+    [node, by]: NodeNames,
+    { index, term, tick, last }: EntryPosition & NumberFields<'tick' | 'last'>,
   ) =>
     `${node} knows that ${positionName(index, term)} is committed, since ${by} committed it in tick ${tick}${index === last ? ', the end of its log' : `; its log ends at index ${last}`}`,
   members: (
-    [leader]: Names,
+    [leader]: NodeNames,
     {
       members,
       index,
@@ -270,20 +294,20 @@ const REPLICATION = {
     }: { members: Configuration; index: number; isCommitted: boolean },
   ) =>
     `${leader}, the leader, uses the configuration ${configurationText(members)}${index === 0 ? ', as at the start' : ` of entry ${index}, which is ${isCommitted ? '' : 'not '}committed`}`,
-  'change-not-applied': ([node]: Names, { index, term }: Place) =>
+  'change-not-applied': ([node]: NodeNames, { index, term }: EntryPosition) =>
     `${node} has the configuration entry ${positionName(index, term)}, but has not applied it: this library uses a configuration only once it is applied`,
-  learner: ([node]: Names, { count, last }: Numbers<'count' | 'last'>) =>
+  learner: ([node]: NodeNames, { count, last }: NumberFields<'count' | 'last'>) =>
     `learner ${node} is known to have ${count} of ${last} entries`,
   'catch-up': (
-    _: Names,
-    { isCaughtUp, ticks, most }: Numbers<'ticks' | 'most'> & { isCaughtUp: boolean },
+    _: NodeNames,
+    { isCaughtUp, ticks, most }: NumberFields<'ticks' | 'most'> & { isCaughtUp: boolean },
   ) =>
     `it ${isCaughtUp ? 'keeps up' : 'does not keep up yet'}: its current round has taken ${ticks} ticks, and must take less than ${most}`,
 };
 
-const REQUESTS = {
+const REQUEST_CLAUSE_TEXTS = {
   waiting: (
-    _: Names,
+    _: NodeNames,
     { request, operation, submittedAt, attempts, target, refused }: Outstanding,
   ) => {
     // A late rejection makes its sender the client's target again, so `target` may not be the node that was
@@ -292,37 +316,37 @@ const REQUESTS = {
       refused?.by === target ? '' : `, ${attempts === 1 ? '' : 'last '}to ${endpointName(target)}`;
     return `${requestText(request, operation.ask)} has been waiting since tick ${submittedAt}, sent ${attempts === 1 ? 'once' : `${attempts} times`}${last}`;
   },
-  'request-refused': ([node]: Names, { answer }: NonNullable<Outstanding['refused']>) =>
+  'request-refused': ([node]: NodeNames, { answer }: NonNullable<Outstanding['refused']>) =>
     `${node} answered: ${refusedText(answer)}`,
   'client-cut': (
-    _: Names,
-    { node, tick, isBack }: Numbers<'node' | 'tick'> & { isBack: boolean },
+    _: NodeNames,
+    { node, tick, isBack }: NumberFields<'node' | 'tick'> & { isBack: boolean },
   ) =>
     `${isBack ? `the link from ${endpointName(node)} back to it` : `its link to ${endpointName(node)}`} has been cut since tick ${tick}`,
-  proposed: ([node]: Names, { index }: Numbers<'index'>) =>
+  proposed: ([node]: NodeNames, { index }: NumberFields<'index'>) =>
     `${node} proposed it as entry ${index}, and has not applied that yet`,
-  ended: (_: Names, { request, operation, outcome, endedAt }: Ended) =>
+  ended: (_: NodeNames, { request, operation, outcome, endedAt }: Ended) =>
     `${requestText(request, operation.ask)} ${outcome.status === 'ok' ? `succeeded in tick ${endedAt}` : `ended in tick ${endedAt}: ${outcome.reason}`}`,
-  'transfer-began': (_: Names, { request, operation, endedAt }: Ended) =>
+  'transfer-began': (_: NodeNames, { request, operation, endedAt }: Ended) =>
     `${requestText(request, operation.ask)} was accepted in tick ${endedAt}, which means only that the transfer began`,
-  'transfer-given-up': ([node, target]: Names, { tick }: Tick) =>
+  'transfer-given-up': ([node, target]: NodeNames, { tick }: TickField) =>
     `${node} gave up transferring leadership to ${target} in tick ${tick}`,
-  queued: (_: Names, { request, ask }: { request: RequestId; ask: Ask }) =>
+  queued: (_: NodeNames, { request, ask }: { request: RequestId; ask: Ask }) =>
     `${requestText(request, ask)} waits for the end of an earlier request from ${clientName(request.client)}`,
-  unsent: (_: Names, { command }: { command: string }) => `no client has sent ${command}`,
+  unsent: (_: NodeNames, { command }: { command: string }) => `no client has sent ${command}`,
   'in-logs': (
-    _: Names,
+    _: NodeNames,
     {
       command,
       index,
       term,
       holders,
       tick,
-    }: Place & { command: string; holders: readonly NodeId[]; tick: number | undefined },
+    }: EntryPosition & { command: string; holders: readonly NodeId[]; tick: number | undefined },
   ) =>
     `${command} is entry ${positionName(index, term)} on ${endpointNames(holders)}, ${tick === undefined ? 'not committed' : `committed in tick ${tick}`}`,
   written: (
-    [node]: Names,
+    [node]: NodeNames,
     {
       key,
       index,
@@ -340,25 +364,31 @@ const REQUESTS = {
     const when = tick === undefined ? '' : `, committed in tick ${tick}`;
     return `${what} ${source} (${commandText(command)}), entry ${positionName(index, term)}${when}`;
   },
-  unapplied: ([node]: Names, { command, index, term, isInLog }: Entry & { isInLog: boolean }) =>
+  unapplied: ([node]: NodeNames, { command, index, term, isInLog }: Entry & { isInLog: boolean }) =>
     `${commandText(command)} is entry ${positionName(index, term)}, which ${node} ${isInLog ? 'has not applied' : 'does not have'}`,
-  compacted: ([node]: Names, { key, index }: { key: string | null; index: number }) =>
+  compacted: ([node]: NodeNames, { key, index }: { key: string | null; index: number }) =>
     `${node} has applied no ${key === null ? 'command with an effect' : `write of ${key}`} after its snapshot up to entry ${index}`,
-  'no-effect': ([node]: Names) => `no command has taken effect at ${node} yet`,
-  'other-case': (_: Names, { key, twin }: { key: string; twin: string }) =>
+  'no-effect': ([node]: NodeNames) => `no command has taken effect at ${node} yet`,
+  'other-case': (_: NodeNames, { key, twin }: { key: string; twin: string }) =>
     `there is a key ${twin}, but none called ${key}, because case matters in keys`,
-  unwritten: ([node]: Names, { key, keys }: { key: string; keys: readonly string[] }) =>
+  unwritten: ([node]: NodeNames, { key, keys }: { key: string; keys: readonly string[] }) =>
     keys.length === 0
       ? `no key has been written at ${node} yet`
       : `${key} has not been written at ${node}, whose keys are ${keys.slice(0, KEYS_LISTED).join(', ')}${keys.length > KEYS_LISTED ? ', …' : ''}`,
-  applied: ([node]: Names, { applied, committed }: Numbers<'applied' | 'committed'>) =>
+  applied: ([node]: NodeNames, { applied, committed }: NumberFields<'applied' | 'committed'>) =>
     `${node} has applied entries up to ${applied}, and ${committed} are committed`,
 };
 
-export const WORDING = { ...NODES, ...LINKS, ...ELECTIONS, ...REPLICATION, ...REQUESTS };
+export const CLAUSE_TEXTS = {
+  ...NODE_CLAUSE_TEXTS,
+  ...LINK_CLAUSE_TEXTS,
+  ...ELECTION_CLAUSE_TEXTS,
+  ...REPLICATION_CLAUSE_TEXTS,
+  ...REQUEST_CLAUSE_TEXTS,
+};
 
 /** The codes of clauses about obstacles that last until a statement removes them. */
-export const OBSTACLES: ReadonlySet<string> = new Set<keyof typeof WORDING>([
+export const LASTING_OBSTACLE_CODES: ReadonlySet<string> = new Set<keyof typeof CLAUSE_TEXTS>([
   'no-quorum',
   'wiped',
   'fenced',
@@ -373,7 +403,7 @@ export const OBSTACLES: ReadonlySet<string> = new Set<keyof typeof WORDING>([
 ]);
 
 /** The codes of clauses about something that has not happened yet. */
-export const PENDING: ReadonlySet<string> = new Set<keyof typeof WORDING>([
+export const NOT_YET_CLAUSE_CODES: ReadonlySet<string> = new Set<keyof typeof CLAUSE_TEXTS>([
   'no-time',
   'writing',
   'unasked',
@@ -394,17 +424,20 @@ export const PENDING: ReadonlySet<string> = new Set<keyof typeof WORDING>([
  * The first entry that the leader of term `own` has not committed. `isCommitted`: another leader has committed
  * it.
  */
-type Open = Place & { readonly own: number; readonly isCommitted: boolean };
+type UncommittedEntry = EntryPosition & { readonly own: number; readonly isCommitted: boolean };
 
-function openText(leader: string, { index, term, isCommitted }: Open): string {
+function uncommittedEntryText(
+  leader: string,
+  { index, term, isCommitted }: UncommittedEntry,
+): string {
   return `${leader}’s entry ${positionName(index, term)} is not committed${isCommitted ? ` at ${leader}` : ''}`;
 }
 
-function keptText(base: number): string {
+function retainedLogText(base: number): string {
   return base === 0 ? 'its whole log' : `its log after entry ${base}`;
 }
 
-function halfText({ voters, half }: Voters): string {
+function jointHalfText({ voters, half }: VoterGroup): string {
   return half === null ? '' : ` of the ${half} voters {${voters.join(' ')}}`;
 }
 
@@ -421,6 +454,6 @@ function isOrAre(count: number): string {
 }
 
 /** A count with its noun and verb: `1 write is`, `2 writes are`. */
-function countIs(count: number, noun: string): string {
+function countWithVerb(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'} ${isOrAre(count)}`;
 }

@@ -22,22 +22,22 @@ import {
   type World,
 } from '../index.ts';
 import { Label } from './fingerprint.ts';
-import type { Effect, NodeView } from './moves.ts';
+import type { MoveEffect, MoveNodeState } from './moves.ts';
 
 /**
  * The state of one node and its disk. Many cluster states share the object, so `core` and `disk` must never
  * change: a call works on copies. `calls` caches the result of each input in this state.
  */
-export interface Local extends NodeView {
+export interface InternedNodeState extends MoveNodeState {
   readonly disk: Disk;
   readonly label: Label;
-  readonly calls: Map<Input, Call>;
+  readonly calls: Map<CachedCallInput, CachedCall>;
   /** The safety checker's data about this node's log; null until the checker has seen this state. */
   checked: Pick<Server, 'chain' | 'configurations'> | null;
 }
 
 /** An interned packet: equal packets are the same object, so that they can be keys of the call cache. */
-export interface Sent {
+export interface InternedPacket {
   readonly kind: 'packet';
   readonly from: number;
   readonly to: NodeId;
@@ -46,15 +46,15 @@ export interface Sent {
 }
 
 /** The input that tells a node that its write is durable. */
-export const WRITTEN = { kind: 'written' } as const;
-export type Input = Effect | Sent | typeof WRITTEN;
+export const WRITE_DURABLE_INPUT = { kind: 'written' } as const;
+export type CachedCallInput = MoveEffect | InternedPacket | typeof WRITE_DURABLE_INPUT;
 
 /**
  * The cached result of a call into a node: the next state, and the output that the network and the checker
  * need.
  */
-export interface Call {
-  readonly next: Local;
+export interface CachedCall {
+  readonly next: InternedNodeState;
   readonly before: Before;
   readonly peer: NodeId;
   readonly changedFrom: LogIndex;
@@ -62,20 +62,20 @@ export interface Call {
   /** Whether the call may have granted a vote, begun a campaign or won an election. */
   readonly votes: boolean;
   readonly install: Snapshot | null;
-  readonly sent: readonly Sent[];
+  readonly sent: readonly InternedPacket[];
   readonly committed: readonly Entry[];
 }
 
 /** The measured memory of one cached call and, below, of one node state without its log entries. */
 const CALL_BYTES = 450;
-const LOCAL_BYTES = 1_600;
+const NODE_STATE_BYTES = 1_600;
 
 /** The cache of node states, packets and calls for one search. */
-export class Calls {
+export class CallCache {
   /** The estimated memory of the cached calls and node states. */
   bytes = 0;
-  private readonly locals = new Map<string, Local>();
-  private readonly packets = new Map<string, Sent>();
+  private readonly locals = new Map<string, InternedNodeState>();
+  private readonly packets = new Map<string, InternedPacket>();
   private readonly world: World;
   private readonly bytesMax: number;
 
@@ -85,15 +85,22 @@ export class Calls {
     this.bytesMax = bytesMax;
   }
 
-  localOf(id: NodeId, { core, condition }: NodeView, disk: Disk): Local {
+  localOf(id: NodeId, { core, condition }: MoveNodeState, disk: Disk): InternedNodeState {
     const label = Label.ofNode({ core, condition }, disk, this.world.nodes.length);
-    const local = { core, condition, disk, label, calls: new Map<Input, Call>(), checked: null };
+    const local = {
+      core,
+      condition,
+      disk,
+      label,
+      calls: new Map<CachedCallInput, CachedCall>(),
+      checked: null,
+    };
     const first = interned(this.locals, `${id} ${label.key}`, local);
-    if (first === local) this.bytes += LOCAL_BYTES + 24 * disk.lastIndex;
+    if (first === local) this.bytes += NODE_STATE_BYTES + 24 * disk.lastIndex;
     return first;
   }
 
-  sentOf(packet: Packet): Sent {
+  sentOf(packet: Packet): InternedPacket {
     const label = Label.ofPacket(packet, this.world.nodes.length);
     return interned(this.packets, label.key, {
       kind: 'packet',
@@ -105,14 +112,14 @@ export class Calls {
   }
 
   /** Makes and caches a call that `local.calls` does not have yet. Throws whatever the built-in Raft throws. */
-  make(id: NodeId, local: Local, input: Input): Call {
+  make(id: NodeId, local: InternedNodeState, input: CachedCallInput): CachedCall {
     const { out, nodes } = this.world;
     const before = new Before();
     const peer = input.kind === 'packet' && 'matchIndex' in input.packet ? input.from : -1;
     let { disk } = local;
     let core = local.core && CORE.copyNode(local.core);
     out.clear();
-    if (core === null) core = restored(nodes[id], disk);
+    if (core === null) core = restartFromDisk(nodes[id], disk);
     else if (input.kind === 'crash') {
       core = null;
       disk = disk.copy();
@@ -147,7 +154,7 @@ export class Calls {
     return call;
   }
 
-  private call(core: Node, input: Input): void {
+  private call(core: Node, input: CachedCallInput): void {
     const { out, setup } = this.world;
     if (input.kind === 'written') CORE.acknowledgeWrite(core, positionOf(core), out);
     else if (input.kind === 'heartbeat') CORE.tick(core, core.options.electionTimeoutTicksMax, out);
@@ -192,7 +199,7 @@ export class Calls {
   }
 }
 
-function restored({ id, options, initialConfiguration }: Server, disk: Disk): Node {
+function restartFromDisk({ id, options, initialConfiguration }: Server, disk: Disk): Node {
   const verdict = disk.inspect();
   if (!verdict.ok) throw new Error('a node cannot read what it wrote');
   return restoreNode(id, options, initialConfiguration, verdict.state);

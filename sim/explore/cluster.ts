@@ -1,12 +1,12 @@
 // The cluster on which the exhaustive search tries its moves, and the slow mode, which runs them in a copy of
 // the test.
 
-import { Disk, isClient, LATER, type World } from '../index.ts';
-import { Label, type State } from './fingerprint.ts';
+import { Disk, isClient, FUTURE_NODES, type World } from '../index.ts';
+import { Label, type FingerprintedState } from './fingerprint.ts';
 import type { Move } from './moves.ts';
 
 /** A running test that the search can copy and extend with further statements. */
-export interface Trial {
+export interface ExplorableTest {
   readonly world: World;
   readonly hasFailed: boolean;
   /**
@@ -14,11 +14,11 @@ export interface Trial {
    * test.
    */
   run(line: string): void;
-  copy(): Trial;
+  copy(): ExplorableTest;
 }
 
 /** A cluster state to which the search applies moves. */
-export interface Cluster extends State {
+export interface SearchCluster extends FingerprintedState {
   readonly hasFailed: boolean;
   /** Applies a move, without delivering any messages. */
   act(move: Move): void;
@@ -26,21 +26,21 @@ export interface Cluster extends State {
   deliverRound(): void;
   /** Delivers packets until none is left. Gives up after 10,000. */
   settle(): void;
-  copy(): Cluster;
+  copy(): SearchCluster;
 }
 
 /** The state of a node that does not exist yet, but that a membership change may add. */
-const ABSENT = { core: null, condition: 'absent', disk: new Disk() } as const;
+const ABSENT_NODE = { core: null, condition: 'absent', disk: new Disk() } as const;
 
 /** The search's slow mode: the full simulator, which supports any implementation and runs every check. */
-export class WorldCluster implements Cluster {
+export class WorldCluster implements SearchCluster {
   /** The statements that this cluster has run since it was copied. */
   readonly lines: string[] = [];
-  private readonly trial: Trial;
+  private readonly trial: ExplorableTest;
   private readonly size: number;
-  private labelled: State['nodes'] | null = null;
+  private labelled: FingerprintedState['nodes'] | null = null;
 
-  constructor(trial: Trial, size: number) {
+  constructor(trial: ExplorableTest, size: number) {
     this.trial = trial;
     this.size = size;
   }
@@ -62,14 +62,14 @@ export class WorldCluster implements Cluster {
     return [...warnings.map(({ rule }) => rule), ...waived];
   }
 
-  get nodes(): State['nodes'] {
+  get nodes(): FingerprintedState['nodes'] {
     return (this.labelled ??= Array.from({ length: this.size }, (_, id) => {
-      const { core, condition, disk } = this.trial.world.nodes.at(id) ?? ABSENT;
+      const { core, condition, disk } = this.trial.world.nodes.at(id) ?? ABSENT_NODE;
       return { core, condition, disk, label: Label.ofNode({ core, condition }, disk, this.size) };
     }));
   }
 
-  get queue(): State['queue'] {
+  get queue(): FingerprintedState['queue'] {
     const { network, now } = this.trial.world;
     return (network.wheel.count === 0 ? [] : network.wheel.list(now))
       .map(({ travelling }) => travelling.packet)
@@ -83,7 +83,9 @@ export class WorldCluster implements Cluster {
 
   get cuts(): readonly number[] {
     const { network, nodes } = this.trial.world;
-    const ends = Array.from({ length: this.size }, (_, id) => (id < nodes.length ? id : LATER));
+    const ends = Array.from({ length: this.size }, (_, id) =>
+      id < nodes.length ? id : FUTURE_NODES,
+    );
     return ends.map((from) =>
       ends.reduce(
         (bits, to, id) => bits | (Number(from !== to && network.hasCut({ from, to })) << id),
@@ -92,7 +94,7 @@ export class WorldCluster implements Cluster {
     );
   }
 
-  get history(): State['history'] {
+  get history(): FingerprintedState['history'] {
     return this.trial.world.checker;
   }
 

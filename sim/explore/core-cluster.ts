@@ -8,21 +8,28 @@ import {
   copyOfStates,
   CORE,
   isClient,
-  isOfNote,
+  mayAffectRules,
   type Packet,
   type RuleStates,
   type SafetyChecker,
   type Server,
   type World,
 } from '../index.ts';
-import { type Call, Calls, type Input, type Local, type Sent, WRITTEN } from './calls.ts';
-import type { Cluster } from './cluster.ts';
-import type { Effect, Move } from './moves.ts';
+import {
+  type CachedCall,
+  CallCache,
+  type CachedCallInput,
+  type InternedNodeState,
+  type InternedPacket,
+  WRITE_DURABLE_INPUT,
+} from './calls.ts';
+import type { SearchCluster } from './cluster.ts';
+import type { MoveEffect, Move } from './moves.ts';
 
 /**
  * The safety checker's history. It is copy-on-write: cluster states share each part until a call may change it.
  */
-type Noted = Pick<
+type CheckerHistory = Pick<
   SafetyChecker,
   | 'leaders'
   | 'votes'
@@ -37,21 +44,21 @@ type Noted = Pick<
 >;
 
 /** What all states of a search share. */
-interface Shared {
+interface SharedSearchContext {
   /**
    * A world that never runs. Each cluster state is loaded into its servers in turn, so that its checks can see
    * it.
    */
   readonly world: World;
-  readonly calls: Calls;
-  readonly requests: Map<Effect, Sent>;
+  readonly calls: CallCache;
+  readonly requests: Map<MoveEffect, InternedPacket>;
 }
 
 const DELIVERIES_MAX = 10_000;
-const START: Effect = { kind: 'restart' };
+const START_NODE_EFFECT: MoveEffect = { kind: 'restart' };
 
 /** Whether the fast mode can search from this settled world, which must use nothing that the fast mode omits. */
-export function needsOnlyCore({
+export function canUseFastMode({
   raft,
   setup,
   settings,
@@ -86,13 +93,13 @@ export function needsOnlyCore({
  * copied and may be changed; changing it earlier would corrupt the parent and its other children. All states
  * also share one checker, so a state must be loaded into that checker before it calls a node.
  */
-export class CoreCluster implements Cluster {
+export class CoreCluster implements SearchCluster {
   hasFailed = false;
-  readonly shared: Shared;
-  readonly nodes: Local[];
-  queue: Sent[];
+  readonly shared: SharedSearchContext;
+  readonly nodes: InternedNodeState[];
+  queue: InternedPacket[];
   cuts: readonly number[];
-  readonly history: Noted;
+  readonly history: CheckerHistory;
   /** The checks' record of which votes and acknowledgements have arrived. */
   evidence: World['evidence'];
   /** What the rules remember. */
@@ -138,7 +145,7 @@ export class CoreCluster implements Cluster {
     const world = original.copy();
     world.makeRoom(cuts.length - 1);
     world.checks.rules.limitToCoreSearch();
-    const calls = new Calls(world, bytesMax);
+    const calls = new CallCache(world, bytesMax);
     const nodes = world.nodes.map((server) => {
       const { id, disk, chain, configurations } = server;
       return Object.assign(calls.localOf(id, server, disk), { checked: { chain, configurations } });
@@ -198,11 +205,11 @@ export class CoreCluster implements Cluster {
     }
   }
 
-  private isCut({ from, to }: Sent): boolean {
+  private isCut({ from, to }: InternedPacket): boolean {
     return !isClient(from) && ((this.cuts[from] >> to) & 1) === 1;
   }
 
-  private request(to: NodeId, effect: Extract<Effect, { kind: 'request' }>): void {
+  private request(to: NodeId, effect: Extract<MoveEffect, { kind: 'request' }>): void {
     const { calls, requests } = this.shared;
     const { client, ask } = effect;
     if (
@@ -210,7 +217,7 @@ export class CoreCluster implements Cluster {
       ask.change.kind === 'add' &&
       this.nodes[ask.change.node].condition === 'absent'
     ) {
-      this.handleInput(ask.change.node, START);
+      this.handleInput(ask.change.node, START_NODE_EFFECT);
     }
     const sent =
       requests.get(effect) ??
@@ -256,7 +263,7 @@ export class CoreCluster implements Cluster {
   }
 
   /** Gives a node one input, checks the result, queues its messages and completes its write. */
-  private handleInput(id: NodeId, input: Input): void {
+  private handleInput(id: NodeId, input: CachedCallInput): void {
     if (this.hasFailed) return;
     const { world } = this.shared;
     const local = this.nodes[id];
@@ -282,7 +289,7 @@ export class CoreCluster implements Cluster {
     if (local.core !== null && next.core !== null)
       this.noteApplying(server, local.core, next.core, call);
     this.hasFailed = world.halted;
-    if (call.writes) this.handleInput(id, WRITTEN);
+    if (call.writes) this.handleInput(id, WRITE_DURABLE_INPUT);
   }
 
   /** Copy-on-write for the checks' data that any call may change. */
@@ -329,7 +336,7 @@ export class CoreCluster implements Cluster {
    * Makes an uncached call. Undefined if the node throws; the replay in the full simulator then reports the
    * error.
    */
-  private make(id: NodeId, input: Input): Call | undefined {
+  private make(id: NodeId, input: CachedCallInput): CachedCall | undefined {
     const { world, calls } = this.shared;
     try {
       return world.guarded(() => calls.make(id, this.nodes[id], input));
@@ -339,7 +346,7 @@ export class CoreCluster implements Cluster {
   }
 
   /** Reports a call to the checker, in the order of sim/server/output-handler.ts. */
-  private check(server: Server, old: Node | null, core: Node, call: Call): void {
+  private check(server: Server, old: Node | null, core: Node, call: CachedCall): void {
     const { checker } = this.shared.world;
     const { before, changedFrom, install, peer } = call;
     this.unshare(server, core, call);
@@ -353,7 +360,7 @@ export class CoreCluster implements Cluster {
       checker.installed(server, core, install, { lastIndex: old.log.lastIndex });
     else if (core.snapshot !== null && core.snapshot.index !== old.snapshot?.index)
       checker.snapshotTaken(server, core, core.snapshot);
-    if (isOfNote(before, core, changedFrom, peer)) {
+    if (mayAffectRules(before, core, changedFrom, peer)) {
       checker.changed(server, core, before, changedFrom, peer);
       checker.rules.changed(server, core, before, changedFrom);
     }
@@ -361,7 +368,12 @@ export class CoreCluster implements Cluster {
     if (call.writes) checker.synced(server, core);
   }
 
-  private noteApplying(server: Server, old: Node, core: Node, { install, committed }: Call): void {
+  private noteApplying(
+    server: Server,
+    old: Node,
+    core: Node,
+    { install, committed }: CachedCall,
+  ): void {
     const { checker } = this.shared.world;
     for (let at = 0; at < committed.length; at++) {
       server.machine.lastApplied = (install?.index ?? old.lastApplied) + at;
@@ -370,7 +382,7 @@ export class CoreCluster implements Cluster {
   }
 
   /** Copy-on-write for the parts of the checker's history that this particular call may change. */
-  private unshare(server: Server, core: Node, { changedFrom, votes }: Call): void {
+  private unshare(server: Server, core: Node, { changedFrom, votes }: CachedCall): void {
     const { history } = this;
     const { checker } = this.shared.world;
     const durable = history.durable[server.id];

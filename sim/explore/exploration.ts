@@ -3,20 +3,20 @@
 // interruption.
 
 import { CORE, grouped } from '../index.ts';
-import { type Cluster, type Trial, WorldCluster } from './cluster.ts';
-import { CoreCluster, needsOnlyCore } from './core-cluster.ts';
+import { type SearchCluster, type ExplorableTest, WorldCluster } from './cluster.ts';
+import { CoreCluster, canUseFastMode } from './core-cluster.ts';
 import { Fingerprint } from './fingerprint.ts';
-import { type Move, movesOf, sizeOf } from './moves.ts';
+import { type Move, movesOf, searchedNodeCount } from './moves.ts';
 import {
-  capacityOf,
-  type Limit,
+  stateCapacityOf,
+  type ScopeLimit,
   limitOf,
-  LIMITS,
-  MEGABYTES,
+  SCOPE_LIMITS,
+  DEFAULT_SEARCH_MEGABYTES,
   type Scope,
   scopeText,
 } from './scope.ts';
-import { Usage, Visited } from './visited.ts';
+import { ScopeUsage, VisitedStates } from './visited.ts';
 
 export interface ExploreOptions {
   /** The memory that the search may use. Default 4,000. */
@@ -31,23 +31,23 @@ export interface ExploreOptions {
 }
 
 /** A state on the path from the start to the state that is being expanded. */
-interface Station {
+interface PathState {
   readonly state: number;
-  readonly cluster: Cluster;
+  readonly cluster: SearchCluster;
   /** How much of each limit the path has used so far. */
-  readonly used: Usage;
+  readonly used: ScopeUsage;
 }
 
-const NAMES = Object.keys(LIMITS) as Limit[];
-const PARTITIONS = NAMES.indexOf('partitions');
-const RACES = NAMES.indexOf('races');
-const INTERRUPTIONS = NAMES.indexOf('interruptions');
+const LIMIT_NAMES = Object.keys(SCOPE_LIMITS) as ScopeLimit[];
+const PARTITIONS_LIMIT_INDEX = LIMIT_NAMES.indexOf('partitions');
+const RACES_LIMIT_INDEX = LIMIT_NAMES.indexOf('races');
+const INTERRUPTIONS_LIMIT_INDEX = LIMIT_NAMES.indexOf('interruptions');
 
 /**
  * A choice packs a move's index with, in the low ten bits, the number of message rounds delivered after the
  * move. This value is the mask for those bits. As a number of rounds, it means "until no message is left".
  */
-const SETTLED = 1023;
+const ALL_ROUNDS = 1023;
 
 /**
  * One exhaustive search. Call `advance` until it returns true.
@@ -85,25 +85,25 @@ export class Exploration {
   private readonly costs: readonly number[];
   private readonly limits: readonly number[];
   /** The finite limits of the scope that moves use up. `caveats` warns about those that no move used. */
-  private readonly counted: readonly Limit[];
+  private readonly counted: readonly ScopeLimit[];
   /** Whether nodes have state that the fingerprint cannot see. */
   private readonly isOpaque: boolean;
   private readonly linesMax: number;
   private readonly waivedOrWarningRules = new Set<string>();
-  private readonly visited = new Visited();
+  private readonly visited = new VisitedStates();
   private readonly fingerprint: Fingerprint;
   /**
    * The last rebuilt state at each depth. Consecutive states share most ancestors, so few need to be rebuilt.
    */
-  private readonly path: Station[];
+  private readonly path: PathState[];
   private expanded = 0;
   private layerEnd = 1;
 
   /** The search owns and changes `trial`. `refusalOf` must have accepted the scope. */
-  constructor(trial: Trial, scope: Scope, options: ExploreOptions = {}) {
-    const { megabytes = MEGABYTES, worlds = false, hasConditions = false } = options;
+  constructor(trial: ExplorableTest, scope: Scope, options: ExploreOptions = {}) {
+    const { megabytes = DEFAULT_SEARCH_MEGABYTES, worlds = false, hasConditions = false } = options;
     const { world } = trial;
-    const size = sizeOf(world, scope);
+    const size = searchedNodeCount(world, scope);
     this.scope = scopeText(
       'partitions' in scope ? { ...scope, interruptions: limitOf(scope, 'interruptions') } : scope,
     );
@@ -111,21 +111,25 @@ export class Exploration {
     this.start = new WorldCluster(trial, size);
     this.start.settle();
     this.moves = movesOf(world, scope);
-    this.costs = this.moves.map(({ costs }) => (costs === null ? -1 : NAMES.indexOf(costs)));
-    this.limits = NAMES.map((name) => limitOf(scope, name));
-    this.counted = NAMES.filter(
+    this.costs = this.moves.map(({ costs }) => (costs === null ? -1 : LIMIT_NAMES.indexOf(costs)));
+    this.limits = LIMIT_NAMES.map((name) => limitOf(scope, name));
+    this.counted = LIMIT_NAMES.filter(
       (name) =>
         name !== 'terms' && name !== 'lines' && Number.isFinite(scope[name]) && scope[name] !== 0,
     );
     this.isOpaque = world.raft !== CORE;
     this.linesMax = limitOf(scope, 'lines');
     this.fingerprint = new Fingerprint(size, !hasConditions);
-    this.over = !worlds && !hasConditions && needsOnlyCore(world) ? 'the core' : 'whole worlds';
+    this.over = !worlds && !hasConditions && canUseFastMode(world) ? 'the core' : 'whole worlds';
     const cluster =
       this.over === 'the core'
-        ? CoreCluster.of(world, this.start.cuts, Math.min(megabytes, MEGABYTES) * 250_000)
+        ? CoreCluster.of(
+            world,
+            this.start.cuts,
+            Math.min(megabytes, DEFAULT_SEARCH_MEGABYTES) * 250_000,
+          )
         : this.start;
-    this.path = [{ state: 0, cluster, used: new Usage(NAMES.map(() => 0)) }];
+    this.path = [{ state: 0, cluster, used: new ScopeUsage(LIMIT_NAMES.map(() => 0)) }];
     this.add(cluster, this.path[0].used, 0);
     if (trial.hasFailed) {
       this.status = 'found';
@@ -154,8 +158,8 @@ export class Exploration {
 
   /** The result so far, in a sentence. */
   get summary(): string {
-    const states = counted(this.states, 'state');
-    const lines = counted(this.depth, 'line');
+    const states = countWithNoun(this.states, 'state');
+    const lines = countWithNoun(this.depth, 'line');
     const isWhole = this.abandoned === 0;
     if (this.status === 'found') {
       return isWhole
@@ -182,7 +186,7 @@ export class Exploration {
   get caveats(): readonly string[] {
     const { all } = this.path[0].used;
     const unused = this.counted.filter((name) =>
-      all.every(({ counts }) => counts[NAMES.indexOf(name)] === 0),
+      all.every(({ counts }) => counts[LIMIT_NAMES.indexOf(name)] === 0),
     );
     const idle = `No ${unused.join(' or ')} could happen. Most need a leader (\`1 campaign\`), and interruptions need \`partitions\`.`;
     const passed = [...this.waivedOrWarningRules].sort().join(', ');
@@ -201,7 +205,7 @@ export class Exploration {
   private get abandonments(): readonly string[] {
     const { abandoned, unrepeated } = this;
     const unsettled = abandoned - unrepeated;
-    const sequences = (count: number): string => `${counted(count, 'sequence')} of lines`;
+    const sequences = (count: number): string => `${countWithNoun(count, 'sequence')} of lines`;
     return [
       ...(unsettled > 0
         ? [
@@ -229,7 +233,7 @@ export class Exploration {
       }
       if (this.expanded === this.visited.count || this.depth === this.linesMax)
         this.status = 'exhausted';
-      else if (this.visited.count >= capacityOf(this.megabytes)) this.status = 'full';
+      else if (this.visited.count >= stateCapacityOf(this.megabytes)) this.status = 'full';
       else {
         this.expand(this.rebuildState(this.expanded, this.depth));
         this.expanded += 1;
@@ -239,7 +243,7 @@ export class Exploration {
   }
 
   /** Rebuilds a visited state by replaying its choice on its parent, unless `path` still has the state. */
-  private rebuildState(state: number, depth: number): Station {
+  private rebuildState(state: number, depth: number): PathState {
     if (this.path[depth]?.state === state) return this.path[depth];
     const parent = this.rebuildState(this.visited.parentOf(state), depth - 1);
     const choice = this.visited.choiceOf(state);
@@ -248,25 +252,25 @@ export class Exploration {
     return (this.path[depth] = { state, cluster, used: this.usedAfter(parent, choice >> 10) });
   }
 
-  private play(cluster: Cluster, choice: number): void {
-    const rounds = choice & SETTLED;
+  private play(cluster: SearchCluster, choice: number): void {
+    const rounds = choice & ALL_ROUNDS;
     cluster.act(this.moves[choice >> 10]);
-    if (rounds === SETTLED) cluster.settle();
+    if (rounds === ALL_ROUNDS) cluster.settle();
     else for (let round = 0; round < rounds; round++) cluster.deliverRound();
   }
 
-  private usedAfter({ cluster, used }: Station, move: number): Usage {
+  private usedAfter({ cluster, used }: PathState, move: number): ScopeUsage {
     const cost = this.costs[move];
     const after = cost >= 0 && this.limits[cost] < Infinity ? used.plus(cost) : used;
-    return cluster.queue.length === 0 ? after : after.plus(midwayCost(cost));
+    return cluster.queue.length === 0 ? after : after.plus(inFlightLimitOf(cost));
   }
 
-  private allows({ counts }: Usage, cost: number): boolean {
+  private allows({ counts }: ScopeUsage, cost: number): boolean {
     return cost < 0 || counts[cost] < this.limits[cost];
   }
 
   /** Tries every move that can follow a state. */
-  private expand(station: Station): void {
+  private expand(station: PathState): void {
     const { moves, costs } = this;
     const { cluster, used } = station;
     const { nodes, cuts } = cluster;
@@ -274,41 +278,47 @@ export class Exploration {
     // Skip a partition right after another with no message in flight: the second alone gives the same state.
     const isJustSplit =
       this.depth > 0 &&
-      costs[this.visited.choiceOf(station.state) >> 10] === PARTITIONS &&
+      costs[this.visited.choiceOf(station.state) >> 10] === PARTITIONS_LIMIT_INDEX &&
       this.path[this.depth - 1].cluster.queue.length === 0;
     for (let move = 0; move < moves.length && this.status === 'running'; move++) {
       const cost = costs[move];
-      if (isJustSplit && cost === PARTITIONS) continue;
-      if (!this.allows(used, cost) || !(isSettled || this.allows(used, midwayCost(cost)))) continue;
+      if (isJustSplit && cost === PARTITIONS_LIMIT_INDEX) continue;
+      if (!this.allows(used, cost) || !(isSettled || this.allows(used, inFlightLimitOf(cost))))
+        continue;
       if (!moves[move].applies(nodes[moves[move].node], cost < 0 ? 0 : used.counts[cost])) continue;
       const next = cluster.copy();
       next.act(moves[move]);
-      if (cost === PARTITIONS && next.cuts.every((bits, id) => bits === cuts[id])) continue;
+      if (cost === PARTITIONS_LIMIT_INDEX && next.cuts.every((bits, id) => bits === cuts[id]))
+        continue;
       const after = this.usedAfter(station, move);
       if (isSettled && this.depth + 1 < this.linesMax) this.addRounds(next, after, move);
       next.settle();
       if (next instanceof WorldCluster)
         for (const rule of next.waivedOrWarningRules) this.waivedOrWarningRules.add(rule);
-      if (next.hasFailed) this.confirm((move << 10) | SETTLED);
+      if (next.hasFailed) this.confirm((move << 10) | ALL_ROUNDS);
       else if (next.queue.length > 0) this.abandoned += 1;
-      else this.add(next, after, (move << 10) | SETTLED);
+      else this.add(next, after, (move << 10) | ALL_ROUNDS);
     }
   }
 
   /** Adds the states between a move's message rounds, if the scope still allows a race or an interruption. */
-  private addRounds(cluster: Cluster, used: Usage, move: number): void {
-    const mayRace = this.allows(used, RACES);
-    if (!mayRace && !(this.allows(used, PARTITIONS) && this.allows(used, INTERRUPTIONS))) return;
-    for (let round = 0; round < SETTLED && !cluster.hasFailed; round++) {
+  private addRounds(cluster: SearchCluster, used: ScopeUsage, move: number): void {
+    const mayRace = this.allows(used, RACES_LIMIT_INDEX);
+    if (
+      !mayRace &&
+      !(this.allows(used, PARTITIONS_LIMIT_INDEX) && this.allows(used, INTERRUPTIONS_LIMIT_INDEX))
+    )
+      return;
+    for (let round = 0; round < ALL_ROUNDS && !cluster.hasFailed; round++) {
       const { length } = cluster.queue;
-      if (length === 0 || length > SETTLED) return;
+      if (length === 0 || length > ALL_ROUNDS) return;
       // A partition before the first round equals a partition before the move, so only a race needs that state.
       if (round > 0 || mayRace) this.add(cluster, used, (move << 10) | round);
       cluster.deliverRound();
     }
   }
 
-  private add(cluster: Cluster, used: Usage, choice: number): void {
+  private add(cluster: SearchCluster, used: ScopeUsage, choice: number): void {
     this.fingerprint.take(cluster);
     this.visited.add(this.fingerprint, used, this.expanded, choice);
   }
@@ -337,7 +347,7 @@ export class Exploration {
   }
 }
 
-function counted(count: number, what: string): string {
+function countWithNoun(count: number, what: string): string {
   return `${grouped(count)} ${what}${count === 1 ? '' : 's'}`;
 }
 
@@ -345,6 +355,6 @@ function counted(count: number, what: string): string {
  * The extra limit that a move uses up if messages are in flight: `interruptions` for a partition, otherwise
  * `races`.
  */
-function midwayCost(cost: number): number {
-  return cost === PARTITIONS ? INTERRUPTIONS : RACES;
+function inFlightLimitOf(cost: number): number {
+  return cost === PARTITIONS_LIMIT_INDEX ? INTERRUPTIONS_LIMIT_INDEX : RACES_LIMIT_INDEX;
 }

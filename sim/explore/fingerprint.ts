@@ -11,13 +11,13 @@ import {
   type Packet,
   type SafetyChecker,
 } from '../index.ts';
-import type { NodeView } from './moves.ts';
+import type { MoveNodeState } from './moves.ts';
 
 /**
  * The field names that the hash treats specially. Any other field is hashed as it is, so a new one is not
  * missed.
  */
-const FIELDS = {
+const SPECIAL_FIELD_NAMES = {
   /** Fields that hold a node id, or a list of node ids. */
   nodes:
     'votedFor leaderId withheldFor target source formerSource from to node voters outgoing learners staged targets upstream members',
@@ -32,9 +32,9 @@ const FIELDS = {
     'ticks progress progressTick unheardTicks awaitedReport appliedAtStart electionTimeout lastBatch remote mirror incarnation body',
 };
 
-const fields = new Map<string, { readonly code: number; readonly kind: string }>();
-for (const [kind, names] of Object.entries(FIELDS)) {
-  for (const name of names.split(' ')) fields.set(name, { code: foldText(0, name), kind });
+const fieldInfoByName = new Map<string, { readonly code: number; readonly kind: string }>();
+for (const [kind, names] of Object.entries(SPECIAL_FIELD_NAMES)) {
+  for (const name of names.split(' ')) fieldInfoByName.set(name, { code: foldText(0, name), kind });
 }
 
 /**
@@ -56,7 +56,7 @@ export class Label {
   }
 
   /** `size` is the number of nodes. */
-  static ofNode({ core, condition }: NodeView, disk: Disk, size: number): Label {
+  static ofNode({ core, condition }: MoveNodeState, disk: Disk, size: number): Label {
     const label = new Label(size, core);
     label.walk([condition, core, disk.read()], 0, -1);
     return label;
@@ -97,8 +97,9 @@ export class Label {
   }
 
   private walkField(name: string, data: unknown, parent: number, node: number): void {
-    let field = fields.get(name);
-    if (field === undefined) fields.set(name, (field = { code: foldText(0, name), kind: 'data' }));
+    let field = fieldInfoByName.get(name);
+    if (field === undefined)
+      fieldInfoByName.set(name, (field = { code: foldText(0, name), kind: 'data' }));
     const { code, kind } = field;
     const path = foldNumber(parent, code);
     const options = this.core?.options;
@@ -124,8 +125,8 @@ export class Label {
 }
 
 /** The parts of a cluster's state that its fingerprint covers. */
-export interface State {
-  readonly nodes: readonly (NodeView & { readonly disk: Disk; readonly label: Label })[];
+export interface FingerprintedState {
+  readonly nodes: readonly (MoveNodeState & { readonly disk: Disk; readonly label: Label })[];
   /** The packets on their way to nodes, in order. */
   readonly queue: readonly { readonly from: number; readonly to: number; readonly label: Label }[];
   /** By node: a bit for each node that it cannot reach. */
@@ -151,7 +152,7 @@ export class Fingerprint {
   }
 
   /** Sets `low` and `high` to the fingerprint of a state. */
-  take(state: State): void {
+  take(state: FingerprintedState): void {
     const { size, edges, colours } = this;
     const { nodes, history } = state;
     this.drawEdges(state);
@@ -171,7 +172,7 @@ export class Fingerprint {
     this.addGraph(nodes, 1);
   }
 
-  private drawEdges({ nodes, queue, cuts, history }: State): void {
+  private drawEdges({ nodes, queue, cuts, history }: FingerprintedState): void {
     const { size, edges } = this;
     let oldest = nodes[0].disk.term;
     for (let id = 0; id < size; id++) {
@@ -200,7 +201,7 @@ export class Fingerprint {
    * If several nodes have one colour, each of them in turn gets a new colour, and the results are summed. The
    * sum does not depend on which node comes first.
    */
-  private addGraph(nodes: State['nodes'], depth: number): void {
+  private addGraph(nodes: FingerprintedState['nodes'], depth: number): void {
     const { size, edges, colours } = this;
     let tied = -1;
     for (let id = 1; id < size; id++) {

@@ -3,10 +3,10 @@
 import type { Ask, MemberChange } from '../../core/client/index.ts';
 import { isMember, type Node, type NodeId } from '../../core/index.ts';
 import type { Capability, Server, World } from '../index.ts';
-import { type Limit, limitOf, NODES_MAX, type Scope } from './scope.ts';
+import { type ScopeLimit, limitOf, SEARCH_NODES_MAX, type Scope } from './scope.ts';
 
 /** What a move does to its node or to the network, as data for the fast mode. */
-export type Effect =
+export type MoveEffect =
   | { readonly kind: 'heartbeat' | 'crash' | 'restart' | 'compact' }
   | { readonly kind: 'campaign'; readonly force: boolean }
   | { readonly kind: 'request'; readonly client: number; readonly ask: Ask }
@@ -14,36 +14,39 @@ export type Effect =
   | { readonly kind: 'partition'; readonly side: number };
 
 /** The part of a node's state that decides whether a move applies. */
-export type NodeView = Pick<Server, 'core' | 'condition'>;
+export type MoveNodeState = Pick<Server, 'core' | 'condition'>;
 
 /** An action that the search can try. `effect` (for the fast mode) and the statement `line` must do the same. */
 export interface Move {
   readonly node: NodeId;
-  readonly effect: Effect;
+  readonly effect: MoveEffect;
   /** The limit of the scope that this move counts towards; null if it is unlimited. */
-  readonly costs: Limit | null;
+  readonly costs: ScopeLimit | null;
   /** Whether the move is possible for its node, after `used` earlier moves that count towards the same limit. */
-  readonly applies: (node: NodeView, used: number) => boolean;
+  readonly applies: (node: MoveNodeState, used: number) => boolean;
   readonly line: (world: World) => string;
 }
 
 /** All moves within a scope, for a search that starts in `world`. Membership changes may add one new node. */
 export function movesOf(world: World, scope: Scope): readonly Move[] {
-  const ids = Array.from({ length: sizeOf(world, scope) }, (_, id) => id);
+  const ids = Array.from({ length: searchedNodeCount(world, scope) }, (_, id) => id);
   const moves = [
-    ...ids.flatMap((id) => [...ownMoves(world, scope, id), ...requests(world, scope, id, ids)]),
-    ...(limitOf(scope, 'partitions') > 0 ? partitions(ids) : []),
+    ...ids.flatMap((id) => [
+      ...singleNodeMoves(world, scope, id),
+      ...clientRequestMoves(world, scope, id, ids),
+    ]),
+    ...(limitOf(scope, 'partitions') > 0 ? partitionMoves(ids) : []),
   ];
   return moves.filter(({ costs }) => costs === null || limitOf(scope, costs) > 0);
 }
 
 /** The number of nodes, including the one that a change may add. */
-export function sizeOf({ nodes }: World, scope: Scope): number {
+export function searchedNodeCount({ nodes }: World, scope: Scope): number {
   return nodes.length + Math.min(1, limitOf(scope, 'changes'));
 }
 
 /** Suggests statements that could come next, for up to seven nodes. Omits heartbeats and membership changes. */
-export function nextLines(world: World): readonly string[] {
+export function possibleNextStatements(world: World): readonly string[] {
   const { nodes, network } = world;
   const scope = {
     terms: 1,
@@ -54,7 +57,7 @@ export function nextLines(world: World): readonly string[] {
   };
   const isPossible = ({ node, effect, applies }: Move): boolean => {
     const { core, pausedSince } = nodes[node];
-    if (node >= NODES_MAX || !applies(nodes[node], 0)) return false;
+    if (node >= SEARCH_NODES_MAX || !applies(nodes[node], 0)) return false;
     if (effect.kind === 'partition') {
       const isApart = (a: NodeId, b: NodeId): boolean =>
         (((effect.side >> a) ^ (effect.side >> b)) & 1) === 1;
@@ -72,18 +75,18 @@ export function nextLines(world: World): readonly string[] {
     .sort();
 }
 
-const leads = ({ core }: NodeView): boolean => core?.role.kind === 'leader';
+const leads = ({ core }: MoveNodeState): boolean => core?.role.kind === 'leader';
 
-function ownMoves({ nodes, raft }: World, scope: Scope, node: NodeId): Move[] {
+function singleNodeMoves({ nodes, raft }: World, scope: Scope, node: NodeId): Move[] {
   const { preVote, checkQuorum, heartbeatTicks } = (nodes.at(node) ?? nodes[0]).options;
   const lastTerm = Math.max(...nodes.map(({ disk }) => disk.term)) + limitOf(scope, 'terms');
   // Learners and removed nodes are told to campaign too, to test that they refuse.
-  const mayCampaign = (view: NodeView): boolean =>
+  const mayCampaign = (view: MoveNodeState): boolean =>
     view.core !== null && !leads(view) && view.core.currentTerm < lastTerm;
-  const mayCompact = ({ core }: NodeView): boolean =>
+  const mayCompact = ({ core }: MoveNodeState): boolean =>
     core !== null && core.lastApplied > core.log.baseIndex;
   const move = (
-    effect: Effect,
+    effect: MoveEffect,
     costs: Move['costs'],
     applies: Move['applies'],
     line: Move['line'],
@@ -124,7 +127,7 @@ function ownMoves({ nodes, raft }: World, scope: Scope, node: NodeId): Move[] {
  * Each kind of membership change, with the capability that it needs and a test for the nodes that it applies
  * to.
  */
-const CHANGES = [
+const MEMBERSHIP_CHANGE_MOVES = [
   ['add', 'changes', ({ configuration }, id) => !isMember(configuration, id)],
   ['remove', 'changes', ({ configuration }, id) => isMember(configuration, id)],
   ['demote', 'learners', ({ configuration }, id) => configuration.voters.includes(id)],
@@ -134,7 +137,7 @@ const CHANGES = [
 /**
  * The moves that send a command or a membership change to a node while it leads. Each command has a new client.
  */
-function requests(
+function clientRequestMoves(
   { clients, raft }: World,
   scope: Scope,
   node: NodeId,
@@ -153,7 +156,7 @@ function requests(
       line: () => `client ${client} sends ${command} to ${node} without redirects`,
     });
   }
-  for (const [kind, needs, suits] of CHANGES) {
+  for (const [kind, needs, suits] of MEMBERSHIP_CHANGE_MOVES) {
     for (const id of limitOf(scope, 'changes') > 0 && raft.about.can.has(needs) ? ids : []) {
       moves.push({
         node,
@@ -171,7 +174,7 @@ function requests(
  * A move for each split into two groups, and one that heals. `side` is the group without n0. The move belongs
  * to that group's highest node, so it applies only once that node exists.
  */
-function partitions(ids: readonly NodeId[]): Move[] {
+function partitionMoves(ids: readonly NodeId[]): Move[] {
   return Array.from({ length: 1 << (ids.length - 1) }, (_, half): Move => {
     const side = half << 1;
     const group = (bit: number, size: number): NodeId[] =>

@@ -1,11 +1,11 @@
 // The scope of an exhaustive search, which limits each kind of move, and the checks that reject a scope up
 // front.
 
-import { CORE, grouped, isBeyond, type Server, type World } from '../index.ts';
+import { CORE, grouped, isTopicBeyondStage, type Server, type World } from '../index.ts';
 import { STATE_BYTES } from './visited.ts';
 
 /** The names of a scope's limits, each with its singular form. */
-export const LIMITS = {
+export const SCOPE_LIMITS = {
   terms: 'term',
   campaigns: 'campaign',
   commands: 'command',
@@ -17,13 +17,13 @@ export const LIMITS = {
   interruptions: 'interruption',
   lines: 'line',
 } as const;
-export type Limit = keyof typeof LIMITS;
+export type ScopeLimit = keyof typeof SCOPE_LIMITS;
 
 /** The limits of an exhaustive search, as the test wrote them: `3 terms, 1 crash`. Infinity means unlimited. */
-export type Scope = Readonly<Partial<Record<Limit, number>>>;
+export type Scope = Readonly<Partial<Record<ScopeLimit, number>>>;
 
 /** A limit of the scope, with its default. Most limits are 0 unless the scope names them. */
-export function limitOf(scope: Scope, limit: Limit): number {
+export function limitOf(scope: Scope, limit: ScopeLimit): number {
   if (limit === 'interruptions') return scope[limit] ?? Math.min(1, scope.partitions ?? 0);
   const isFree =
     limit === 'lines' || limit === 'campaigns' || (limit === 'terms' && 'campaigns' in scope);
@@ -33,7 +33,7 @@ export function limitOf(scope: Scope, limit: Limit): number {
 /** Formats a scope, such as `3 terms, 1 crash, partitions`. */
 export function scopeText(scope: Scope): string {
   const words = ([limit, most]: [string, number]): string =>
-    most === Infinity ? limit : `${most} ${most === 1 ? LIMITS[limit as Limit] : limit}`;
+    most === Infinity ? limit : `${most} ${most === 1 ? SCOPE_LIMITS[limit as ScopeLimit] : limit}`;
   return Object.entries(scope).map(words).join(', ');
 }
 
@@ -46,35 +46,39 @@ export function defaultScope({ nodes, raft }: World): string {
   const partitions = isPlain && nodes.length <= 3 && raft === CORE ? Infinity : 1;
   return scopeText({
     [isPlain ? 'terms' : 'campaigns']: 2,
-    ...(!isBeyond(raft.about, 'clients') && { commands: 1 }),
-    ...(!isBeyond(raft.about, 'restarts') && { crashes: 1 }),
+    ...(!isTopicBeyondStage(raft.about, 'clients') && { commands: 1 }),
+    ...(!isTopicBeyondStage(raft.about, 'restarts') && { crashes: 1 }),
     partitions,
   });
 }
 
 /** The default memory limit of a search. */
-export const MEGABYTES = 4_000;
+export const DEFAULT_SEARCH_MEGABYTES = 4_000;
 /**
  * The largest cluster that can be searched. Beyond it, there are too many partitions and permutations of node
  * ids.
  */
-export const NODES_MAX = 7;
+export const SEARCH_NODES_MAX = 7;
 
 /** How many states fit into a memory limit. A quarter of the memory is reserved for the call cache. */
-export function capacityOf(megabytes: number): number {
+export function stateCapacityOf(megabytes: number): number {
   return Math.trunc((megabytes * 750_000) / STATE_BYTES);
 }
 
 /** Why a search does not start, and what to write instead. */
-export interface Refusal {
+export interface ScopeRejection {
   readonly message: string;
   readonly hint: string;
 }
 
 /** Why a scope cannot be explored from a world; undefined if it can. */
-export function refusalOf(world: World, scope: Scope, megabytes = MEGABYTES): Refusal | undefined {
+export function whyScopeRejected(
+  world: World,
+  scope: Scope,
+  megabytes = DEFAULT_SEARCH_MEGABYTES,
+): ScopeRejection | undefined {
   const [, obstacle, hint = 'write `calm` before `explore`'] =
-    obstaclesIn(world).find(([is]) => is) ?? [];
+    unsearchableFeatures(world).find(([is]) => is) ?? [];
   if (obstacle !== undefined) return { message: `\`explore\` cannot handle ${obstacle}`, hint };
   const write = (more: Scope): string => `write \`explore ${scopeText({ ...scope, ...more })}\``;
   const { terms = 0, campaigns, lines } = scope;
@@ -89,9 +93,9 @@ export function refusalOf(world: World, scope: Scope, megabytes = MEGABYTES): Re
       hint: `${write({ campaigns: terms })}, or start the cluster \`with preVote off, checkQuorum off\``,
     };
   }
-  const capacity = capacityOf(megabytes);
+  const capacity = stateCapacityOf(megabytes);
   const fits = (most: number): boolean =>
-    fewestStates(world.nodes.length, { ...scope, lines: most }) <= capacity;
+    lowStateEstimate(world.nodes.length, { ...scope, lines: most }) <= capacity;
   if (fits(lines ?? Infinity)) return undefined;
   let most = 1;
   while (fits(most + 1)) most += 1;
@@ -105,7 +109,7 @@ export function refusalOf(world: World, scope: Scope, megabytes = MEGABYTES): Re
  * The features that `explore` cannot handle, because they need time or are random, each with whether it is in
  * use.
  */
-function obstaclesIn({
+function unsearchableFeatures({
   nodes,
   network,
   settings,
@@ -116,7 +120,11 @@ function obstaclesIn({
   const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
   const timeless = 'because it lets no time pass';
   return [
-    [nodes.length > NODES_MAX, `more than ${NODES_MAX} nodes`, 'write `cluster of 3`'],
+    [
+      nodes.length > SEARCH_NODES_MAX,
+      `more than ${SEARCH_NODES_MAX} nodes`,
+      'write `cluster of 3`',
+    ],
     [some(({ options }) => options.leaseReads), `leases, ${timeless}`, 'leave `leaseReads` off'],
     [
       settings.diskLatency.max > 0,
@@ -161,8 +169,8 @@ function obstaclesIn({
 }
 
 /** A low estimate of the states in a scope, fitted to small scopes with two to five nodes. */
-function fewestStates(nodes: number, scope: Scope): number {
-  const most = (limit: Limit): number => Math.min(limitOf(scope, limit), 100);
+function lowStateEstimate(nodes: number, scope: Scope): number {
+  const most = (limit: ScopeLimit): number => Math.min(limitOf(scope, limit), 100);
   const power = (base: number, times: number): number =>
     times > 0 ? base * power(base, times - 1) : 1;
   const terms = Math.max(1, Math.min(most('terms'), most('campaigns')));

@@ -5,28 +5,28 @@
  * How much of each limit of a scope a path has used. Interned, so that a visited state needs to store only the
  * `id`.
  */
-export class Usage {
+export class ScopeUsage {
   readonly id: number;
   readonly counts: readonly number[];
   /** All usages of this search, indexed by `id`. */
-  readonly all: Usage[];
-  private readonly next: Usage[] = [];
+  readonly all: ScopeUsage[];
+  private readonly next: ScopeUsage[] = [];
 
-  constructor(counts: readonly number[], all: Usage[] = []) {
+  constructor(counts: readonly number[], all: ScopeUsage[] = []) {
     this.counts = counts;
     this.all = all;
     this.id = all.push(this) - 1;
   }
 
   /** The usage that has one more of the limit at index `limit`. */
-  plus(limit: number): Usage {
+  plus(limit: number): ScopeUsage {
     if (this.next[limit] !== undefined) return this.next[limit];
     const counts = this.counts.with(limit, this.counts[limit] + 1);
     const known = this.all.find((other) => other.counts.join() === counts.join());
-    return (this.next[limit] = known ?? new Usage(counts, this.all));
+    return (this.next[limit] = known ?? new ScopeUsage(counts, this.all));
   }
 
-  isAtMost(other: Usage): boolean {
+  isAtMost(other: ScopeUsage): boolean {
     return this === other || this.counts.every((count, at) => count <= other.counts[at]);
   }
 }
@@ -35,7 +35,7 @@ export class Usage {
 export const STATE_BYTES = 72;
 
 /** Fingerprints in a hash table with open addressing, and a tree of the moves between them. */
-export class Visited {
+export class VisitedStates {
   count = 0;
   /** `count` without the states that were added again because they were reached with more of the scope left. */
   distinct = 0;
@@ -66,7 +66,7 @@ export class Visited {
   /** Adds a state, unless it was reached before with at least as much of the scope left. */
   add(
     { low, high }: { low: number; high: number },
-    usage: Usage,
+    usage: ScopeUsage,
     parent: number,
     choice: number,
   ): void {

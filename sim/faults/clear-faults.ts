@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { WORLD } from '../common/endpoint.ts';
-import { isBeyond } from '../common/declared/stage.ts';
+import { isTopicBeyondStage } from '../common/declared/stage.ts';
 import { resumeGoroutines } from './goroutines.ts';
 import { resumeApply } from './hosts.ts';
 import { endLinkFaults } from './links.ts';
@@ -37,7 +37,10 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
     resumeGoroutines(world, server.id);
     // The operator has given up the nodes that a recovery left out.
     if (server.generation < world.generation) continue;
-    if (isBeyond(world.raft.about, 'restarts') || world.raft.about.server?.inMemory === true)
+    if (
+      isTopicBeyondStage(world.raft.about, 'restarts') ||
+      world.raft.about.server?.inMemory === true
+    )
       continue;
     if (server.core === null && (server.condition === 'down' || server.disk.wiped))
       restart(world, server.id);

@@ -1,6 +1,6 @@
 // Faults of connections: links are cut and healed.
 
-import { type Connection, directionsOf, isOfLater, type Link } from '../network/link.ts';
+import { type Connection, directionsOf, involvesFutureNodes, type Link } from '../network/link.ts';
 import type { NodeId } from '../../core/index.ts';
 import {
   type Endpoint,
@@ -8,7 +8,7 @@ import {
   endpointName,
   endpointNames,
   isClient,
-  LATER,
+  FUTURE_NODES,
   WORLD,
 } from '../common/endpoint.ts';
 import type { World } from '../world.ts';
@@ -37,7 +37,9 @@ export function partition(world: World, groups: readonly (readonly NodeId[])[]):
   }
   const rest = world.nodes.filter(({ id }) => !groupOf.has(id)).map(({ id }) => id);
   const all = rest.length === 0 ? groups : [...groups, rest];
-  const code = all.map((group) => endpointCodes(group.filter((id) => id !== LATER))).join(' | ');
+  const code = all
+    .map((group) => endpointCodes(group.filter((id) => id !== FUTURE_NODES)))
+    .join(' | ');
   const text = all.map(endpointNames).join(' | ');
   world.noteFault(WORLD, `partition ${code}`, `the network is partitioned: ${text}`);
 }
@@ -45,7 +47,7 @@ export function partition(world: World, groups: readonly (readonly NodeId[])[]):
 /** Cuts a node off from all other nodes, in both directions. Other cuts stay. */
 export function isolate(world: World, id: NodeId): void {
   for (const other of everyNode(world)) {
-    if (other === id && id !== LATER) continue;
+    if (other === id && id !== FUTURE_NODES) continue;
     world.network.cut(id, other, world.now);
     world.network.cut(other, id, world.now);
   }
@@ -56,7 +58,7 @@ export function isolate(world: World, id: NodeId): void {
 export function cut(world: World, connection: Connection): void {
   const { from, to, bothWays } = connection;
   for (const link of directionsOf(connection)) world.network.cut(link.from, link.to, world.now);
-  if (isOfLater(connection)) return;
+  if (involvesFutureNodes(connection)) return;
   const arrow = bothWays ? '<->' : '->';
   const text = `${endpointName(from)} ${arrow} ${endpointName(to)}`;
   world.noteFault(from, `cut ${text}`, `the link ${text} is cut`);
@@ -72,20 +74,23 @@ export function heal(world: World, endpoints: readonly Endpoint[] | null = null)
     world.now,
   );
   // Healing one side of a partition ends it, so nodes that join later are not cut off either.
-  if (endpoints !== null && world.edition.coversLaterNodes === true && isWhole(world))
-    world.network.mend((from, to) => isOfLater({ from, to }) && isOfNodes({ from, to }), world.now);
-  const named = endpoints?.filter((end) => end !== LATER);
+  if (endpoints !== null && world.edition.coversLaterNodes === true && hasNoCutBetweenNodes(world))
+    world.network.mend(
+      (from, to) => involvesFutureNodes({ from, to }) && isLinkBetweenNodes({ from, to }),
+      world.now,
+    );
+  const named = endpoints?.filter((end) => end !== FUTURE_NODES);
   const code = named === undefined ? 'heal' : `heal ${endpointCodes(named)}`;
   const text = endpoints === null ? 'all links' : `the links of ${endpointNames(endpoints)}`;
   world.noteFault(WORLD, code, `${text} are whole again`);
 }
 
 /** Whether no link between two existing nodes is cut. */
-function isWhole({ network }: World): boolean {
-  return network.cutLinks().filter(isOfNodes).every(isOfLater);
+function hasNoCutBetweenNodes({ network }: World): boolean {
+  return network.cutLinks().filter(isLinkBetweenNodes).every(involvesFutureNodes);
 }
 
-function isOfNodes({ from, to }: Link): boolean {
+function isLinkBetweenNodes({ from, to }: Link): boolean {
   return !isClient(from) && !isClient(to);
 }
 

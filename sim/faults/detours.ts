@@ -1,13 +1,13 @@
 // Single messages that arrive late, or twice.
 
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
-import type { Detour } from '../network/network.ts';
+import type { DelayOrDuplicateRule } from '../network/network.ts';
 import { filterText } from '../network/packet-filter.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 
 /** Delays or duplicates the next packets that are sent and match the detour's filter. */
-export function addDetour(world: World, detour: Detour): void {
+export function addDetour(world: World, detour: DelayOrDuplicateRule): void {
   const { action, filter, remaining, ticks } = detour;
   if (action === 'duplicate') noteDeparture(world, 'duplication');
   world.network.addDetour(detour);

@@ -9,7 +9,7 @@ import type { PacketFilter } from '../network/packet-filter.ts';
 import { isRunning, type RunningServer, type Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/declared/model.ts';
-import { leavesOut } from '../common/declared/stage.ts';
+import { excludesFault } from '../common/declared/stage.ts';
 import { stepDown } from './node-commands.ts';
 import { crash, restart } from './nodes.ts';
 
@@ -37,11 +37,11 @@ export function favour(world: World, id: NodeId, ticks: number, deposesFrom: num
         { kind: 'pre-vote-response', to },
         { kind: 'vote-response', to },
       ]
-    : againstCandidates(world, id, rivals);
+    : dropsAgainstCandidates(world, id, rivals);
   for (const rival of rivals.filter(isRunning)) {
     if (rival.state === 'leader')
-      lost.push(...againstLeader(world, id, rival.core, round, deposes));
-    else if (mustWait(rival, round)) {
+      lost.push(...dropsAgainstLeader(world, id, rival.core, round, deposes));
+    else if (shouldStopRivalClock(rival, round)) {
       rival.clock.stoppedUntil = Math.max(rival.clock.stoppedUntil, now + 1);
     }
   }
@@ -70,7 +70,7 @@ export function favourInStep(world: World): void {
     caught: 0,
     isOfElection: true,
   } as const;
-  const added = againstCandidates(world, favoured.id, rivals).map((filter) => ({
+  const added = dropsAgainstCandidates(world, favoured.id, rivals).map((filter) => ({
     ...rule,
     filter,
   }));
@@ -81,7 +81,11 @@ export function favourInStep(world: World): void {
  * The packets to drop if votes cannot be told from other messages. A rival candidate then hears only from
  * leaders, and from the favoured node while that campaigns in the same or a higher term.
  */
-function againstCandidates(world: World, id: NodeId, rivals: readonly Server[]): PacketFilter[] {
+function dropsAgainstCandidates(
+  world: World,
+  id: NodeId,
+  rivals: readonly Server[],
+): PacketFilter[] {
   const { core } = world.node(id);
   const asks = core !== null && core.role.kind !== 'follower';
   return rivals.filter(isRunning).flatMap(({ id: rival, core: { role, currentTerm } }) => {
@@ -105,7 +109,7 @@ export function endFavour({ network, nodes, now }: World): void {
  * The packets to drop so that a rival leader loses its followers: client requests to it, and its own messages
  * once the favoured node has caught up.
  */
-function againstLeader(
+function dropsAgainstLeader(
   world: World,
   id: NodeId,
   leader: Node,
@@ -161,7 +165,7 @@ function depose(world: World, { id, core }: RunningServer): void {
   const { about } = world.raft;
   if (core.options.checkQuorum) return;
   if (about.can.has('step-down')) stepDown(world, id);
-  else if (!leavesOut(about, 'crashes')) {
+  else if (!excludesFault(about, 'crashes')) {
     crash(world, id, '`elect` needs its vote, which it rejects while it leads');
     restart(world, id);
   }
@@ -171,7 +175,7 @@ function depose(world: World, { id, core }: RunningServer): void {
  * Whether a rival's clock stops, so that its term does not rise. A follower needs time to give up its
  * leader. Other nodes may need time too, for instance after a start, so later rounds stop fewer clocks.
  */
-function mustWait({ core, state, disk }: RunningServer, round: number): boolean {
+function shouldStopRivalClock({ core, state, disk }: RunningServer, round: number): boolean {
   // A candidate may need only this write to become the leader.
   if (round % 3 === 2 || disk.pending.length > 0) return false;
   return state === 'candidate' || (round % 3 === 0 && core.leaderId === NOBODY);

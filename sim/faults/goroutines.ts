@@ -1,27 +1,32 @@
 // Pauses goroutines at named places in a library's code, while the rest of their node keeps running.
 
 import type { NodeId } from '../../core/index.ts';
-import type { Goroutines } from '../common/declared/places.ts';
-import { tellPauses } from '../server/goroutine-pauses.ts';
+import type { GoroutinePauseMode } from '../common/declared/places.ts';
+import { sendGoroutinePauses } from '../server/goroutine-pauses.ts';
 import type { World } from '../world.ts';
 
-const TEXTS = {
+const PAUSE_TEXTS = {
   next: 'will pause its next goroutine at',
   all: 'will pause its goroutines at',
   none: 'ends the pause at',
 };
 
 /** Says which goroutines of a node wait at a place from now on. With `none`, those that wait there go on. */
-export function pauseGoroutines(world: World, id: NodeId, place: string, which: Goroutines): void {
+export function pauseGoroutines(
+  world: World,
+  id: NodeId,
+  place: string,
+  which: GoroutinePauseMode,
+): void {
   const server = world.node(id);
   const { goroutines } = server;
   const wanted = new Map(goroutines.wanted);
   if (which !== 'none') wanted.set(place, which);
   else if (!wanted.delete(place)) return;
-  world.noteFault(id, `goroutines ${which} ${place}`, `${TEXTS[which]} ${place}`);
+  world.noteFault(id, `goroutines ${which} ${place}`, `${PAUSE_TEXTS[which]} ${place}`);
   const untold = server.core === null ? [] : [...goroutines.untold, place];
   server.goroutines = { ...goroutines, wanted, untold };
-  if (server.isLive) world.guarded(() => tellPauses(world, server));
+  if (server.isLive) world.guarded(() => sendGoroutinePauses(world, server));
 }
 
 /** Ends all pauses of a node's goroutines, the oldest first. */

@@ -6,13 +6,18 @@ import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { Unsupported } from '../common/declared/implementation.ts';
 import type { Range } from '../common/latency.ts';
-import { lackOfSetting, ownSetting } from '../common/declared/own-settings.ts';
-import { canLeave, partsOf, splitWrite, type WriteParts } from '../server/partial-writes.ts';
+import { whySettingUnsupported, findLibrarySetting } from '../common/declared/own-settings.ts';
+import {
+  canCrashLeaveParts,
+  pendingWriteParts,
+  splitWrite,
+  type WriteParts,
+} from '../server/partial-writes.ts';
 import { crashNode } from '../server/server-lifecycle.ts';
-import { resetLimit, setLimit } from '../server/slow-apply.ts';
+import { resetApplyLimit, setApplyLimit } from '../server/slow-apply.ts';
 import type { World } from '../world.ts';
 
-const LAGS = 'a state machine lags behind its commit index';
+const APPLY_LAG_TRAIT = 'a state machine lags behind its commit index';
 
 /** Lets a node apply each entry some ticks after it has committed it; null ends that. */
 export function lagApply(world: World, id: NodeId, lag: Range | null): void {
@@ -21,8 +26,8 @@ export function lagApply(world: World, id: NodeId, lag: Range | null): void {
   const code = lag === null ? 'none' : `${lag.min}..${lag.max}`;
   const text = lag === null ? 'without a lag' : `${code} ticks after it commits them`;
   world.noteFault(id, `apply-lag ${code}`, `applies entries ${text}`);
-  if (lag !== null) world.noteHost(LAGS);
-  world.guarded(() => resetLimit(world, server));
+  if (lag !== null) world.noteHost(APPLY_LAG_TRAIT);
+  world.guarded(() => resetApplyLimit(world, server));
 }
 
 /** Pauses a node's state machine, even across restarts. Returns false if it is paused already. */
@@ -31,8 +36,8 @@ export function pauseApply(world: World, id: NodeId): boolean {
   if (server.applier.pausedSince >= 0) return false;
   server.applier.pausedSince = world.now;
   world.noteFault(id, 'pause-apply', 'stops applying entries');
-  world.noteHost(LAGS);
-  world.guarded(() => resetLimit(world, server));
+  world.noteHost(APPLY_LAG_TRAIT);
+  world.guarded(() => resetApplyLimit(world, server));
   return true;
 }
 
@@ -47,7 +52,7 @@ export function resumeApply(world: World, id: NodeId, keepsLag = false): boolean
   applier.pausedSince = -1;
   if (!keepsLag) applier.lag = null;
   world.noteFault(id, 'resume-apply', 'goes on applying entries');
-  world.guarded(() => resetLimit(world, server));
+  world.guarded(() => resetApplyLimit(world, server));
   return true;
 }
 
@@ -58,7 +63,7 @@ export function applyEntries(world: World, id: NodeId, count: number): boolean {
   if (core === null || !isLive || applier.limit + count > core.commitIndex) return false;
   const limit = applier.limit + count;
   world.noteFault(id, `apply ${count}`, `may apply the entries up to ${limit}`);
-  world.guarded(() => setLimit(world, server, limit));
+  world.guarded(() => setApplyLimit(world, server, limit));
   return true;
 }
 
@@ -70,10 +75,10 @@ export function applyEntries(world: World, id: NodeId, count: number): boolean {
 export function crashKeeping(world: World, id: NodeId, kept: WriteParts): boolean {
   const server = world.node(id);
   const { core, disk } = server;
-  const all = partsOf(disk);
+  const all = pendingWriteParts(disk);
   if (core === null || all === undefined || kept.entries > all.entries) return false;
   const { writeOrder = HELLO_DEFAULTS.writeOrder } = world.raft.about;
-  if (!canLeave(writeOrder, all, kept))
+  if (!canCrashLeaveParts(writeOrder, all, kept))
     throw new Unsupported(
       `its \`writeOrder\` is \`${writeOrder}\`, so no crash leaves only these parts`,
     );
@@ -108,9 +113,9 @@ export function reportUnreachable(world: World, id: NodeId, peer: NodeId): boole
 /** Chooses one of the library's own settings for a node's later starts. Errors: throws `Unsupported`. */
 export function chooseSetting(world: World, id: NodeId, name: string, value: number): void {
   const { about } = world.raft;
-  const lack = lackOfSetting(about, name, value);
+  const lack = whySettingUnsupported(about, name, value);
   if (lack !== undefined) throw new Unsupported(lack.reason);
-  if (ownSetting(about, name)?.shared === true)
+  if (findLibrarySetting(about, name)?.shared === true)
     throw new Unsupported(
       `its \`${name}\` is the same for all nodes, so only \`cluster of\` can set it`,
     );
@@ -126,7 +131,8 @@ export function chooseSetting(world: World, id: NodeId, name: string, value: num
 /** Records a setting that differs from its default, so that a report can say that a failure may depend on it. */
 export function noteSetting(world: World, name: string, value: number): void {
   const { about } = world.raft;
-  const setting = ownSetting(about, name);
-  if (setting === undefined || value === setting.usual || lackOfSetting(about, name, value)) return;
+  const setting = findLibrarySetting(about, name);
+  if (setting === undefined || value === setting.usual || whySettingUnsupported(about, name, value))
+    return;
   world.noteHost(`the setting ${setting.name} is ${value}`);
 }

@@ -1,20 +1,20 @@
-// Faults on nodes that join later. They are set on the placeholder `LATER`, from which each new node inherits
+// Faults on nodes that join later. They are set on the placeholder `FUTURE_NODES`, from which each new node inherits
 // them.
 
 import type { NodeId } from '../../core/index.ts';
-import { endpointName, LATER } from '../common/endpoint.ts';
-import { isOfLater } from '../network/link.ts';
+import { endpointName, FUTURE_NODES } from '../common/endpoint.ts';
+import { involvesFutureNodes } from '../network/link.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-/** The ids of all nodes, and the placeholder `LATER` if faults cover future nodes in this edition. */
+/** The ids of all nodes, and the placeholder `FUTURE_NODES` if faults cover future nodes in this edition. */
 export function everyNode({ nodes, edition }: World): readonly NodeId[] {
   const ids = nodes.map(({ id }) => id);
-  if (edition.coversLaterNodes === true) ids.push(LATER);
+  if (edition.coversLaterNodes === true) ids.push(FUTURE_NODES);
   return ids;
 }
 
-/** Gives a new node the faults that were set on the placeholder `LATER`. */
+/** Gives a new node the faults that were set on the placeholder `FUTURE_NODES`. */
 export function inheritFaults({ network, now, laterNode }: World, server: Server): void {
   network.inherit(server.id, now);
   if (laterNode === null) return;
@@ -30,7 +30,7 @@ export function traceCuts({ network, trace, edition }: World, id: NodeId): void 
   for (const link of network.cutLinks()) {
     const { from, to } = link;
     const isMutual = network.isCut(to, from);
-    if (isOfLater(link) || (from !== id && (to !== id || isMutual))) continue;
+    if (involvesFutureNodes(link) || (from !== id && (to !== id || isMutual))) continue;
     const text = `${endpointName(from)} ${isMutual ? '<->' : '->'} ${endpointName(to)}`;
     trace.faulted(from, `cut ${text}`, `the link ${text} is cut by an earlier fault`);
   }

@@ -5,13 +5,13 @@ import { endpointName, WORLD } from '../common/endpoint.ts';
 import type { Latency, Range } from '../common/latency.ts';
 import type { ExcludableFault } from '../common/declared/model.ts';
 import type { Chance } from '../network/chances.ts';
-import { type Connection, directionsOf, isOfLater, linkKey } from '../network/link.ts';
+import { type Connection, directionsOf, involvesFutureNodes, linkKey } from '../network/link.ts';
 import { Shuffle } from '../common/determinism/shuffle.ts';
 import type { World } from '../world.ts';
 import { noteDeparture } from './outside-model.ts';
 
 /** For each random network fault: its effects that a library's fault model may exclude. */
-const CAUSED: Readonly<Record<Chance, readonly ExcludableFault[]>> = {
+const EXCLUDABLE_FAULTS_BY_CHANCE: Readonly<Record<Chance, readonly ExcludableFault[]>> = {
   lose: [],
   duplicate: ['duplication'],
   reorder: ['reordering'],
@@ -28,9 +28,10 @@ export function setChance(
   percent: number,
   link: Connection | null = null,
 ): void {
-  if (percent > 0) for (const fault of CAUSED[chance]) noteDeparture(world, fault);
+  if (percent > 0)
+    for (const fault of EXCLUDABLE_FAULTS_BY_CHANCE[chance]) noteDeparture(world, fault);
   world.network.setChance(link && directionsOf(link), chance, percent);
-  if (link !== null && isOfLater(link)) return;
+  if (link !== null && involvesFutureNodes(link)) return;
   const where = link === null ? '' : ` on ${endpointName(link.from)} -> ${endpointName(link.to)}`;
   const text = `${chance} ${percent} %${where}`;
   world.noteFault(WORLD, `${chance} ${percent}${where}`, `messages: ${text}`);
@@ -39,7 +40,7 @@ export function setChance(
 /** Gives all links, or the links of one direction, another latency, until all faults end. */
 export function delay(world: World, latency: Latency, link: Connection | null): void {
   world.network.setDelay(link && directionsOf(link), latency);
-  if (link !== null && isOfLater(link)) return;
+  if (link !== null && involvesFutureNodes(link)) return;
   const { min, max, shape } = latency;
   const ends = link === null ? '' : `${endpointName(link.from)} -> ${endpointName(link.to)}`;
   const how = shape === undefined ? '' : ` ${shape}`;
@@ -65,7 +66,7 @@ export function clog(world: World, link: Connection, ticks: number): void {
   for (const each of directionsOf(link)) {
     world.network.clogs.add(linkKey(each.from, each.to), until);
   }
-  if (isOfLater(link)) return;
+  if (involvesFutureNodes(link)) return;
   const text = `${endpointName(from)} ${bothWays ? '<->' : '->'} ${endpointName(to)}`;
   world.noteFault(from, `clog ${text} ${ticks}`, `the link ${text} is clogged until tick ${until}`);
 }

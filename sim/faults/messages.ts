@@ -1,6 +1,6 @@
 // Faults on single messages: a scenario holds, releases, delivers or drops the packets that match a filter.
 
-import { handOver, lose } from '../deliver.ts';
+import { giveToReceiver, losePacket } from '../deliver.ts';
 import { endpointCodes, WORLD } from '../common/endpoint.ts';
 import type { Rule } from '../network/network.ts';
 import { filterText, isSelective, matches, type PacketFilter } from '../network/packet-filter.ts';
@@ -71,12 +71,12 @@ export function release(world: World): void {
  * none matches.
  */
 export function deliverByHand(world: World, filter: PacketFilter): boolean {
-  const travelling = takeByHand(world, filter);
+  const travelling = takeFirstMatching(world, filter);
   if (travelling === undefined) return false;
   if (isSelective(filter)) world.network.order?.loosen(travelling.packet);
   world.guarded(() => {
     world.eventOrdinal += 1;
-    handOver(world, travelling.packet, travelling.cause);
+    giveToReceiver(world, travelling.packet, travelling.cause);
   });
   return true;
 }
@@ -92,16 +92,16 @@ export function dropPending(world: World, filter: PacketFilter): boolean {
   if (!isOnItsWay(world, filter)) return false;
   world.noteFault(WORLD, 'drop-pending', `the network loses ${filterText(filter, Infinity)} now`);
   const { cause } = world;
-  for (let next = takeByHand(world, filter); next; next = takeByHand(world, filter)) {
+  for (let next = takeFirstMatching(world, filter); next; next = takeFirstMatching(world, filter)) {
     world.hash.add(next.packet.id);
     world.cause = next.cause;
-    lose(world, next.packet, 'dropped');
+    losePacket(world, next.packet, 'dropped');
   }
   world.cause = cause;
   return true;
 }
 
-function takeByHand({ network, now }: World, filter: PacketFilter): Travelling | undefined {
+function takeFirstMatching({ network, now }: World, filter: PacketFilter): Travelling | undefined {
   const offset = network.held.findIndex(({ packet }) => matches(filter, packet));
   if (offset >= 0) return network.held.splice(offset, 1)[0];
   const isWanted = (candidate: Packet): boolean => matches(filter, candidate);

@@ -12,9 +12,13 @@ import {
 } from '../../core/index.ts';
 import { callNode } from '../call.ts';
 import { WORLD } from '../common/endpoint.ts';
-import { derivedOptions, unfollowed, Unsupported } from '../common/declared/implementation.ts';
-import { optionsOf } from '../server/new-identity.ts';
-import { askForIndex } from '../server/request-handler.ts';
+import {
+  derivedOptions,
+  unsupportedOptionChange,
+  Unsupported,
+} from '../common/declared/implementation.ts';
+import { startOptionsOf } from '../server/new-identity.ts';
+import { requestReadIndex } from '../server/request-handler.ts';
 import { compactNow, snapshotNow } from '../server/snapshot-policy.ts';
 import type { World } from '../world.ts';
 
@@ -118,7 +122,7 @@ export function retryReads(world: World, id: NodeId): boolean {
     for (const read of unconfirmed) {
       if (server.core !== core || !server.reads.includes(read)) continue;
       callNode(world, server, core, () => {
-        askForIndex(world, server, core, read);
+        requestReadIndex(world, server, core, read);
       });
     }
   });
@@ -149,11 +153,11 @@ export function setOptions(world: World, id: NodeId, options: Partial<Options>):
   const changed = { ...before, ...derived, ...options };
   const problems = optionProblems(changed);
   if (problems.length > 0) return problems;
-  const lacking = unfollowed(before, changed, world.raft.about);
+  const lacking = unsupportedOptionChange(before, changed, world.raft.about);
   if (server.core === null && lacking !== undefined)
     throw new Unsupported(`its \`${lacking}\` cannot change`);
   if (server.core !== null)
-    world.raft.setOptions(server.core, optionsOf(world, { options: changed }));
+    world.raft.setOptions(server.core, startOptionsOf(world, { options: changed }));
   Object.assign(server.options, derived, options);
   const values = Object.entries(options).map(([name, value]) => `${name} ${value}`);
   world.noteFault(id, `options ${JSON.stringify(options)}`, `is set to ${values.join(', ')}`);

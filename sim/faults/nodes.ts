@@ -5,10 +5,10 @@ import type { Endpoint } from '../common/endpoint.ts';
 import type { Travelling } from '../common/packet.ts';
 import { drawBetween, saltOf } from '../common/determinism/random.ts';
 import { keepWritesFailing } from '../server/failing-disk.ts';
-import { tellPauses } from '../server/goroutine-pauses.ts';
+import { sendGoroutinePauses } from '../server/goroutine-pauses.ts';
 import { crashNode, CRASHED_BY_SCENARIO, startNode } from '../server/server-lifecycle.ts';
 import type { Server } from '../server/server.ts';
-import { followLimit } from '../server/slow-apply.ts';
+import { applyUpToLimit } from '../server/slow-apply.ts';
 import type { World } from '../world.ts';
 
 /** Crashes a node at once. Returns false when it was not running. */
@@ -85,14 +85,14 @@ export function resume(world: World, id: NodeId): boolean {
   server.pausedSince = -1;
   world.network.putBack(server.backlog, world.now);
   server.backlog = [];
-  catchUp(world, server);
+  applyChangesAfterPause(world, server);
   return true;
 }
 
 /** Tells a resumed node what changed during its pause: the apply limit, goroutine pauses, and a failing disk. */
-function catchUp(world: World, server: Server): void {
-  if (server.applier.isUntold) world.guarded(() => followLimit(world, server));
-  if (server.goroutines.untold.length > 0) world.guarded(() => tellPauses(world, server));
+function applyChangesAfterPause(world: World, server: Server): void {
+  if (server.applier.isUntold) world.guarded(() => applyUpToLimit(world, server));
+  if (server.goroutines.untold.length > 0) world.guarded(() => sendGoroutinePauses(world, server));
   if (server.disk.failingSince >= 0) world.guarded(() => keepWritesFailing(world, server));
 }
 
@@ -106,14 +106,14 @@ export function resumeInAnyOrder(world: World, id: NodeId): boolean {
   world.noteFault(id, 'resume in any order', 'resumes, and reads its connections in any order');
   server.pausedSince = -1;
   const { network, now } = world;
-  network.wheel.putFirst(readInAnyOrder(world, server), network.order === null ? now + 1 : now);
+  network.wheel.putFirst(shuffledBacklog(world, server), network.order === null ? now + 1 : now);
   server.backlog = [];
-  catchUp(world, server);
+  applyChangesAfterPause(world, server);
   return true;
 }
 
 /** Shuffles a paused node's backlog. The packets of each sender keep their order, as on a connection. */
-function readInAnyOrder({ seed, now }: World, { id, backlog }: Server): readonly Travelling[] {
+function shuffledBacklog({ seed, now }: World, { id, backlog }: Server): readonly Travelling[] {
   const salt = saltOf(seed, `connections/${id}`);
   const connections = new Map<Endpoint, Travelling[]>();
   for (const waiting of backlog) {

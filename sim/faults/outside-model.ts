@@ -1,11 +1,11 @@
 // A test may inject a fault that the library's fault model excludes. The fault happens, and the result says
 // so.
 
-import { choiceNamed } from '../common/declared/choices.ts';
+import { osChoiceNamed } from '../common/declared/choices.ts';
 import {
-  type Departure,
+  type FaultModelDeparture,
   departureText,
-  isOutside,
+  isOutsideFaultModel,
   OutsideModel,
 } from '../common/declared/model.ts';
 import type { Server } from '../server/server.ts';
@@ -15,9 +15,10 @@ import type { World } from '../world.ts';
  * Records a fault if the library's fault model excludes it.
  * Errors: throws `OutsideModel` instead, in a world with `staysInModel`.
  */
-export function noteDeparture(world: World, departure: Departure): void {
+export function noteDeparture(world: World, departure: FaultModelDeparture): void {
   const { raft, setup, departures } = world;
-  if (!isOutside(raft.about, departure, setup.nodes) || departures.includes(departure)) return;
+  if (!isOutsideFaultModel(raft.about, departure, setup.nodes) || departures.includes(departure))
+    return;
   if (setup.staysInModel === true) throw new OutsideModel(raft.about, departure);
   world.departures = [...departures, departure];
   world.note('outside the library’s model', departureText(raft.about, departure));
@@ -39,14 +40,14 @@ export function noteMixedOptions(world: World): void {
 
 function noteOptions(world: World): void {
   noteShortTimeouts(world);
-  if (!isOutside(world.raft.about, 'mixed-options')) return;
+  if (!isOutsideFaultModel(world.raft.about, 'mixed-options')) return;
   const [first, ...others] = world.nodes.filter(({ condition }) => condition !== 'absent');
   if (others.some((other) => optionsText(other) !== optionsText(first)))
     noteDeparture(world, 'mixed-options');
 }
 
 function optionsText({ options, ownSettings }: Server): string {
-  const settings = [...ownSettings].filter(([name]) => choiceNamed(name) === undefined);
+  const settings = [...ownSettings].filter(([name]) => osChoiceNamed(name) === undefined);
   // Ignore `memberAfterIndex`, which is part of a node's identity rather than a choice of the test.
   const all = [...Object.entries({ ...options, memberAfterIndex: 0 }), ...settings];
   return all.map(String).sort().join();

@@ -1,46 +1,49 @@
 // Turns the events of a file into operations, by pairing calls and returns of each process.
 
-import { type Form, pairOf, wordOf } from './form.ts';
+import { type ParsedValue, pairOf, keywordOrStringOf } from './form.ts';
 import {
   type HistoryCall,
   type HistoryOperation,
   type HistoryValue,
   NO_VERSIONS,
   valueFound,
-  valueLeft,
+  valueWritten,
   type Versions,
 } from './operation.ts';
-import { type Event, FUNCTIONS } from './read-event.ts';
-import type { Remarks } from './remarks.ts';
+import { type ParsedEvent, FUNCTION_BY_SPELLING } from './read-event.ts';
+import type { ReadDiagnostics } from './remarks.ts';
 import { unpackValues } from './unpack-values.ts';
 
 /** How events become operations. */
 export interface AssemblyOptions {
   readonly keyed: boolean;
   /** The value of every key at the start. */
-  readonly initial: Form | undefined;
+  readonly initial: ParsedValue | undefined;
   /** Whether keys can have any value at the start. */
   readonly anyInitial: boolean;
 }
 
 /** The name of the pseudo-process that writes each key's initial value, before all other operations. */
-export const START = 'the start';
+export const INITIAL_VALUE_PROCESS = 'the start';
 
 /**
  * Pairs calls with their returns, and sorts the operations by call. Discard the result if `remarks.problem` is
  * set.
  */
-export function assemble(
-  events: readonly Event[],
+export function assembleOperations(
+  events: readonly ParsedEvent[],
   { keyed, initial, anyInitial }: AssemblyOptions,
-  remarks: Remarks,
+  remarks: ReadDiagnostics,
 ): readonly HistoryOperation[] {
   const hasLists = events.some(({ f }) => f === 'append' || f === 'txn');
   unpackValues(events, keyed, hasLists, remarks);
   // A read may return a list that was the initial value. But if a call writes a list in a history without
   // appends, the list is more likely a misplaced `[key value]` pair, so lists stay an error.
   const readsLists = anyInitial || initial?.kind === 'list';
-  const assembly = new Assembly(hasLists || (readsLists && !events.some(sendsList)), remarks);
+  const assembly = new OperationAssembler(
+    hasLists || (readsLists && !events.some(sendsList)),
+    remarks,
+  );
   for (const event of events) {
     if (remarks.problem !== undefined) break;
     if (event.type === 'invoke') assembly.invoke(event);
@@ -50,7 +53,7 @@ export function assemble(
   return assembly.end().toSorted((a, b) => a.invokedAt - b.invokedAt);
 }
 
-function sendsList({ type, f, value }: Event): boolean {
+function sendsList({ type, f, value }: ParsedEvent): boolean {
   return (
     type === 'invoke' &&
     f !== 'cas' &&
@@ -60,37 +63,37 @@ function sendsList({ type, f, value }: Event): boolean {
   );
 }
 
-const MIXED = 'a key with appends must hold only lists, or only texts';
+const MIXED_VALUE_TYPES_ERROR = 'a key with appends must hold only lists, or only texts';
 
-type Draft = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Field] };
+type MutableOperation = { -readonly [Field in keyof HistoryOperation]: HistoryOperation[Field] };
 
 /** A call that has not returned yet. */
-interface Open {
+interface PendingCall {
   /** The call's operations: one for each step of a transaction, otherwise at most one. */
-  readonly operations: readonly Draft[];
+  readonly operations: readonly MutableOperation[];
   /** The index of the call's first operation in the list of all operations. */
   readonly first: number;
   readonly line: number;
-  readonly f: Event['f'];
+  readonly f: ParsedEvent['f'];
 }
 
-class Assembly {
+class OperationAssembler {
   private readonly hasLists: boolean;
-  private readonly remarks: Remarks;
-  private readonly operations: Draft[] = [];
+  private readonly remarks: ReadDiagnostics;
+  private readonly operations: MutableOperation[] = [];
   /**
    * By operation: the file offset for errors about its value. That is the return for a read, and otherwise the
    * call.
    */
   private readonly places: number[] = [];
-  private readonly open = new Map<number | string, Open>();
+  private readonly open = new Map<number | string, PendingCall>();
 
-  constructor(hasLists: boolean, remarks: Remarks) {
+  constructor(hasLists: boolean, remarks: ReadDiagnostics) {
     this.hasLists = hasLists;
     this.remarks = remarks;
   }
 
-  invoke(event: Event): void {
+  invoke(event: ParsedEvent): void {
     const { time, line, origin } = event.stamp;
     const { process, f, at } = event;
     const open = this.open.get(process);
@@ -98,15 +101,15 @@ class Assembly {
       const started = `its ${open.f} of line ${open.line}`;
       return this.remarks.refuse(
         at,
-        `${nameOf(process)} calls ${f} before ${started} has returned`,
+        `${processLabel(process)} calls ${f} before ${started} has returned`,
       );
     }
-    const operations: Draft[] = [];
+    const operations: MutableOperation[] = [];
     const first = this.operations.length;
     for (const step of this.stepsOf(event)) {
       const call = this.callOf(step, step.versions);
       if (call === undefined) return;
-      const operation: Draft = {
+      const operation: MutableOperation = {
         process,
         key: this.keyOf(step),
         call,
@@ -128,11 +131,14 @@ class Assembly {
     this.open.set(process, { operations, first, line, f });
   }
 
-  complete(event: Event): void {
+  complete(event: ParsedEvent): void {
     const { process, type, f, at } = event;
     const open = this.open.get(process);
     if (open === undefined) {
-      return this.remarks.refuse(at, `${nameOf(process)} returns from a ${f} that it did not call`);
+      return this.remarks.refuse(
+        at,
+        `${processLabel(process)} returns from a ${f} that it did not call`,
+      );
     }
     this.open.delete(process);
     if (open.f === 'scan' && type === 'ok') this.remarks.scans += 1;
@@ -142,18 +148,19 @@ class Assembly {
     if (open.f !== f && (open.f !== 'txn' || type === 'ok')) {
       return this.remarks.refuse(
         at,
-        `${nameOf(process)} returns from a ${f}, but line ${line} calls ${open.f}`,
+        `${processLabel(process)} returns from a ${f}, but line ${line} calls ${open.f}`,
       );
     }
     for (const operation of operations) {
       operation.returnedAt = event.stamp.time;
       if (type === 'fail') operation.outcome = 'fail';
     }
-    if (type === 'fail' && event.foundNoKey && operations.length === 1) readNil(operations[0]);
+    if (type === 'fail' && event.foundNoKey && operations.length === 1)
+      convertToNilRead(operations[0]);
     if (type !== 'ok') return;
     const steps = this.stepsOf(event);
     if (this.remarks.problem !== undefined) return;
-    const differs = (step: Event, offset: number): boolean =>
+    const differs = (step: ParsedEvent, offset: number): boolean =>
       step.f !== operations[offset].call.kind;
     if (f === 'txn' && (steps.length !== operations.length || steps.some(differs))) {
       return this.remarks.refuse(at, `the steps are not those of the call in line ${line}`);
@@ -165,14 +172,14 @@ class Assembly {
   }
 
   /** Adds a write of the initial value, at time 0, for each key in the history. */
-  beginWith(initial: Form): void {
+  beginWith(initial: ParsedValue): void {
     const call = { kind: 'write', value: this.valueOf(initial, 'the initial value') } as const;
     if (call.value === null) return;
     const onKeys = this.operations.filter(({ request }) => request === undefined);
     for (const key of new Set(onKeys.map((operation) => operation.key))) {
       this.places.push(0);
       this.operations.push({
-        process: START,
+        process: INITIAL_VALUE_PROCESS,
         key,
         call,
         invokedAt: 0,
@@ -199,8 +206,8 @@ class Assembly {
         // Stores with appends return the empty text for any missing key.
         if (value === null || value === '""') return null;
         if (!textKeys.has(operation.key) || value.startsWith('"')) return value;
-        if (isBare(value)) return `"${value}"`;
-        return this.remarks.refuse(this.places[offset], MIXED) ?? null;
+        if (needsNoQuotes(value)) return `"${value}"`;
+        return this.remarks.refuse(this.places[offset], MIXED_VALUE_TYPES_ERROR) ?? null;
       };
       const { call } = operation;
       operation.result = convert(operation.result);
@@ -220,9 +227,9 @@ class Assembly {
    */
   private textKeysAmong(keys: ReadonlySet<HistoryValue>): ReadonlySet<HistoryValue> {
     const values = this.operations.map((each) =>
-      keys.has(each.key) ? (valueFound(each) ?? valueLeft(each) ?? null) : null,
+      keys.has(each.key) ? (valueFound(each) ?? valueWritten(each) ?? null) : null,
     );
-    const isText = (value: string): boolean => value.startsWith('"') || isBare(value);
+    const isText = (value: string): boolean => value.startsWith('"') || needsNoQuotes(value);
     const leads = new Map<HistoryValue, number>();
     this.operations.forEach(({ key }, offset) => {
       const value = values[offset];
@@ -231,7 +238,7 @@ class Assembly {
     const textKeys = new Set([...leads].filter(([, lead]) => lead >= 0).map(([key]) => key));
     this.operations.forEach(({ key }, offset) => {
       if (!textKeys.has(key) && values[offset]?.startsWith('[') === false)
-        this.remarks.refuse(this.places[offset], MIXED);
+        this.remarks.refuse(this.places[offset], MIXED_VALUE_TYPES_ERROR);
     });
     return textKeys;
   }
@@ -240,9 +247,9 @@ class Assembly {
    * The steps of a transaction, as Elle writes them. If the transaction is linearizable, so is each
    * step, so checking them separately raises no false alarm.
    */
-  private stepsOf(event: Event): readonly Event[] {
+  private stepsOf(event: ParsedEvent): readonly ParsedEvent[] {
     if (event.f !== 'txn') return event.f === 'scan' ? [] : [event];
-    const refuse = (at: number): Event[] =>
+    const refuse = (at: number): ParsedEvent[] =>
       this.remarks.refuse(
         at,
         'cannot check this transaction: its value must be a list of steps, each with a function (r, w, append or delete), a key and a value',
@@ -253,14 +260,14 @@ class Assembly {
     return items.flatMap((step) => {
       if (step.kind !== 'list' || step.items.length < 2 || step.items.length > 3)
         return refuse(step.at);
-      const f = FUNCTIONS.get(wordOf(step.items[0]));
+      const f = FUNCTION_BY_SPELLING.get(keywordOrStringOf(step.items[0]));
       if (f === undefined || f === 'txn' || f === 'scan' || f === 'cas') return refuse(step.at);
       return [{ ...event, at: step.at, f, key: step.items[1], value: step.items.at(2), versions }];
     });
   }
 
   /** Adds a successful return to its operation, unless it contradicts the call. */
-  private answer(operation: Draft, event: Event, line: number): void {
+  private answer(operation: MutableOperation, event: ParsedEvent, line: number): void {
     const { remarks } = this;
     const { call, versions: conditions } = operation;
     const { value, versions, at } = event;
@@ -309,7 +316,7 @@ class Assembly {
   }
 
   private callOf(
-    { f, value, at }: Event,
+    { f, value, at }: ParsedEvent,
     conditions: Versions | undefined,
   ): HistoryCall | undefined {
     const { remarks } = this;
@@ -341,7 +348,7 @@ class Assembly {
     return { kind: 'cas', from, to };
   }
 
-  private keyOf({ key }: Event): HistoryValue {
+  private keyOf({ key }: ParsedEvent): HistoryValue {
     return key === undefined ? null : this.scalar(key, 'a key');
   }
 
@@ -349,14 +356,14 @@ class Assembly {
    * Converts a parsed value. A history without lists rejects a list, which is probably a misplaced
    * `[key value]` pair.
    */
-  private valueOf(form: Form, what: string): HistoryValue {
+  private valueOf(form: ParsedValue, what: string): HistoryValue {
     if (form.kind !== 'list') return this.scalar(form, what);
     if (form.items.length === 0) return null;
     if (!this.hasLists) return this.scalar(form, what);
     return `[${form.items.map((item) => this.scalar(item, 'an item of a list') ?? 'nil').join(' ')}]`;
   }
 
-  private scalar(form: Form, what: string): HistoryValue {
+  private scalar(form: ParsedValue, what: string): HistoryValue {
     switch (form.kind) {
       case 'nil':
         return null;
@@ -365,7 +372,7 @@ class Assembly {
       case 'keyword':
         return `:${form.text}`;
       case 'text':
-        return isBare(form.text) ? form.text : JSON.stringify(form.text);
+        return needsNoQuotes(form.text) ? form.text : JSON.stringify(form.text);
       case 'list':
       case 'map': {
         const advice =
@@ -384,7 +391,7 @@ class Assembly {
 }
 
 /** Turns a read or a cas that failed with "no such key" into a successful read of nil. */
-function readNil(operation: Draft): void {
+function convertToNilRead(operation: MutableOperation): void {
   if (operation.call.kind !== 'read' && operation.call.kind !== 'cas') return;
   operation.call = { kind: 'read' };
   operation.outcome = 'ok';
@@ -397,10 +404,10 @@ function isSameCall(a: HistoryCall, b: HistoryCall): boolean {
 }
 
 /** Whether a text needs no quotes, because it cannot be mistaken for something else. */
-function isBare(text: string): boolean {
+function needsNoQuotes(text: string): boolean {
   return /^(?!(?:nil|null|true|false)$)[A-Za-z_][\w-]*$/.test(text);
 }
 
-function nameOf(process: number | string): string {
+function processLabel(process: number | string): string {
   return typeof process === 'number' ? `process ${process}` : process;
 }

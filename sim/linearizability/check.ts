@@ -3,13 +3,13 @@
 // "Faster linearizability checking via P-compositionality".
 
 import { findRevisionContradiction } from './contradictions.ts';
-import { type FirstValue, startsOf } from './model.ts';
-import { isRelevant, type HistoryOperation } from './operation.ts';
-import { isRegister, prepare } from './prepare.ts';
-import { type Budget, search, searchLikelyOrders, type Verdict } from './search.ts';
+import { type InitialValueKind, startStatesOf } from './model.ts';
+import { affectsLinearizability, type HistoryOperation } from './operation.ts';
+import { isRegister, prepareModel } from './prepare.ts';
+import { type StepBudget, search, searchLikelyOrders, type Verdict } from './search.ts';
 import {
   contradictionWindow,
-  findPlainWindow,
+  findWindowWithoutSearch,
   findWindow,
   isViolatedNear,
   type ViolationWindow,
@@ -46,16 +46,16 @@ export function checkHistory(
   operations: readonly HistoryOperation[],
   budget: number = HISTORY_STEPS_MAX,
 ): HistoryCheck {
-  return checkFrom('nil', operations, budget);
+  return checkHistoryFrom('nil', operations, budget);
 }
 
 /** Like `checkHistory`, but `first` says whether keys start as nil or with an unknown value. */
-export function checkFrom(
-  first: FirstValue,
+export function checkHistoryFrom(
+  first: InitialValueKind,
   operations: readonly HistoryOperation[],
   budget: number,
 ): HistoryCheck {
-  const groups = byKey(operations);
+  const groups = groupOperationsByKey(operations);
   const remaining = { left: budget };
   let verdict: Verdict = 'linearizable';
   let window: ViolationWindow | undefined;
@@ -87,21 +87,21 @@ export function checkFrom(
  */
 function checkKey(
   all: readonly HistoryOperation[],
-  first: FirstValue,
-  remaining: Budget,
+  first: InitialValueKind,
+  remaining: StepBudget,
   windowSteps: number,
 ): ViolationWindow | Exclude<Verdict, 'violated'> {
-  const { checked, model } = prepare(all.filter(isRelevant));
-  const starts = startsOf(model, first);
+  const { checked, model } = prepareModel(all.filter(affectsLinearizability));
+  const starts = startStatesOf(model, first);
   if (!isRegister(checked)) {
     let plain: ViolationWindow | undefined;
     const result = searchLikelyOrders(checked, model, starts, remaining, (stuckAt) => {
-      plain = findPlainWindow(all, checked[stuckAt], first);
+      plain = findWindowWithoutSearch(all, checked[stuckAt], first);
       return plain !== undefined;
     });
     if (result.verdict === 'linearizable') return result.verdict;
     for (const suspect of nextReturns(checked, result.stuckAt))
-      plain ??= findPlainWindow(all, suspect, first);
+      plain ??= findWindowWithoutSearch(all, suspect, first);
     if (plain !== undefined) return plain;
     const stuck = checked[result.stuckAt];
     const isProven = result.verdict === 'violated' && !result.hasSkipped;
@@ -118,7 +118,7 @@ function checkKey(
  * The most returns that are tested for a simple violation after the search is stuck. Each costs a pass over the
  * history.
  */
-const NEAR_MAX = 64;
+const SUSPECT_RETURNS_MAX = 64;
 
 /**
  * The next successful operations to return, from the one at `position` on: twice as many as are in progress
@@ -128,14 +128,16 @@ function nextReturns(all: readonly HistoryOperation[], position: number): Histor
   const now = all[position].returnedAt;
   const later = all.filter(({ outcome, returnedAt }) => outcome === 'ok' && returnedAt >= now);
   const { length } = later.filter(({ invokedAt }) => invokedAt <= now);
-  return later.sort((a, b) => a.returnedAt - b.returnedAt).slice(0, Math.min(2 * length, NEAR_MAX));
+  return later
+    .sort((a, b) => a.returnedAt - b.returnedAt)
+    .slice(0, Math.min(2 * length, SUSPECT_RETURNS_MAX));
 }
 
 /**
  * Groups the operations by key. Small groups come first, so that a large one cannot use up the
  * steps before them.
  */
-function byKey(operations: readonly HistoryOperation[]): HistoryOperation[][] {
+function groupOperationsByKey(operations: readonly HistoryOperation[]): HistoryOperation[][] {
   const groups = new Map<string | null, HistoryOperation[]>();
   for (const operation of operations) {
     if (operation.request !== undefined) continue;

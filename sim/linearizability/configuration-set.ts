@@ -17,7 +17,7 @@ const MEMBER_WORDS = 1;
  * The set of operations that the search has already ordered. `firstOpen`, `lastWord` and `hash` summarize
  * `bits`, and must be updated with it: the visited set compares only the words from `firstOpen` to `lastWord`.
  */
-export interface Linearized {
+export interface LinearizedSet {
   /** One bit for each settled operation, that is, each one whose outcome is known. */
   readonly bits: Int32Array;
   /** One bit for each operation whose outcome is unknown. */
@@ -34,7 +34,7 @@ export interface Linearized {
  * The visited configurations, as a hash table of groups. The members of a group differ only in the unknown
  * operations that they have used. Groups are compared in full, so a hash collision cannot change a verdict.
  */
-export class ConfigurationSet {
+export class VisitedLinearizations {
   /** How many group members have been compared so far. The search charges each comparison to its budget. */
   compared = 0;
   private slots = new Int32Array(64);
@@ -50,8 +50,8 @@ export class ConfigurationSet {
    * blind write (rule 4 in search.ts). No order is lost by that, because the search already tried the blind
    * write before the unknown operation, when it had more to choose from.
    */
-  add(linearized: Linearized, state: number): boolean {
-    const hash = mixed(linearized.hash, state);
+  add(linearized: LinearizedSet, state: number): boolean {
+    const hash = mixHashWithState(linearized.hash, state);
     const mask = this.slots.length - 1;
     let slot = hash & mask;
     let group = this.slots[slot];
@@ -67,7 +67,7 @@ export class ConfigurationSet {
   /**
    * Whether a configuration belongs to a group. Skips the leading words of `bits`, in which every bit is set.
    */
-  private isGroup(group: number, hash: number, linearized: Linearized, state: number): boolean {
+  private isGroup(group: number, hash: number, linearized: LinearizedSet, state: number): boolean {
     const { words } = this;
     const { bits, firstOpen, lastWord } = linearized;
     if (words[group] !== hash || words[group + 1] !== state) return false;
@@ -100,13 +100,13 @@ export class ConfigurationSet {
     known: number,
     slot: number,
     hash: number,
-    { bits, unknownBits, firstOpen, lastWord }: Linearized,
+    { bits, unknownBits, firstOpen, lastWord }: LinearizedSet,
     state: number,
   ): void {
     const wordsOfGroup = Math.max(0, lastWord - (firstOpen >> 5) + 1);
     const needed = this.end + GROUP_WORDS + wordsOfGroup + MEMBER_WORDS + unknownBits.length;
     if (needed > WORDS_MAX) return;
-    if (needed > this.words.length) this.words = longer(this.words, needed);
+    if (needed > this.words.length) this.words = grownCopy(this.words, needed);
     const { words } = this;
     let group = known;
     if (group === 0) {
@@ -142,13 +142,13 @@ export class ConfigurationSet {
   }
 }
 
-function longer(words: Int32Array, needed: number): Int32Array<ArrayBuffer> {
+function grownCopy(words: Int32Array, needed: number): Int32Array<ArrayBuffer> {
   const copy = new Int32Array(Math.min(WORDS_MAX, Math.max(needed, words.length * 2)));
   copy.set(words);
   return copy;
 }
 
-function mixed(hash: number, state: number): number {
+function mixHashWithState(hash: number, state: number): number {
   let h = Math.imul(hash ^ Math.imul(state + 1, 0x2c1b3c6d), 0x297a2d39);
   h = Math.imul(h ^ (h >>> 15), 0x1b56c4e9);
   return h ^ (h >>> 13);

@@ -1,16 +1,16 @@
 // Violations of lists, versions and revisions that one or two operations prove without a search.
 // Source of those for lists: K. Kingsbury and P. Alvaro, "Elle", sections 4.1 and 6.1.
 
-import type { FirstValue } from './model.ts';
+import type { InitialValueKind } from './model.ts';
 import {
   type HistoryOperation,
   isUpdate,
   itemsOf,
   revisionCreated,
   valueFound,
-  valueLeft,
+  valueWritten,
   versionFound,
-  versionLeft,
+  versionAfter,
 } from './operation.ts';
 import { mayContain, stemOf } from './prefixes.ts';
 
@@ -29,21 +29,21 @@ export interface Contradiction {
 export function findContradiction(
   prefix: readonly HistoryOperation[],
   culprit: HistoryOperation,
-  start: FirstValue,
+  start: InitialValueKind,
 ): Contradiction | undefined {
   if (culprit.outcome !== 'ok') return undefined;
   // The last moments at which the key can have been deleted, and its value replaced.
   let deletedUntil = Number.NEGATIVE_INFINITY;
   let replacedUntil = Number.NEGATIVE_INFINITY;
   for (const operation of prefix) {
-    if (valueLeft(operation) === undefined) continue;
+    if (valueWritten(operation) === undefined) continue;
     const until = operation.outcome === 'unknown' ? Number.POSITIVE_INFINITY : operation.returnedAt;
     replacedUntil = Math.max(replacedUntil, until);
     if (operation.call.kind === 'delete') deletedUntil = Math.max(deletedUntil, until);
   }
   const isAppended = prefix.some(({ call }) => call.kind === 'append');
   // An unknown initial value may contain any item, so this test needs a key that starts as nil.
-  const alone = start === 'nil' ? surplusItem(prefix, culprit) : undefined;
+  const alone = start === 'nil' ? surplusItemViolation(prefix, culprit) : undefined;
   if (alone !== undefined) return { culprit, rule: alone };
   const stem = isAppended && culprit.call.kind === 'read' ? stemOf(culprit.result) : undefined;
   const first = itemsOf(culprit.result).at(0);
@@ -60,11 +60,11 @@ export function findContradiction(
     if (other === culprit || other.outcome !== 'ok') continue;
     const since = Math.min(other.invokedAt, culprit.invokedAt);
     const rule =
-      (deletedUntil < since ? versionRule(other, culprit) : undefined) ??
+      (deletedUntil < since ? brokenVersionRule(other, culprit) : undefined) ??
       (stem !== undefined && (replacedUntil < since || isOnSameList(other))
-        ? appendRule(other, culprit, stem)
+        ? brokenAppendRule(other, culprit, stem)
         : undefined) ??
-      modRevisionRule(other, culprit);
+      brokenModRevisionRule(other, culprit);
     if (rule !== undefined) return { culprit, other, rule };
   }
   return undefined;
@@ -72,11 +72,11 @@ export function findContradiction(
 
 function itemsAdded(operation: HistoryOperation): readonly string[] {
   const { call } = operation;
-  return call.kind === 'append' ? [call.value] : itemsOf(valueLeft(operation));
+  return call.kind === 'append' ? [call.value] : itemsOf(valueWritten(operation));
 }
 
 /** Describes an item that the culprit read more often than it was appended. Undefined if there is none. */
-function surplusItem(
+function surplusItemViolation(
   prefix: readonly HistoryOperation[],
   culprit: HistoryOperation,
 ): string | undefined {
@@ -99,13 +99,14 @@ function surplusItem(
  * The rule of append-only values that two operations break, if any. Requires that nothing can have replaced the
  * value between them. `stem` is what the culprit read.
  */
-function appendRule(
+function brokenAppendRule(
   other: HistoryOperation,
   culprit: HistoryOperation,
   stem: string,
 ): string | undefined {
   const { call, result } = other;
-  if (valueLeft(other) !== undefined) return 'the first item of that list was only added earlier';
+  if (valueWritten(other) !== undefined)
+    return 'the first item of that list was only added earlier';
   if (call.kind === 'append' && precedes(other, culprit) && !mayContain(stem, call)) {
     return `nothing could have removed ${call.value} in between`;
   }
@@ -115,13 +116,13 @@ function appendRule(
 }
 
 /** The rule of key versions that two operations break, if any. Requires that no delete can lie between them. */
-function versionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
-  const left = versionLeft(other);
+function brokenVersionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
+  const left = versionAfter(other);
   const found = versionFound(culprit);
   if (left === undefined || found === undefined) return undefined;
-  if (left === versionLeft(culprit)) {
+  if (left === versionAfter(culprit)) {
     if (isUpdate(other) && isUpdate(culprit)) return `only one update can create version ${left}`;
-    if (leaveOtherValues(other, culprit)) return `version ${left} can have only one value`;
+    if (disagreeOnValue(other, culprit)) return `version ${left} can have only one value`;
   }
   return precedes(other, culprit) && found < left
     ? `the version had already reached ${left}, and no delete could have reset it`
@@ -132,7 +133,10 @@ function versionRule(other: HistoryOperation, culprit: HistoryOperation): string
  * The rule of `mod_revision` that two operations break, if any. It holds across deletes: unlike a version, a
  * key's revision never repeats, except for the 0 of a missing key.
  */
-function modRevisionRule(other: HistoryOperation, culprit: HistoryOperation): string | undefined {
+function brokenModRevisionRule(
+  other: HistoryOperation,
+  culprit: HistoryOperation,
+): string | undefined {
   const { ifModRevision, modRevision } = culprit.versions ?? {};
   const found = (isUpdate(culprit) ? ifModRevision : modRevision) ?? 0;
   if (found === 0) return undefined;
@@ -140,7 +144,7 @@ function modRevisionRule(other: HistoryOperation, culprit: HistoryOperation): st
     return `only one update can find mod_revision ${found}`;
   }
   const left = revisionCreated(other) ?? other.versions?.modRevision ?? 0;
-  if (left === found && !isUpdate(culprit) && leaveOtherValues(other, culprit)) {
+  if (left === found && !isUpdate(culprit) && disagreeOnValue(other, culprit)) {
     return `mod_revision ${left} can have only one value`;
   }
   return precedes(other, culprit) && found < left
@@ -192,8 +196,8 @@ function revisionSeen({ versions }: HistoryOperation): number {
   return versions?.revision ?? versions?.modRevision ?? 0;
 }
 
-function leaveOtherValues(...pair: [HistoryOperation, HistoryOperation]): boolean {
-  const [a, b] = pair.map((each) => (isUpdate(each) ? valueLeft(each) : valueFound(each)));
+function disagreeOnValue(...pair: [HistoryOperation, HistoryOperation]): boolean {
+  const [a, b] = pair.map((each) => (isUpdate(each) ? valueWritten(each) : valueFound(each)));
   return a !== undefined && b !== undefined && a !== b;
 }
 

@@ -12,7 +12,7 @@ export const HEAD = 0;
  * must be put back in the reverse order of their removal. Unknown operations have no return, and are not in the
  * list.
  */
-export class EntryList {
+export class CallReturnList {
   /** The positions of settled operations in the given list, in the order of their calls. */
   readonly settled: Int32Array;
   /** The positions of unknown operations, in the order of their calls. */

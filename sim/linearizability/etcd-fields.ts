@@ -2,53 +2,61 @@
 // the user.
 // Source: github.com/etcd-io/etcd, tests/robustness/model/types.go.
 
-import { type Form, fieldsOf, isSet } from './form.ts';
+import { type ParsedValue, fieldsOf, isNonZeroValue } from './form.ts';
 
 /**
  * The known fields of an object, by normalized name. Each maps to its own known fields, or to null for a leaf.
  */
-type Shape = ReadonlyMap<string, Shape | null>;
+type KnownFields = ReadonlyMap<string, KnownFields | null>;
 
-function shape(plain: string, nested: Readonly<Record<string, Shape>> = {}): Shape {
+function knownFields(
+  plain: string,
+  nested: Readonly<Record<string, KnownFields>> = {},
+): KnownFields {
   const leaves = plain.split(' ').map((name) => [name, null] as const);
-  return new Map<string, Shape | null>([...leaves, ...Object.entries(nested)]);
+  return new Map<string, KnownFields | null>([...leaves, ...Object.entries(nested)]);
 }
 
-const VALUE = shape('value hash');
-const PAIR = shape('key modrevision version', { value: VALUE });
-const STEP = shape('type', {
-  range: shape('start end limit keysonly revision serializable'),
-  put: shape('key leaseid', { value: VALUE }),
-  delete: shape('key'),
+const ETCD_VALUE_FIELDS = knownFields('value hash');
+const ETCD_KEY_VALUE_FIELDS = knownFields('key modrevision version', { value: ETCD_VALUE_FIELDS });
+const ETCD_TXN_STEP_FIELDS = knownFields('type', {
+  range: knownFields('start end limit keysonly revision serializable'),
+  put: knownFields('key leaseid', { value: ETCD_VALUE_FIELDS }),
+  delete: knownFields('key'),
 });
 /** The kinds of requests that are reported as not checked, whatever they contain. */
-const OTHERS = 'leasegrant leaserevoke compact defragment';
+const UNCHECKED_REQUEST_FIELDS = 'leasegrant leaserevoke compact defragment';
 
-export const RANGE = STEP.get('range') ?? shape('');
+export const ETCD_RANGE_FIELDS = ETCD_TXN_STEP_FIELDS.get('range') ?? knownFields('');
 
-export const REQUEST = shape(`type ${OTHERS}`, {
-  range: RANGE,
+export const ETCD_REQUEST_FIELDS = knownFields(`type ${UNCHECKED_REQUEST_FIELDS}`, {
+  range: ETCD_RANGE_FIELDS,
   txn: new Map([
-    ['conditions', shape('key expectedrevision expectedversion')],
-    ['operationsonsuccess', STEP],
-    ['operationsonfailure', STEP],
+    ['conditions', knownFields('key expectedrevision expectedversion')],
+    ['operationsonsuccess', ETCD_TXN_STEP_FIELDS],
+    ['operationsonfailure', ETCD_TXN_STEP_FIELDS],
   ]),
 });
 
-export const RESPONSE = shape(`revision memberid error clienterror partialresponse ${OTHERS}`, {
-  range: shape('count', { kvs: PAIR }),
-  txn: shape('failure', { results: shape('count deleted', { kvs: PAIR }) }),
-});
+export const ETCD_RESPONSE_FIELDS = knownFields(
+  `revision memberid error clienterror partialresponse ${UNCHECKED_REQUEST_FIELDS}`,
+  {
+    range: knownFields('count', { kvs: ETCD_KEY_VALUE_FIELDS }),
+    txn: knownFields('failure', {
+      results: knownFields('count deleted', { kvs: ETCD_KEY_VALUE_FIELDS }),
+    }),
+  },
+);
 
 /** The fields that a shape does not have, at any depth, unless they have Go's zero value. */
-export function otherFields(
-  form: Form | undefined,
-  known: Shape,
-): readonly { readonly name: string; readonly form: Form }[] {
-  if (form?.kind === 'list') return form.items.flatMap((item) => otherFields(item, known));
+export function unknownFieldsIn(
+  form: ParsedValue | undefined,
+  known: KnownFields,
+): readonly { readonly name: string; readonly form: ParsedValue }[] {
+  if (form?.kind === 'list') return form.items.flatMap((item) => unknownFieldsIn(item, known));
   return fieldsOf(form).flatMap((each) => {
     const inner = known.get(each.field);
-    if (inner === undefined) return isSet(each.form) ? [each] : [];
-    return inner === null ? [] : otherFields(each.form, inner);
+    if (inner === undefined) return isNonZeroValue(each.form) ? [each] : [];
+    return inner === null ? [] : unknownFieldsIn(each.form, inner);
   });
 }

@@ -60,7 +60,7 @@ function outcomeText(operation: HistoryOperation): string {
 const ITEMS_AROUND = 4;
 
 /** Cuts long lists that were read down to the place where they first differ, or else to their end. */
-function abridged(window: ViolationWindow): ViolationWindow {
+function withLongListsAbridged(window: ViolationWindow): ViolationWindow {
   const lists = window.operations.map(({ result }) => itemsOf(result));
   const own = itemsOf(window.culprit.result);
   const difference = own.findIndex((item, at) =>
@@ -90,7 +90,7 @@ export interface OperationWords {
  * The default names: the process, and `events 3-6`, or `events 3-` if the operation has not
  * returned.
  */
-function wordsOf(unit: string | OperationWords): OperationWords {
+function operationFormatters(unit: string | OperationWords): OperationWords {
   if (typeof unit !== 'string') return unit;
   const time = ({ invokedAt, returnedAt, origin }: HistoryOperation): string =>
     origin ?? `${unit} ${invokedAt}-${Number.isFinite(returnedAt) ? returnedAt : ''}`;
@@ -98,7 +98,7 @@ function wordsOf(unit: string | OperationWords): OperationWords {
 }
 
 /** What an operation shows about its register: `c2 read x = 4`. */
-function claim(operation: HistoryOperation): string {
+function observationText(operation: HistoryOperation): string {
   const { request, versions } = operation;
   if (request !== undefined)
     return `${processName(operation)} got revision ${versions?.revision ?? 0} for its ${request}`;
@@ -106,11 +106,11 @@ function claim(operation: HistoryOperation): string {
   const did =
     operation.outcome === 'mismatch' && condition !== ''
       ? `${processName(operation)}'s \`${callText(operation)}\` did not match ${registerName(operation)}`
-      : `${valueClaim(operation)}${condition.replace(' if ', ' on top of ')}`;
+      : `${valueObservationText(operation)}${condition.replace(' if ', ' on top of ')}`;
   return `${did}${responseText(operation)}`;
 }
 
-function valueClaim(operation: HistoryOperation): string {
+function valueObservationText(operation: HistoryOperation): string {
   const name = registerName(operation);
   const client = processName(operation);
   const { call, outcome, result } = operation;
@@ -136,30 +136,30 @@ export function windowSentence(
   window: ViolationWindow,
   unit: string | OperationWords = 'events',
 ): string {
-  const words = wordsOf(unit);
-  const { operations, culprit, rule } = abridged(window);
+  const words = operationFormatters(unit);
+  const { operations, culprit, rule } = withLongListsAbridged(window);
   const [other] = operations.filter((operation) => operation !== culprit);
   if (rule !== undefined) {
     if (operations.length !== 2 || other.outcome === 'unknown')
-      return `${claim(culprit)}, but ${rule}`;
+      return `${observationText(culprit)}, but ${rule}`;
     const when = other.returnedAt < culprit.invokedAt ? 'after' : 'while';
-    return `${claim(culprit)} ${when} ${claim(other)}, but ${rule}`;
+    return `${observationText(culprit)} ${when} ${observationText(other)}, but ${rule}`;
   }
   const found = valueFound(culprit);
   if (found !== undefined && operations.length === 1) {
-    return `${claim(culprit)}, but ${neverWritten(window, valueText(found), words)}`;
+    return `${observationText(culprit)}, but ${neverWrittenText(window, valueText(found), words)}`;
   }
   if (found !== undefined && operations.length === 2 && other.outcome !== 'unknown') {
     const relation = relationText(other, culprit);
     if (relation !== '') {
-      return `${claim(culprit)} ${relation}, and nothing could have written ${valueText(found)} in between`;
+      return `${observationText(culprit)} ${relation}, and nothing could have written ${valueText(found)} in between`;
     }
   }
   const start = window.start === 'nil' ? ', starting from nil,' : '';
-  return `${claim(culprit)}, but no order of these ${operations.length} operations${start} leads to that${onlySources(window, words)}`;
+  return `${observationText(culprit)}, but no order of these ${operations.length} operations${start} leads to that${possibleWritersText(window, words)}`;
 }
 
-function neverWritten(
+function neverWrittenText(
   { sources, culprit }: ViolationWindow,
   value: string,
   { time }: OperationWords,
@@ -167,17 +167,17 @@ function neverWritten(
   const possible = sources.filter(({ outcome }) => outcome !== 'fail');
   if (possible.length > 0) {
     const [first] = possible;
-    return `${value} was not yet written: ${ownCall(first)} (${time(first)}) was called later`;
+    return `${value} was not yet written: ${possessiveCallText(first)} (${time(first)}) was called later`;
   }
   const [failed] = sources;
   if (failed !== undefined) {
-    return `${value} was never written: ${ownCall(failed)} (${time(failed)}) failed`;
+    return `${value} was never written: ${possessiveCallText(failed)} (${time(failed)}) failed`;
   }
   return `no operation wrote ${value}${culprit.key === null ? '' : ' there'}`;
 }
 
 /** Names a call with its process: `c1's write of 5`, `c1's cas from 4 to 5`. */
-function ownCall(operation: HistoryOperation): string {
+function possessiveCallText(operation: HistoryOperation): string {
   const client = `${processName(operation)}'s`;
   const { call } = operation;
   if (call.kind === 'read') return `${client} read of ${valueText(operation.result)}`;
@@ -190,20 +190,20 @@ function ownCall(operation: HistoryOperation): string {
 function relationText(other: HistoryOperation, culprit: HistoryOperation): string {
   if (other.returnedAt < culprit.invokedAt) {
     const ended = other.outcome === 'mismatch' ? 'found another value' : 'returned';
-    return `after ${ownCall(other)} had ${ended}`;
+    return `after ${possessiveCallText(other)} had ${ended}`;
   }
-  return other.call.kind === 'read' ? `while ${claim(other)}` : '';
+  return other.call.kind === 'read' ? `while ${observationText(other)}` : '';
 }
 
 /**
  * The operations that could have written the value that the culprit found, if there are at most
  * two.
  */
-function onlySources(window: ViolationWindow, { time }: OperationWords): string {
+function possibleWritersText(window: ViolationWindow, { time }: OperationWords): string {
   const { sources, operations } = window;
   const shown = sources.filter((source) => operations.includes(source));
   if (shown.length === 0 || shown.length > 2) return '';
-  const names = shown.map((source) => `${ownCall(source)} (${time(source)})`);
+  const names = shown.map((source) => `${possessiveCallText(source)} (${time(source)})`);
   const rest = window.start === 'any' ? 'of these only' : 'only';
   return `; ${rest} ${names.join(' and ')} could have written it`;
 }
@@ -216,8 +216,8 @@ export function windowLines(
   window: ViolationWindow,
   unit: string | OperationWords = 'events',
 ): string[] {
-  const { name, time } = wordsOf(unit);
-  const { operations, culprit, start, free, minimal } = abridged(window);
+  const { name, time } = operationFormatters(unit);
+  const { operations, culprit, start, free, minimal } = withLongListsAbridged(window);
   const isOneKey = operations.every(
     ({ key, request }) => key === culprit.key && request === undefined,
   );

@@ -2,9 +2,9 @@
 // reads them from text. `checkHistory` checks them, and returns the few operations that show a
 // violation. `windowSentence` and `windowLines` describe those.
 
-export { START } from './assemble.ts';
+export { INITIAL_VALUE_PROCESS } from './assemble.ts';
 export { type OperationWords, windowLines, windowSentence } from './explain.ts';
-export { checkFrom, checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
+export { checkHistoryFrom, checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
 export type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
 export {
   clientsIn,

@@ -8,7 +8,7 @@ export const REJECTED = -1;
  * How an operation depends on the state and changes it. The search uses this to skip pointless
  * choices.
  */
-export const ROLE = {
+export const OPERATION_ROLE = {
   /** Never changes the object. */
   observer: 0,
   /** Replaces the value without a condition. */
@@ -29,7 +29,7 @@ export interface PreparedModel {
   readonly initial: number;
   /** Whether a read can change the model's state, by revealing a value or a version that was unknown. */
   readonly learns: boolean;
-  /** One of `ROLE`, by operation. */
+  /** One of `OPERATION_ROLE`, by operation. */
   readonly roles: Uint8Array;
   /** By unknown operation, a number that is equal for those with the same effect in every state. */
   readonly effects: Int32Array;
@@ -64,8 +64,8 @@ export interface PreparedModel {
 /**
  * What each key holds before a history starts: nil, or (`open`) an unknown value that may differ between keys.
  */
-export type FirstValue = 'nil' | 'open';
+export type InitialValueKind = 'nil' | 'open';
 
-export function startsOf(model: PreparedModel, first: FirstValue): readonly number[] {
+export function startStatesOf(model: PreparedModel, first: InitialValueKind): readonly number[] {
   return first === 'nil' ? [model.initial] : model.everyStart();
 }

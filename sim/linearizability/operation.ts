@@ -107,7 +107,7 @@ export interface HistoryOperation {
  * Whether an operation matters for the check: it shows something about the register, or may have
  * changed it.
  */
-export function isRelevant({ call, outcome, stale }: HistoryOperation): boolean {
+export function affectsLinearizability({ call, outcome, stale }: HistoryOperation): boolean {
   if (stale || outcome === 'fail') return false;
   return outcome !== 'unknown' || call.kind !== 'read';
 }
@@ -118,7 +118,7 @@ export function isUpdate({ call, outcome }: HistoryOperation): boolean {
 }
 
 /** The value that an operation writes. Undefined if it does not replace the value. */
-export function valueLeft({ call, outcome }: HistoryOperation): HistoryValue | undefined {
+export function valueWritten({ call, outcome }: HistoryOperation): HistoryValue | undefined {
   if (outcome === 'mismatch') return undefined;
   if (call.kind === 'write') return call.value;
   if (call.kind === 'delete') return null;
@@ -134,7 +134,7 @@ export function valueFound(operation: HistoryOperation): HistoryValue | undefine
 }
 
 /** The values that operations read or compare with. */
-export function valuesNamed(operations: readonly HistoryOperation[]): Set<HistoryValue> {
+export function valuesObserved(operations: readonly HistoryOperation[]): Set<HistoryValue> {
   const named = new Set<HistoryValue>();
   for (const { call, result } of operations) {
     if (call.kind === 'read') named.add(result);
@@ -152,7 +152,7 @@ export function versionFound(operation: HistoryOperation): number | undefined {
 }
 
 /** The version after an operation other than a delete, if that is known. */
-export function versionLeft(operation: HistoryOperation): number | undefined {
+export function versionAfter(operation: HistoryOperation): number | undefined {
   const found = versionFound(operation);
   return found !== undefined && isUpdate(operation) ? found + 1 : found;
 }

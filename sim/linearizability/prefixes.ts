@@ -4,9 +4,9 @@
 import { type AppendCall, type HistoryValue, itemsOf } from './operation.ts';
 
 /** The id of the value nil. */
-export const NIL = 0;
+export const NIL_VALUE_ID = 0;
 /** The id shared by all values that no operation reads or compares with, even after further appends. */
-export const UNSEEN = 1;
+export const UNOBSERVED_VALUE_ID = 1;
 
 /** A value without its closing bracket or quote, so that an append only adds characters. */
 export function stemOf(value: HistoryValue): string {
@@ -35,9 +35,9 @@ interface Prefix {
 /**
  * Gives an integer id to each prefix of the values that operations read or compare with. If reads return only
  * `[1 2 3]`, then nil, `[1]`, `[1 2]` and `[1 2 3]` have their own ids, while `[2]` and `[1 3]` are both
- * `UNSEEN`. The cost of an append does not depend on the length of the value.
+ * `UNOBSERVED_VALUE_ID`. The cost of an append does not depend on the length of the value.
  */
-export class Prefixes {
+export class ValuePrefixIds {
   /** The stems of the observed values, sorted. None is a prefix of another. */
   private readonly stems: readonly string[];
   private readonly items: ReadonlySet<string>;
@@ -56,17 +56,19 @@ export class Prefixes {
 
   /** The id of a value. */
   of(value: HistoryValue): number {
-    return this.extended(NIL, stemOf(value));
+    return this.extended(NIL_VALUE_ID, stemOf(value));
   }
 
   /** The ids of a value and of all its prefixes, longest first. */
   leadingTo(value: HistoryValue): number[] {
     const isText = value?.startsWith('"') === true;
     const parts = isText ? value.slice(1, -1).match(/\\u.{4}|\\?./gs) : itemsOf(value);
-    const numbers = [NIL];
+    const numbers = [NIL_VALUE_ID];
     for (const part of parts ?? []) {
       const added = isText ? ({ value: `"${part}"`, to: 'text' } as const) : { value: part };
-      numbers.push(this.after(numbers.at(-1) ?? NIL, { kind: 'append', to: 'list', ...added }));
+      numbers.push(
+        this.after(numbers.at(-1) ?? NIL_VALUE_ID, { kind: 'append', to: 'list', ...added }),
+      );
     }
     return [this.of(value), ...numbers.reverse()];
   }
@@ -74,8 +76,8 @@ export class Prefixes {
   /** The id of the value that results from appending to the value with the id `number`. */
   after(number: number, call: AppendCall): number {
     const suffix = suffixOf(call);
-    if (number !== NIL || suffix === '') return this.extended(number, suffix);
-    return this.extended(NIL, `${call.to === 'list' ? '[ ' : '"'}${suffix}`);
+    if (number !== NIL_VALUE_ID || suffix === '') return this.extended(number, suffix);
+    return this.extended(NIL_VALUE_ID, `${call.to === 'list' ? '[ ' : '"'}${suffix}`);
   }
 
   /** Whether any observed value may contain what this append adds. */
@@ -96,7 +98,7 @@ export class Prefixes {
     const length = prefix.length + suffix.length;
     const first = this.firstWhere(prefix, length, (part) => part >= suffix);
     const end = this.firstWhere(prefix, length, (part) => part > suffix);
-    if (first === end) return UNSEEN;
+    if (first === end) return UNOBSERVED_VALUE_ID;
     const name = length * this.stems.length + first;
     const extended = this.numbers.get(name) ?? this.prefixes.push({ first, end, length }) - 1;
     this.numbers.set(name, extended);

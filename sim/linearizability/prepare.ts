@@ -2,7 +2,7 @@
 
 import type { PreparedModel } from './model.ts';
 import type { HistoryOperation } from './operation.ts';
-import { registerModel, withoutIdle } from './register.ts';
+import { registerModel, withoutUnobservedUnknowns } from './register.ts';
 import { StoreModel, withoutUnseenAppends } from './store.ts';
 
 /** Whether a key is a plain register: none of its operations appends, or has versions or revisions. */
@@ -11,12 +11,12 @@ export function isRegister(operations: readonly HistoryOperation[]): boolean {
 }
 
 /** The operations that the search must order, and the model for them. */
-export function prepare(operations: readonly HistoryOperation[]): {
+export function prepareModel(operations: readonly HistoryOperation[]): {
   readonly checked: readonly HistoryOperation[];
   readonly model: PreparedModel;
 } {
   if (isRegister(operations)) {
-    const checked = withoutIdle(operations);
+    const checked = withoutUnobservedUnknowns(operations);
     return { checked, model: registerModel(checked) };
   }
   const checked = withoutUnseenAppends(operations);

@@ -1,6 +1,13 @@
 // Reads one event of a history, and reports the fields that it does not understand.
 
-import { fieldOf, fieldsOf, type Form, isSet, plainName, wordOf } from './form.ts';
+import {
+  fieldOf,
+  fieldsOf,
+  type ParsedValue,
+  isNonZeroValue,
+  normalizedName,
+  keywordOrStringOf,
+} from './form.ts';
 import { isMissingKey } from './missing-key.ts';
 import {
   type HistoryCall,
@@ -8,10 +15,10 @@ import {
   NO_VERSIONS,
   type Versions,
 } from './operation.ts';
-import { type Remarks, theField } from './remarks.ts';
+import { type ReadDiagnostics, fieldPhrase } from './remarks.ts';
 
 /** An event's logical time, and its location in the input file. */
-export interface Stamp {
+export interface EventStamp {
   readonly time: number;
   readonly line: number;
   /** The location as reports print it: see `HistoryOperation.origin`. */
@@ -19,15 +26,15 @@ export interface Stamp {
 }
 
 /** The call or the return of an operation. */
-export interface Event {
-  readonly stamp: Stamp;
+export interface ParsedEvent {
+  readonly stamp: EventStamp;
   readonly at: number;
   readonly process: number | string;
   readonly type: string;
   /** `scan` stands for all functions that change no key, and are not checked. */
   f: HistoryCall['kind'] | 'txn' | 'scan';
-  key: Form | undefined;
-  value: Form | undefined;
+  key: ParsedValue | undefined;
+  value: ParsedValue | undefined;
   stale: boolean;
   /** False if a condition did not hold. */
   succeeded: boolean;
@@ -38,7 +45,7 @@ export interface Event {
   marks?: Pick<HistoryOperation, 'request' | 'keysOnly' | 'implied'>;
 }
 
-const SPELLINGS: readonly (readonly [Event['f'], ...string[]])[] = [
+const FUNCTION_SPELLINGS: readonly (readonly [ParsedEvent['f'], ...string[]])[] = [
   ['read', 'get', 'r'],
   ['write', 'put', 'set', 'w'],
   ['cas'],
@@ -49,12 +56,12 @@ const SPELLINGS: readonly (readonly [Event['f'], ...string[]])[] = [
 ];
 
 /** Maps each accepted spelling of a function, such as `get` or `r`, to its canonical name. */
-export const FUNCTIONS: ReadonlyMap<string | undefined, Event['f']> = new Map(
-  SPELLINGS.flatMap((names) => names.map((name) => [name, names[0]] as const)),
+export const FUNCTION_BY_SPELLING: ReadonlyMap<string | undefined, ParsedEvent['f']> = new Map(
+  FUNCTION_SPELLINGS.flatMap((names) => names.map((name) => [name, names[0]] as const)),
 );
 
 /** Jepsen's event types. */
-export const TYPES = ['invoke', 'ok', 'fail', 'info'];
+export const JEPSEN_EVENT_TYPES = ['invoke', 'ok', 'fail', 'info'];
 const COMMON_FIELDS = ['process', 'type', 'f', 'key', 'value'];
 
 /**
@@ -63,13 +70,13 @@ const COMMON_FIELDS = ['process', 'type', 'f', 'key', 'value'];
 export const ORDER_FIELDS = ['time', 'index', 'timestamp'];
 
 /** Fields that say where or how fast an operation ran, which no verdict depends on. */
-const HARMLESS = /^(?:node|latency|duration)$/;
+const IRRELEVANT_FIELD = /^(?:node|latency|duration)$/;
 
 /**
  * Matches the fields that give the reason for a failure. The event's type, not this reason, decides the
  * outcome.
  */
-const REASONS = /^(?:err|error|exception|reason|message)$/;
+const FAILURE_REASON_FIELD = /^(?:err|error|exception|reason|message)$/;
 
 /** The accepted spellings of the field `key`. */
 const KEY_NAMES = ['key', 'k', 'keyname', 'keyid', 'register'];
@@ -80,14 +87,20 @@ const NEMESIS = 'nemesis';
 /**
  * Reads an event. Undefined if it is not a client's event, or if it is invalid, which `remarks` then records.
  */
-export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | undefined {
+export function readEvent(
+  form: ParsedValue,
+  stamp: EventStamp,
+  remarks: ReadDiagnostics,
+): ParsedEvent | undefined {
   const { at } = form;
   const refuse = (field: string, message: string): undefined =>
     remarks.refuse(fieldOf(form, field)?.at ?? at, message);
   if (form.kind !== 'map') return remarks.refuse(at, 'an event must be an object or a map');
-  const name = wordOf(fieldOf(form, 'f')) ?? (areSteps(fieldOf(form, 'value')) ? 'txn' : undefined);
-  const f = FUNCTIONS.get(plainName(name ?? ''));
-  const type = plainName(wordOf(fieldOf(form, 'type')) ?? '');
+  const name =
+    keywordOrStringOf(fieldOf(form, 'f')) ??
+    (isListOfLists(fieldOf(form, 'value')) ? 'txn' : undefined);
+  const f = FUNCTION_BY_SPELLING.get(normalizedName(name ?? ''));
+  const type = normalizedName(keywordOrStringOf(fieldOf(form, 'type')) ?? '');
   const who = fieldOf(form, 'process');
   const process = processOf(who);
   if (process === NEMESIS) return undefined;
@@ -99,19 +112,20 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
   }
   if (process === undefined)
     return refuse('process', 'an event needs a process, a whole number or a name');
-  if (!TYPES.includes(type)) return refuse('type', 'the type must be invoke, ok, fail or info');
+  if (!JEPSEN_EVENT_TYPES.includes(type))
+    return refuse('type', 'the type must be invoke, ok, fail or info');
   if (f === undefined) {
     const cause = name === undefined ? '' : `cannot check \`${name.slice(0, 40)}\`: `;
     return refuse('f', `${cause}f must be read, write, cas, delete, append or txn`);
   }
   const key = fieldOf(form, 'key');
   const value = fieldOf(form, 'value');
-  const event: Event = {
+  const event: ParsedEvent = {
     stamp,
     at,
     process,
     type,
-    f: f !== 'scan' && f !== 'cas' && namesFunctions(value) ? 'txn' : f,
+    f: f !== 'scan' && f !== 'cas' && isListOfTxnSteps(value) ? 'txn' : f,
     key,
     value,
     stale: false,
@@ -124,7 +138,7 @@ export function readEvent(form: Form, stamp: Stamp, remarks: Remarks): Event | u
 }
 
 /** Whether a value is a list of lists. That marks a transaction in Elle's histories, which may omit `f`. */
-function areSteps(value: Form | undefined): boolean {
+function isListOfLists(value: ParsedValue | undefined): boolean {
   return value?.kind === 'list' && value.items.every(({ kind }) => kind === 'list');
 }
 
@@ -132,18 +146,20 @@ function areSteps(value: Form | undefined): boolean {
  * Whether a value is a list of `[function key value]` steps. Some tests label such a transaction `read` or
  * `write`, as in `:f :write, :value [[:w 5 7]]`.
  */
-function namesFunctions(value: Form | undefined): boolean {
-  const isStep = (step: Form): boolean =>
-    step.kind === 'list' && step.items.length === 3 && FUNCTIONS.has(wordOf(step.items[0]));
+function isListOfTxnSteps(value: ParsedValue | undefined): boolean {
+  const isStep = (step: ParsedValue): boolean =>
+    step.kind === 'list' &&
+    step.items.length === 3 &&
+    FUNCTION_BY_SPELLING.has(keywordOrStringOf(step.items[0]));
   return value?.kind === 'list' && value.items.length > 0 && value.items.every(isStep);
 }
 
 /** Adds the optional fields of a map to an event. The caller has read one field of each name in `taken`. */
 export function readFields(
-  map: Form,
+  map: ParsedValue,
   taken: readonly string[],
-  event: Event,
-  remarks: Remarks,
+  event: ParsedEvent,
+  remarks: ReadDiagnostics,
 ): void {
   const isAnswered = event.type === 'invoke' || event.type === 'ok';
   // Porcupine records are ordered by their own timestamps, so a field such as `time` is an unknown field there.
@@ -154,26 +170,35 @@ export function readFields(
     if (offset >= 0) {
       if (seen & (1 << offset)) remarks.ignore(form.at, `one of two fields \`${field}\``);
       seen |= 1 << offset;
-    } else if (form.kind === 'nil' || HARMLESS.test(field)) continue;
+    } else if (form.kind === 'nil' || IRRELEVANT_FIELD.test(field)) continue;
     else if (isOrdered && ORDER_FIELDS.includes(field)) continue;
     else if (isAnswered) readField(name, form, event, remarks);
-    else if (REASONS.test(field) && isMissingKey(form)) event.foundNoKey = true;
-    else if (!REASONS.test(field) && !KEY_NAMES.includes(field) && isSet(form))
-      remarks.ignore(form.at, theField(name));
+    else if (FAILURE_REASON_FIELD.test(field) && isMissingKey(form)) event.foundNoKey = true;
+    else if (
+      !FAILURE_REASON_FIELD.test(field) &&
+      !KEY_NAMES.includes(field) &&
+      isNonZeroValue(form)
+    )
+      remarks.ignore(form.at, fieldPhrase(name));
   }
 }
 
-function readField(name: string, form: Form, event: Event, remarks: Remarks): void {
-  const isGiven = isSet(form);
+function readField(
+  name: string,
+  form: ParsedValue,
+  event: ParsedEvent,
+  remarks: ReadDiagnostics,
+): void {
+  const isGiven = isNonZeroValue(form);
   const isCall = event.type === 'invoke';
-  const field = plainName(name);
-  const numbered = NUMBERED.get(field);
+  const field = normalizedName(name);
+  const numbered = VERSION_FIELD_BY_NAME.get(field);
   if (
     numbered === 'ifVersion' ||
     numbered === 'ifModRevision' ||
     (numbered !== undefined && !isCall)
   ) {
-    readNumber(numbered, form, event, remarks);
+    readVersionField(numbered, form, event, remarks);
   } else if (numbered !== undefined && event.f !== 'read') {
     const condition = numbered === 'version' ? 'if_version' : 'if_mod_revision';
     remarks.refuse(
@@ -205,15 +230,15 @@ function readField(name: string, form: Form, event: Event, remarks: Remarks): vo
         `cannot check a key with a ${field}, because it can expire at any time`,
       );
   } else if (/version|revision|^(mod)?rev$|^ver$|^prev|^expect|^if|^compare|^header$/.test(field)) {
-    remarks.skip(form.at, theField(name));
-  } else if (wordOf(form) !== '') {
-    remarks.ignore(form.at, theField(name));
+    remarks.skip(form.at, fieldPhrase(name));
+  } else if (keywordOrStringOf(form) !== '') {
+    remarks.ignore(form.at, fieldPhrase(name));
   }
 }
 
-type Numbered = Exclude<keyof Versions, 'deleted'>;
+type VersionField = Exclude<keyof Versions, 'deleted'>;
 
-const NUMBERED = new Map(
+const VERSION_FIELD_BY_NAME = new Map(
   (['version', 'revision', 'modRevision', 'ifVersion', 'ifModRevision'] as const).map((field) => [
     field.toLowerCase(),
     field,
@@ -221,7 +246,12 @@ const NUMBERED = new Map(
 );
 
 /** Adds a version or revision to an event. It may be in quotes, as in the JSON that etcd sends. */
-export function readNumber(field: Numbered, form: Form, event: Event, remarks: Remarks): void {
+export function readVersionField(
+  field: VersionField,
+  form: ParsedValue,
+  event: ParsedEvent,
+  remarks: ReadDiagnostics,
+): void {
   if (form.kind === 'nil') return;
   if (!('text' in form && /^\d{1,15}$/.test(form.text))) {
     return remarks.refuse(
@@ -234,7 +264,7 @@ export function readNumber(field: Numbered, form: Form, event: Event, remarks: R
   event.versions = versions;
 }
 
-function processOf(form: Form | undefined): number | string | undefined {
+function processOf(form: ParsedValue | undefined): number | string | undefined {
   if (form?.kind === 'plain' && /^-?\d{1,15}$/.test(form.text)) return Number(form.text);
   if (form?.kind === 'text' && form.text !== '')
     return /^:?nemesis$/i.test(form.text) ? NEMESIS : form.text;

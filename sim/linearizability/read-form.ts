@@ -1,19 +1,24 @@
 // Reads JSON and EDN with the offsets of all parts, which `JSON.parse` does not return. Tags of EDN
 // are skipped. Source: RFC 8259; github.com/edn-format/edn.
 
-import { type Cursor, type Form, refuse, refuseCutOff } from './form.ts';
+import {
+  type ParseCursor,
+  type ParsedValue,
+  recordSyntaxError,
+  recordUnclosedError,
+} from './form.ts';
 
 /** The deepest nesting allowed. A deeper file is refused, so that no file exhausts the stack. */
 const DEPTH_MAX = 64;
 
-const CLOSING: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
+const CLOSING_BRACKETS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' };
 
 /**
  * Reads the next value. Undefined at the end of the text, before a closing bracket of EDN, or after
  * a problem, which the cursor keeps.
  */
-export function readForm(cursor: Cursor, depth = 0): Form | undefined {
-  if (depth > DEPTH_MAX) return refuse(cursor, cursor.at, 'this is nested too deeply');
+export function readForm(cursor: ParseCursor, depth = 0): ParsedValue | undefined {
+  if (depth > DEPTH_MAX) return recordSyntaxError(cursor, cursor.at, 'this is nested too deeply');
   skipSpace(cursor);
   if (!skipDiscarded(cursor, depth)) return undefined;
   const { text, at, isJson } = cursor;
@@ -26,11 +31,13 @@ export function readForm(cursor: Cursor, depth = 0): Form | undefined {
   if (first === '(') return readSequence(cursor, 'list', at, depth);
   if (first === '#') return readTagged(cursor, depth);
   if (!')]}'.includes(first)) return readEdnToken(cursor);
-  return depth === 0 ? refuse(cursor, at, `this ${first} has no opening bracket`) : undefined;
+  return depth === 0
+    ? recordSyntaxError(cursor, at, `this ${first} has no opening bracket`)
+    : undefined;
 }
 
 /** In EDN, commas count as white space, and so does the rest of a line after a semicolon. */
-function skipSpace(cursor: Cursor): void {
+function skipSpace(cursor: ParseCursor): void {
   const { text, isJson } = cursor;
   for (;;) {
     const character = text.charAt(cursor.at);
@@ -55,11 +62,12 @@ function isSpace(code: number): boolean {
 }
 
 /** Skips every `#_ x` of EDN. Returns false after a problem. */
-function skipDiscarded(cursor: Cursor, depth: number): boolean {
+function skipDiscarded(cursor: ParseCursor, depth: number): boolean {
   while (!cursor.isJson && cursor.text.startsWith('#_', cursor.at)) {
     const { at } = cursor;
     cursor.at += 2;
-    if (readForm(cursor, depth + 1) === undefined) refuse(cursor, at, 'nothing follows this #_');
+    if (readForm(cursor, depth + 1) === undefined)
+      recordSyntaxError(cursor, at, 'nothing follows this #_');
     if (cursor.problem !== undefined) return false;
     skipSpace(cursor);
   }
@@ -68,66 +76,67 @@ function skipDiscarded(cursor: Cursor, depth: number): boolean {
 
 /** Reads up to the closing bracket. In JSON, there are colons and commas between the items. */
 function readSequence(
-  cursor: Cursor,
+  cursor: ParseCursor,
   kind: 'list' | 'map',
   at: number,
   depth: number,
-): Form | undefined {
+): ParsedValue | undefined {
   const { text, isJson } = cursor;
-  const close = CLOSING[text.charAt(cursor.at)];
-  const items: Form[] = [];
+  const close = CLOSING_BRACKETS[text.charAt(cursor.at)];
+  const items: ParsedValue[] = [];
   cursor.at += 1;
   for (;;) {
     const last = cursor.at;
     skipSpace(cursor);
     const isValue = kind === 'map' && items.length % 2 === 1;
     const next = text.charAt(cursor.at);
-    if (next === '') return refuseCutOff(cursor, at, isJson && kind === 'map' ? 'object' : kind);
+    if (next === '')
+      return recordUnclosedError(cursor, at, isJson && kind === 'map' ? 'object' : kind);
     if (next === close && !(isJson && isValue)) break;
     if (isJson && items.length > 0) {
       const wanted = isValue ? 'a colon' : `a comma or ${close}`;
       if (next !== (isValue ? ':' : ',')) {
         // Report a separator that is missing at the end of a line on that line, not on the next.
         const place = text.slice(last, cursor.at).includes('\n') ? last : cursor.at;
-        return refuse(cursor, place, `expected ${wanted}`);
+        return recordSyntaxError(cursor, place, `expected ${wanted}`);
       }
       cursor.at += 1;
       skipSpace(cursor);
     }
     const begin = text.charAt(cursor.at);
     if (isJson && kind === 'map' && !isValue && begin !== '"' && begin !== '') {
-      return refuse(cursor, cursor.at, 'a field name must be in double quotes');
+      return recordSyntaxError(cursor, cursor.at, 'a field name must be in double quotes');
     }
     const item = readForm(cursor, depth + 1);
     if (cursor.problem !== undefined) return undefined;
     const found = text.charAt(cursor.at);
     if (item !== undefined) items.push(item);
     else if (found !== '' && found !== close) {
-      return refuse(cursor, cursor.at, `expected ${close}, but found ${found}`);
+      return recordSyntaxError(cursor, cursor.at, `expected ${close}, but found ${found}`);
     }
   }
   cursor.at += 1;
   if (kind === 'map' && items.length % 2 === 1) {
-    return refuse(cursor, at, 'this map has a key without a value');
+    return recordSyntaxError(cursor, at, 'this map has a key without a value');
   }
   return { kind, items, at };
 }
 
-function readText(cursor: Cursor): Form | undefined {
+function readText(cursor: ParseCursor): ParsedValue | undefined {
   const { text, at, isJson } = cursor;
   let end = at + 1;
   // A JSON string cannot span lines. Stop at the line's end, so that the error points at the incomplete line.
   while (end < text.length && text.charAt(end) !== '"' && !(isJson && text.charAt(end) === '\n')) {
     end += text.charAt(end) === '\\' ? 2 : 1;
   }
-  if (text.charAt(end) !== '"') return refuseCutOff(cursor, at, 'text');
+  if (text.charAt(end) !== '"') return recordUnclosedError(cursor, at, 'text');
   cursor.at = end + 1;
   if (!isJson) return { kind: 'text', text: unescaped(text.slice(at + 1, end)), at };
   try {
     return { kind: 'text', text: JSON.parse(text.slice(at, end + 1)) as string, at };
   } catch {
     const message = 'this text contains a character or an escape that JSON does not allow';
-    return refuse(cursor, at, message);
+    return recordSyntaxError(cursor, at, message);
   }
 }
 
@@ -145,21 +154,21 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b
  * Reads EDN that starts with `#`. The set `#{…}` becomes a list, and `#tag x` becomes x. `##Inf`, `##NaN` and
  * Clojure's `#'name` are single tokens.
  */
-function readTagged(cursor: Cursor, depth: number): Form | undefined {
+function readTagged(cursor: ParseCursor, depth: number): ParsedValue | undefined {
   const { text, at } = cursor;
   if (/[#']/.test(text.charAt(at + 1))) return readEdnToken(cursor);
   cursor.at += 1;
   if (text.charAt(cursor.at) === '{') return readSequence(cursor, 'list', at, depth);
-  skipToken(cursor, EDN_STOPS);
-  return readForm(cursor, depth + 1) ?? refuse(cursor, at, 'nothing follows this #');
+  skipToken(cursor, EDN_DELIMITERS);
+  return readForm(cursor, depth + 1) ?? recordSyntaxError(cursor, at, 'nothing follows this #');
 }
 
 /** The characters that end a token, besides white space. */
-const EDN_STOPS = ',;()[]{}"';
-const JSON_STOPS = ',:[]{}"';
+const EDN_DELIMITERS = ',;()[]{}"';
+const JSON_DELIMITERS = ',:[]{}"';
 
 /** Moves to the end of a token. */
-function skipToken(cursor: Cursor, stops: string): void {
+function skipToken(cursor: ParseCursor, stops: string): void {
   const { text } = cursor;
   while (cursor.at < text.length && !isSpace(text.charCodeAt(cursor.at))) {
     if (stops.includes(text.charAt(cursor.at))) return;
@@ -167,36 +176,41 @@ function skipToken(cursor: Cursor, stops: string): void {
   }
 }
 
-function readEdnToken(cursor: Cursor): Form {
+function readEdnToken(cursor: ParseCursor): ParsedValue {
   const { text, at } = cursor;
   // An EDN character literal: the character after the backslash belongs to it, even if it is a delimiter.
   if (text.charAt(at) === '\\') cursor.at += 2;
-  skipToken(cursor, EDN_STOPS);
+  skipToken(cursor, EDN_DELIMITERS);
   const token = text.slice(at, cursor.at);
   if (token === 'nil') return { kind: 'nil', at };
   if (token.startsWith('\\')) return { kind: 'text', text: token.slice(1), at };
   if (token.startsWith(':') && token.length > 1) {
     return { kind: 'keyword', text: token.slice(1), at };
   }
-  return { kind: 'plain', text: plainNumber(token), at };
+  return { kind: 'plain', text: normalizedInteger(token), at };
 }
 
 /** Matches JSON's booleans and numbers, and the `NaN` and `Infinity` that Python writes. */
-const JSON_PLAIN = /^(true|false|NaN|-?Infinity|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
+const JSON_NUMBER_OR_BOOLEAN =
+  /^(true|false|NaN|-?Infinity|-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d+)?)$/;
 
-function readJsonToken(cursor: Cursor): Form | undefined {
+function readJsonToken(cursor: ParseCursor): ParsedValue | undefined {
   const { text, at } = cursor;
-  skipToken(cursor, JSON_STOPS);
+  skipToken(cursor, JSON_DELIMITERS);
   const token = text.slice(at, cursor.at);
   if (token === 'null') return { kind: 'nil', at };
   // JSON has one kind of number, so 4.0 is 4.
-  if (JSON_PLAIN.test(token))
-    return { kind: 'plain', text: plainNumber(token.replace(/\.0+$/, '')), at };
-  return refuse(cursor, at, `${token.slice(0, 40) || text.charAt(at)} is not valid JSON`);
+  if (JSON_NUMBER_OR_BOOLEAN.test(token))
+    return { kind: 'plain', text: normalizedInteger(token.replace(/\.0+$/, '')), at };
+  return recordSyntaxError(
+    cursor,
+    at,
+    `${token.slice(0, 40) || text.charAt(at)} is not valid JSON`,
+  );
 }
 
 /** Normalizes an integer for comparison: drops a plus sign, leading zeros and Clojure's suffix `N`. */
-function plainNumber(text: string): string {
+function normalizedInteger(text: string): string {
   if (text.charAt(0) > '0' && !text.endsWith('N')) return text;
   const whole = /^([+-]?)0*(\d+)N?$/.exec(text);
   if (whole === null) return text;

@@ -1,14 +1,14 @@
 // Reads a history file, and detects its format from the content. It may be JSON or EDN, with one value per
 // event or per operation, or with one list of such values. It may also be Jepsen's log.
 
-import { assemble, START } from './assemble.ts';
-import { type Cursor, fieldOf, type Form, type FormProblem } from './form.ts';
+import { assembleOperations, INITIAL_VALUE_PROCESS } from './assemble.ts';
+import { type ParseCursor, fieldOf, type ParsedValue, type ParseProblem } from './form.ts';
 import type { HistoryOperation } from './operation.ts';
-import { areCallRecords, clientOf, readCalls } from './read-calls.ts';
-import { type Event, ORDER_FIELDS, readEvent } from './read-event.ts';
+import { arePorcupineRecords, clientOf, readPorcupineRecords } from './read-calls.ts';
+import { type ParsedEvent, ORDER_FIELDS, readEvent } from './read-event.ts';
 import { readForm } from './read-form.ts';
-import { type Occurrences, Remarks, theField } from './remarks.ts';
-import { type HistoryFile, Source } from './source.ts';
+import { type Occurrences, ReadDiagnostics, fieldPhrase } from './remarks.ts';
+import { type HistoryFile, HistorySource } from './source.ts';
 
 /** A feature of a history file that the check does not cover. */
 export interface Unchecked {
@@ -77,20 +77,20 @@ export function readHistoryFiles(
   files: readonly HistoryFile[],
   { keyed, initial, anyInitial = false, ignoreNilReads = false }: HistoryReadOptions,
 ): HistoryRead {
-  const source = new Source(files);
+  const source = new HistorySource(files);
   const { forms, problem } = source.read();
-  if (problem !== undefined) return refusal(source, problem);
-  const remarks = new Remarks();
+  if (problem !== undefined) return failedRead(source, problem);
+  const remarks = new ReadDiagnostics();
   const { events, unit } = eventsOf(forms, source, remarks);
   const start = initial === undefined ? undefined : initialForm(initial);
-  const all = assemble(events, { keyed, initial: start, anyInitial }, remarks);
-  if (remarks.problem !== undefined) return refusal(source, remarks.problem);
+  const all = assembleOperations(events, { keyed, initial: start, anyInitial }, remarks);
+  if (remarks.problem !== undefined) return failedRead(source, remarks.problem);
   const listed = (occurrences: Occurrences): Unchecked[] =>
     [...occurrences]
       .sort(([, a], [, b]) => a.at - b.at)
       .map(([what, { count, at }]) => ({ what, count, ...source.placeOf(at) }));
   const operations = ignoreNilReads ? all.map(staleIfNil) : all;
-  const lack = whyNoEvidence(events, operations, areCallRecords(forms));
+  const lack = whyNoEvidence(events, operations, arePorcupineRecords(forms));
   if (lack !== undefined) remarks.skip(events.at(0)?.at ?? 0, `any result, because ${lack}`);
   const leftOut = operations.filter(
     ({ stale, outcome, implied }) => stale && outcome === 'ok' && !implied,
@@ -107,37 +107,39 @@ export function readHistoryFiles(
 
 /** Why a history has no checkable result, so that any store would pass it. Undefined if it has one. */
 function whyNoEvidence(
-  events: readonly Event[],
+  events: readonly ParsedEvent[],
   operations: readonly HistoryOperation[],
   hasOutputs: boolean,
 ): string | undefined {
   if (!events.some(({ type }) => type === 'ok'))
     return hasOutputs ? 'every `Output` has an error or is unknown' : 'no operation succeeded';
   const isEvidence = ({ process, outcome, stale, request }: HistoryOperation): boolean =>
-    process !== START && ['ok', 'mismatch'].includes(outcome) && (!stale || request !== undefined);
+    process !== INITIAL_VALUE_PROCESS &&
+    ['ok', 'mismatch'].includes(outcome) &&
+    (!stale || request !== undefined);
   return operations.some(isEvidence) ? undefined : 'only reads that are left out succeeded';
 }
 
 /** The client ids in a file of timestamped Porcupine records. Undefined for any other text. */
 export function clientsIn(text: string): ReadonlySet<string> | undefined {
   if (!/["':]call\b/i.test(text)) return undefined;
-  const { forms } = new Source([{ name: '', text }]).read();
-  if (!areCallRecords(forms)) return undefined;
+  const { forms } = new HistorySource([{ name: '', text }]).read();
+  if (!arePorcupineRecords(forms)) return undefined;
   return new Set(forms.map(clientOf).map((client) => ('text' in client ? client.text : '')));
 }
 
 function eventsOf(
-  forms: readonly Form[],
-  source: Source,
-  remarks: Remarks,
-): { events: readonly Event[]; unit: 'lines' | 'events' } {
+  forms: readonly ParsedValue[],
+  source: HistorySource,
+  remarks: ReadDiagnostics,
+): { events: readonly ParsedEvent[]; unit: 'lines' | 'events' } {
   const places = forms.map(({ at }) => source.placeOf(at));
-  if (areCallRecords(forms)) {
+  if (arePorcupineRecords(forms)) {
     const shown = places.map(({ file, line }) => ({
       line,
       shown: file === undefined ? `line ${line}` : `${file}:${line}`,
     }));
-    return { events: readCalls(forms, shown, remarks), unit: 'events' };
+    return { events: readPorcupineRecords(forms, shown, remarks), unit: 'events' };
   }
   const isLinewise = places.every(({ line }, at) => at === 0 || line > places[at - 1].line);
   const events = forms.map((form, offset) => {
@@ -146,19 +148,26 @@ function eventsOf(
   });
   const unit = isLinewise ? 'lines' : 'events';
   const ofClients = forms.filter((_, offset) => events[offset] !== undefined);
-  for (const name of ORDER_FIELDS) noteDisorder(ofClients, name, remarks);
+  for (const name of ORDER_FIELDS) noteDecreasingField(ofClients, name, remarks);
   return { events: events.filter((event) => event !== undefined), unit };
 }
 
 /** Reports each place where a field such as `time` decreases. The check still uses the order in the file. */
-function noteDisorder(forms: readonly Form[], name: string, remarks: Remarks): void {
+function noteDecreasingField(
+  forms: readonly ParsedValue[],
+  name: string,
+  remarks: ReadDiagnostics,
+): void {
   let last: string | undefined;
   for (const event of forms) {
     const form = fieldOf(event, name);
     if (form === undefined || !('text' in form)) continue;
     const step = Number(form.text) - Number(last);
     if (last !== undefined && (Number.isNaN(step) ? form.text < last : step < 0))
-      remarks.ignore(form.at, `${theField(name)}, which goes back; the order in the file counts`);
+      remarks.ignore(
+        form.at,
+        `${fieldPhrase(name)}, which goes back; the order in the file counts`,
+      );
     last = form.text;
   }
 }
@@ -167,8 +176,8 @@ function noteDisorder(forms: readonly Form[], name: string, remarks: Remarks): v
  * Parses the initial value. Input that is not a single value is taken as a string, because a shell strips the
  * quotes.
  */
-function initialForm(text: string): Form {
-  const cursor: Cursor = { text: text.trim(), isJson: false, at: 0, problem: undefined };
+function initialForm(text: string): ParsedValue {
+  const cursor: ParseCursor = { text: text.trim(), isJson: false, at: 0, problem: undefined };
   const form = readForm(cursor);
   if (cursor.text === 'null') return { kind: 'nil', at: 0 };
   return form !== undefined && cursor.at >= cursor.text.length
@@ -182,6 +191,6 @@ function staleIfNil(operation: HistoryOperation): HistoryOperation {
   return isNilRead ? { ...operation, stale: true } : operation;
 }
 
-function refusal(source: Source, { at, message }: FormProblem): HistoryRead {
+function failedRead(source: HistorySource, { at, message }: ParseProblem): HistoryRead {
   return { ok: false, ...source.placeOf(at), column: source.columnOf(at), message };
 }

@@ -1,8 +1,13 @@
 // A register with read, write, delete and compare-and-set, which starts as nil. Its values become
 // small integers once, before the search. Source: Herlihy and Wing, "Linearizability", section 2.1.
 
-import { type PreparedModel, REJECTED, ROLE } from './model.ts';
-import { type HistoryOperation, type HistoryValue, valueLeft, valuesNamed } from './operation.ts';
+import { type PreparedModel, REJECTED, OPERATION_ROLE } from './model.ts';
+import {
+  type HistoryOperation,
+  type HistoryValue,
+  valueWritten,
+  valuesObserved,
+} from './operation.ts';
 
 const READ = 0;
 const WRITE = 1;
@@ -45,7 +50,7 @@ export function registerModel(operations: readonly HistoryOperation[]): Prepared
     }
   });
   const anyStart = (): readonly number[] => {
-    const finds = wanted.map((code, position) => (isFinding(kinds[position]) ? code : -1));
+    const finds = wanted.map((code, position) => (requiresExactValue(kinds[position]) ? code : -1));
     return distinctStarts(operations, finds, codes.count);
   };
   return {
@@ -58,7 +63,7 @@ export function registerModel(operations: readonly HistoryOperation[]): Prepared
     isPast: () => false,
     anyStart,
     everyStart: anyStart,
-    effects: effectsOf(kinds, wanted, written),
+    effects: effectIdsOf(kinds, wanted, written),
     step: (state, position) => {
       switch (kinds[position]) {
         case READ:
@@ -74,16 +79,16 @@ export function registerModel(operations: readonly HistoryOperation[]): Prepared
   };
 }
 
-function isFinding(kind: number): boolean {
+function requiresExactValue(kind: number): boolean {
   return kind === READ || kind === CAS;
 }
 
 function roleOf(kind: number, changesNothing: boolean): number {
-  if (kind === WRITE) return ROLE.blind;
-  return kind === CAS && !changesNothing ? ROLE.conditional : ROLE.observer;
+  if (kind === WRITE) return OPERATION_ROLE.blind;
+  return kind === CAS && !changesNothing ? OPERATION_ROLE.conditional : OPERATION_ROLE.observer;
 }
 
-function effectsOf(kinds: Uint8Array, wanted: Int32Array, written: Int32Array): Int32Array {
+function effectIdsOf(kinds: Uint8Array, wanted: Int32Array, written: Int32Array): Int32Array {
   const numbers = new Map<string, number>();
   return new Int32Array(kinds.length).map((_, position) => {
     const name = `${kinds[position]} ${wanted[position]} ${written[position]}`;
@@ -98,13 +103,15 @@ function effectsOf(kinds: Uint8Array, wanted: Int32Array, written: Int32Array): 
  * write hid it. A cas that found another value may have found any, so if there is one, all
  * operations stay.
  */
-export function withoutIdle(operations: readonly HistoryOperation[]): readonly HistoryOperation[] {
+export function withoutUnobservedUnknowns(
+  operations: readonly HistoryOperation[],
+): readonly HistoryOperation[] {
   if (operations.some(({ outcome }) => outcome === 'mismatch')) return operations;
   let kept = operations;
   for (;;) {
-    const lookedFor: Set<HistoryValue | undefined> = valuesNamed(kept);
+    const lookedFor: Set<HistoryValue | undefined> = valuesObserved(kept);
     const rest = kept.filter(
-      (operation) => operation.outcome !== 'unknown' || lookedFor.has(valueLeft(operation)),
+      (operation) => operation.outcome !== 'unknown' || lookedFor.has(valueWritten(operation)),
     );
     if (rest.length === kept.length) return kept;
     // A removed cas no longer looks for its first value, so more operations may become removable.

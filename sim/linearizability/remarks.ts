@@ -1,14 +1,14 @@
 // Collects the errors and the notes that arise while a history is read.
 
-import type { FormProblem } from './form.ts';
+import type { ParseProblem } from './form.ts';
 
 /** The number of occurrences and the offset of the first, by description. */
 export type Occurrences = Map<string, { count: number; at: number }>;
 
 /** What is wrong with a history, and what it contains that is not checked. */
-export class Remarks {
+export class ReadDiagnostics {
   /** The earliest error in the input. */
-  problem: FormProblem | undefined;
+  problem: ParseProblem | undefined;
   /**
    * Features that make claims about the store, but are not checked. With any, the history is not called
    * linearizable.
@@ -34,7 +34,7 @@ export class Remarks {
 }
 
 /** How a remark names a field. */
-export function theField(name: string): string {
+export function fieldPhrase(name: string): string {
   return `the field \`${name.slice(0, 40)}\``;
 }
 

@@ -16,9 +16,9 @@
 //   5. Unknown operations lead up to a settled one, so they never take the version past all those
 //      that can come next. If no delete is left, they never take it past the next one to return.
 
-import { ConfigurationSet, type Linearized } from './configuration-set.ts';
-import { EntryList, HEAD } from './entry-list.ts';
-import { type PreparedModel, REJECTED, ROLE } from './model.ts';
+import { VisitedLinearizations, type LinearizedSet } from './configuration-set.ts';
+import { CallReturnList, HEAD } from './entry-list.ts';
+import { type PreparedModel, REJECTED, OPERATION_ROLE } from './model.ts';
 import type { HistoryOperation } from './operation.ts';
 
 /** The result of a linearizability search. `unknown`: the budget of steps ran out. */
@@ -28,7 +28,7 @@ export type Verdict = 'linearizable' | 'violated' | 'unknown';
  * The remaining steps. A step is one operation tried at one place, or one comparison with a visited
  * configuration.
  */
-export interface Budget {
+export interface StepBudget {
   left: number;
 }
 
@@ -49,7 +49,7 @@ export function search(
   operations: readonly HistoryOperation[],
   model: PreparedModel,
   starts: readonly number[],
-  budget: Budget,
+  budget: StepBudget,
 ): SearchResult {
   return new Search(operations, model, budget).run(starts);
 }
@@ -62,16 +62,16 @@ export function searchLikelyOrders(
   operations: readonly HistoryOperation[],
   model: PreparedModel,
   starts: readonly number[],
-  budget: Budget,
-  givesUp: GivesUp,
+  budget: StepBudget,
+  givesUp: StuckReturnTest,
 ): SearchResult {
   return new Search(operations, model, budget, givesUp).run(starts);
 }
 
-type GivesUp = (stuckAt: number) => boolean;
+type StuckReturnTest = (stuckAt: number) => boolean;
 
 /** The cursor at the start of a new level of the search, where read-only operations are tried first. */
-const START = -1;
+const LEVEL_START = -1;
 
 /**
  * The backtracking search, with an explicit stack. For each level below `depth`, `taken` and the `…Before`
@@ -83,12 +83,12 @@ class Search {
   /** The deletes with an unknown outcome, as indexes into `list.unknown`. */
   private readonly unknownDeletes: readonly number[];
   private readonly model: PreparedModel;
-  private readonly budget: Budget;
+  private readonly budget: StepBudget;
   /** Set only in the heuristic search: see `searchLikelyOrders`. */
-  private readonly givesUp: GivesUp | undefined;
-  private readonly list: EntryList;
-  private readonly seen = new ConfigurationSet();
-  private readonly linearized: Linearized;
+  private readonly givesUp: StuckReturnTest | undefined;
+  private readonly list: CallReturnList;
+  private readonly seen = new VisitedLinearizations();
+  private readonly linearized: LinearizedSet;
   /**
    * For each unknown operation, the offset of the one that must be taken before it. -1 for none.
    */
@@ -117,13 +117,13 @@ class Search {
   constructor(
     operations: readonly HistoryOperation[],
     model: PreparedModel,
-    budget: Budget,
-    givesUp?: GivesUp,
+    budget: StepBudget,
+    givesUp?: StuckReturnTest,
   ) {
     this.givesUp = givesUp;
     this.model = model;
     this.budget = budget;
-    this.list = new EntryList(operations);
+    this.list = new CallReturnList(operations);
     const { settled, unknown } = this.list;
     this.operations = operations;
     this.unknownDeletes = [...unknown.keys()].filter(
@@ -137,7 +137,7 @@ class Search {
       lastWord: -1,
       hash: 0,
     };
-    this.twinBefore = twins(unknown, model.effects);
+    this.twinBefore = previousWithSameEffect(unknown, model.effects);
     this.taken = new Int32Array(operations.length);
     this.stateBefore = new Int32Array(operations.length);
     this.lastWordBefore = new Int32Array(operations.length);
@@ -158,12 +158,12 @@ class Search {
 
   private runFromHere(): Verdict {
     const { owner, settled } = this.list;
-    let cursor = START;
+    let cursor = LEVEL_START;
     for (;;) {
       if (this.remaining === 0) return 'linearizable';
       if (this.budget.left <= 0) return 'unknown';
       if (this.advance(cursor)) {
-        cursor = START;
+        cursor = LEVEL_START;
         continue;
       }
       if (this.budget.left < this.askAt) {
@@ -171,7 +171,7 @@ class Search {
         if (this.givesUp?.(settled[owner[this.furthestReturn]]) === true) return 'violated';
       }
       cursor = this.goBack();
-      if (cursor === START) return 'violated';
+      if (cursor === LEVEL_START) return 'violated';
     }
   }
 
@@ -179,8 +179,8 @@ class Search {
   private advance(cursor: number): boolean {
     const { list } = this;
     const unknownsFrom = list.next.length;
-    if (cursor === START && this.takeObserver()) return true;
-    let entry = cursor === START ? list.next[HEAD] : cursor;
+    if (cursor === LEVEL_START && this.takeObserver()) return true;
+    let entry = cursor === LEVEL_START ? list.next[HEAD] : cursor;
     if (entry < unknownsFrom) {
       for (; list.returnOf[entry] !== 0; entry = list.next[entry]) {
         if (this.takeSettled(entry)) return true;
@@ -208,10 +208,10 @@ class Search {
     const { list, model } = this;
     for (let entry = list.next[HEAD]; list.returnOf[entry] !== 0; entry = list.next[entry]) {
       const position = list.settled[list.owner[entry]];
-      if (model.roles[position] !== ROLE.observer) continue;
+      if (model.roles[position] !== OPERATION_ROLE.observer) continue;
       this.budget.left -= 1;
       if (model.step(this.state, position) !== this.state) continue;
-      this.remember(entry, FORCED);
+      this.remember(entry, FORCED_STEP_FLAG);
       this.mark(list.owner[entry]);
       list.lift(entry);
       this.remaining -= 1;
@@ -227,7 +227,7 @@ class Search {
     const position = list.settled[offset];
     // Skip reads that `takeObserver` handles (rule 1), and writes that would hide an unknown operation (rule
     // 4).
-    if (model.roles[position] === ROLE.observer && !model.learns) return false;
+    if (model.roles[position] === OPERATION_ROLE.observer && !model.learns) return false;
     if (this.afterUnknown === 1 && model.hides(this.state, position)) return false;
     this.budget.left -= 1;
     const state = model.step(this.state, position);
@@ -249,11 +249,11 @@ class Search {
   private takeUnknown(offset: number): boolean {
     const { list, model, linearized } = this;
     this.budget.left -= 1;
-    if (isSet(linearized.unknownBits, offset)) return false;
+    if (isBitSet(linearized.unknownBits, offset)) return false;
     // An unknown operation must follow earlier ones with the same effect (rule 3), must not hide the previous
     // unknown one (rule 4), and must change the state (rule 2).
     const twin = this.twinBefore[offset];
-    if (twin >= 0 && !isSet(linearized.unknownBits, twin)) return false;
+    if (twin >= 0 && !isBitSet(linearized.unknownBits, twin)) return false;
     const position = list.unknown[offset];
     if (this.afterUnknown === 1 && model.hides(this.state, position)) return false;
     const state = model.step(this.state, position);
@@ -298,7 +298,7 @@ class Search {
     return !this.unknownDeletes.some(
       (offset) =>
         list.calledAfter[offset] < this.firstReturn &&
-        !isSet(linearized.unknownBits, offset) &&
+        !isBitSet(linearized.unknownBits, offset) &&
         (canContinue || !model.hides(state, list.unknown[offset])),
     );
   }
@@ -321,7 +321,7 @@ class Search {
   }
 
   /**
-   * Undoes everything up to the last choice. Returns the next option there, or `START` if no choice
+   * Undoes everything up to the last choice. Returns the next option there, or `LEVEL_START` if no choice
    * is left.
    */
   private goBack(): number {
@@ -341,9 +341,9 @@ class Search {
       list.unlift(taken);
       this.remaining += 1;
       this.unmark(list.owner[taken], this.lastWordBefore[depth]);
-      if ((flags & FORCED) === 0) return list.next[taken];
+      if ((flags & FORCED_STEP_FLAG) === 0) return list.next[taken];
     }
-    return START;
+    return LEVEL_START;
   }
 
   private findFirstReturn(): number {
@@ -360,7 +360,7 @@ class Search {
     bits[word] |= 1 << (offset & 31);
     linearized.hash ^= hashOf(offset);
     if (word > linearized.lastWord) linearized.lastWord = word;
-    while (isSet(bits, linearized.firstOpen)) linearized.firstOpen += 1;
+    while (isBitSet(bits, linearized.firstOpen)) linearized.firstOpen += 1;
   }
 
   private unmark(offset: number, lastWord: number): void {
@@ -377,7 +377,7 @@ class Search {
 }
 
 /** Marks a level without a choice in `flagsBefore`. The lowest bit is `afterUnknown`. */
-const FORCED = 2;
+const FORCED_STEP_FLAG = 2;
 
 /**
  * Spreads the number of an operation over 32 bits, so that different sets of operations rarely have
@@ -389,12 +389,12 @@ function hashOf(offset: number): number {
   return hash ^ (hash >>> 15);
 }
 
-function isSet(bits: Int32Array, offset: number): boolean {
+function isBitSet(bits: Int32Array, offset: number): boolean {
   return ((bits[offset >> 5] >>> (offset & 31)) & 1) === 1;
 }
 
 /** For each unknown operation, the last one before it that has the same effect. -1 for none. */
-function twins(unknown: Int32Array, effects: Int32Array): Int32Array {
+function previousWithSameEffect(unknown: Int32Array, effects: Int32Array): Int32Array {
   const last = new Map<number, number>();
   return unknown.map((position, offset) => {
     const before = last.get(effects[position]) ?? -1;

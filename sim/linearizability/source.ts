@@ -1,8 +1,13 @@
 // Joins the files of a history into one text, so that a single offset identifies a file, a line and a column.
 
-import { type Cursor, type Form, type FormProblem, refuse } from './form.ts';
+import {
+  type ParseCursor,
+  type ParsedValue,
+  type ParseProblem,
+  recordSyntaxError,
+} from './form.ts';
 import { readForm } from './read-form.ts';
-import { isLog, readLog } from './read-log.ts';
+import { isJepsenLog, readLog } from './read-log.ts';
 
 /** A file of a history. */
 export interface HistoryFile {
@@ -10,7 +15,7 @@ export interface HistoryFile {
   readonly text: string;
 }
 
-export class Source {
+export class HistorySource {
   private readonly files: readonly HistoryFile[];
   private readonly text: string;
   /** The offsets at which lines and files begin. */
@@ -33,8 +38,8 @@ export class Source {
   /**
    * Parses all files, up to the first syntax error. A file that consists of one list yields that list's items.
    */
-  read(): { readonly forms: readonly Form[]; readonly problem: FormProblem | undefined } {
-    let forms: readonly Form[] = [];
+  read(): { readonly forms: readonly ParsedValue[]; readonly problem: ParseProblem | undefined } {
+    let forms: readonly ParsedValue[] = [];
     for (let file = 0; file < this.files.length; file += 1) {
       const at = this.fileStarts[file];
       const end = this.fileStarts[file + 1] - 1;
@@ -43,12 +48,12 @@ export class Source {
       const head = /^\s*(?:;[^\n]*\s*)*([[({#]?)[\s,[({]*(["“”„']?)/.exec(own) ?? ['', '', ''];
       const [{ length }, bracket, quote] = head;
       const text = this.text.slice(0, end);
-      const cursor: Cursor = { text, isJson: quote === '"', at, problem: undefined };
-      if (bracket === '' || isLog(own)) {
+      const cursor: ParseCursor = { text, isJson: quote === '"', at, problem: undefined };
+      if (bracket === '' || isJepsenLog(own)) {
         // A client that did nothing leaves an empty file.
         if (this.files.length === 1 || own.trim() !== '') forms = forms.concat(readLog(cursor));
       } else if (quote === '' || quote === '"') forms = forms.concat(readForms(cursor));
-      else refuse(cursor, at + length - 1, `JSON has the quote ", but this is ${quote}`);
+      else recordSyntaxError(cursor, at + length - 1, `JSON has the quote ", but this is ${quote}`);
       if (cursor.problem !== undefined) return { forms, problem: cursor.problem };
     }
     return { forms, problem: undefined };
@@ -56,21 +61,21 @@ export class Source {
 
   /** The line of an offset, from 1, and its file if there are several. */
   placeOf(at: number): { readonly line: number; readonly file?: string } {
-    const line = lastUpTo(this.lineStarts, at) + 1;
+    const line = lastIndexAtMost(this.lineStarts, at) + 1;
     if (this.files.length === 1) return { line };
-    const file = Math.min(lastUpTo(this.fileStarts, at), this.files.length - 1);
-    const before = lastUpTo(this.lineStarts, this.fileStarts[file]);
+    const file = Math.min(lastIndexAtMost(this.fileStarts, at), this.files.length - 1);
+    const before = lastIndexAtMost(this.lineStarts, this.fileStarts[file]);
     return { line: line - before, file: this.files[file].name };
   }
 
   /** The column of an offset, from 1. */
   columnOf(at: number): number {
-    return at - this.lineStarts[lastUpTo(this.lineStarts, at)] + 1;
+    return at - this.lineStarts[lastIndexAtMost(this.lineStarts, at)] + 1;
   }
 }
 
-function readForms(cursor: Cursor): readonly Form[] {
-  const forms: Form[] = [];
+function readForms(cursor: ParseCursor): readonly ParsedValue[] {
+  const forms: ParsedValue[] = [];
   let end = cursor.at;
   for (let form = readForm(cursor); form !== undefined; form = readForm(cursor)) {
     forms.push(form);
@@ -79,7 +84,8 @@ function readForms(cursor: Cursor): readonly Form[] {
   if (cursor.problem !== undefined) cursor.problem = problemInLine(cursor, end) ?? cursor.problem;
   const [first, second] = forms;
   if (first?.kind !== 'list') return forms;
-  if (second !== undefined) refuse(cursor, second.at, 'unexpected text after the list of events');
+  if (second !== undefined)
+    recordSyntaxError(cursor, second.at, 'unexpected text after the list of events');
   return first.items;
 }
 
@@ -88,12 +94,12 @@ function readForms(cursor: Cursor): readonly Form[] {
  * error shows too late. If the file seems to have one event per line, this parses the line after `from` on its
  * own.
  */
-function problemInLine({ text, isJson }: Cursor, from: number): FormProblem | undefined {
+function problemInLine({ text, isJson }: ParseCursor, from: number): ParseProblem | undefined {
   const at = text.indexOf('{', from);
   const end = text.indexOf('\n', at);
   if (at < 0 || end < 0 || text.slice(from, at).includes('[')) return undefined;
   if (!/^(?:#[\w.]+ ?)?\{/.test(text.slice(end + 1, end + 80))) return undefined;
-  const line: Cursor = {
+  const line: ParseCursor = {
     text: text.slice(0, end),
     isJson,
     isLine: true,
@@ -105,7 +111,7 @@ function problemInLine({ text, isJson }: Cursor, from: number): FormProblem | un
 }
 
 /** The position of the last of some ascending numbers that is at most `limit`. */
-function lastUpTo(numbers: readonly number[], limit: number): number {
+function lastIndexAtMost(numbers: readonly number[], limit: number): number {
   let low = 0;
   let high = numbers.length;
   while (high - low > 1) {

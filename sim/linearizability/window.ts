@@ -3,17 +3,17 @@
 // whatever the others did.
 
 import { type Contradiction, findContradiction } from './contradictions.ts';
-import { type FirstValue, startsOf } from './model.ts';
+import { type InitialValueKind, startStatesOf } from './model.ts';
 import {
   type HistoryOperation,
   type HistoryValue,
-  isRelevant,
+  affectsLinearizability,
   isUpdate,
   valueFound,
-  valueLeft,
+  valueWritten,
 } from './operation.ts';
-import { isRegister, prepare } from './prepare.ts';
-import { type Budget, search } from './search.ts';
+import { isRegister, prepareModel } from './prepare.ts';
+import { type StepBudget, search } from './search.ts';
 
 /** A counterexample to linearizability: a few operations that no order explains. */
 export interface ViolationWindow {
@@ -49,15 +49,15 @@ export interface ViolationWindow {
  * An operation in the counterexample. `shown` is the original. `checked` is what the search gets: if the
  * operation crosses the window's edge, it may have taken effect outside, so its outcome is changed to unknown.
  */
-interface Piece {
+interface WindowOperation {
   readonly shown: HistoryOperation;
   readonly checked: HistoryOperation;
 }
 
 /** A candidate counterexample during minimization. */
-interface Rest {
-  readonly pieces: readonly Piece[];
-  readonly start: FirstValue | 'any';
+interface CandidateWindow {
+  readonly pieces: readonly WindowOperation[];
+  readonly start: InitialValueKind | 'any';
   readonly free: readonly HistoryValue[];
 }
 
@@ -68,24 +68,30 @@ interface Rest {
 export function findWindow(
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
-  first: FirstValue,
-  budget: Budget,
+  first: InitialValueKind,
+  budget: StepBudget,
 ): ViolationWindow {
-  const plain = findPlainWindow(all, culprit, first);
+  const plain = findWindowWithoutSearch(all, culprit, first);
   if (plain !== undefined) return plain;
-  const { pieces, start } = latestCut(piecesUntil(culprit, all), first, budget);
+  const { pieces, start } = shortestViolatingSuffix(
+    operationsUpToReturn(culprit, all),
+    first,
+    budget,
+  );
   const cut = { pieces, start, free: [] };
   if (isRegister(all)) {
-    const small = withoutNeedless(cut, culprit, removable, budget);
-    const kept = withoutNeedless(
+    const small = minimizeWindow(cut, culprit, removableOperations, budget);
+    const kept = minimizeWindow(
       withFreeValues(small, culprit, budget),
       culprit,
-      removable,
+      removableOperations,
       budget,
     );
     return { ...windowOf(kept, all, culprit), minimal: budget.left > 0 };
   }
-  const small = withoutUnnoticed(withoutNeedless(cut, culprit, observers, budget));
+  const small = withoutUnobservedOperations(
+    minimizeWindow(cut, culprit, readOnlyOperations, budget),
+  );
   const { length } = small.pieces;
   const from = start === 'nil' ? ', starting from nil,' : '';
   const rule =
@@ -96,12 +102,12 @@ export function findWindow(
 }
 
 /** As `findWindow`, but without a search. Undefined if that is not enough to prove a violation. */
-export function findPlainWindow(
+export function findWindowWithoutSearch(
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
-  first: FirstValue,
+  first: InitialValueKind,
 ): ViolationWindow | undefined {
-  const prefix = piecesUntil(culprit, all);
+  const prefix = operationsUpToReturn(culprit, all);
   if (!isRegister(all)) {
     const contradiction = findContradiction(
       prefix.map(({ checked }) => checked),
@@ -111,7 +117,7 @@ export function findPlainWindow(
     if (contradiction !== undefined) return contradictionWindow(contradiction);
     if (prefix.some(({ shown }) => shown.call.kind === 'append')) return undefined;
   }
-  const kept = plainReason(prefix, culprit, first);
+  const kept = unwrittenOrStaleValueWindow(prefix, culprit, first);
   return kept && windowOf(kept, all, culprit);
 }
 
@@ -119,11 +125,11 @@ export function findPlainWindow(
 export function isViolatedNear(
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
-  budget: Budget,
+  budget: StepBudget,
 ): boolean {
-  const prefix = piecesUntil(culprit, all);
+  const prefix = operationsUpToReturn(culprit, all);
   for (let length = 4; length < prefix.length && budget.left > 0; length *= 2) {
-    const pieces = cutBefore(prefix, prefix.length - length);
+    const pieces = suffixFrom(prefix, prefix.length - length);
     if (isViolated({ pieces, start: 'any', free: [] }, budget)) return true;
   }
   return false;
@@ -147,7 +153,7 @@ export function contradictionWindow({ culprit, other, rule }: Contradiction): Vi
 }
 
 function windowOf(
-  kept: Rest,
+  kept: CandidateWindow,
   all: readonly HistoryOperation[],
   culprit: HistoryOperation,
 ): ViolationWindow {
@@ -159,7 +165,8 @@ function windowOf(
     start: kept.start === 'nil' ? 'nil' : 'any',
     free: kept.free,
     sources: all.filter(
-      (operation) => operation !== culprit && found !== undefined && valueLeft(operation) === found,
+      (operation) =>
+        operation !== culprit && found !== undefined && valueWritten(operation) === found,
     ),
     minimal: true,
   };
@@ -173,16 +180,16 @@ function windowOf(
  *    different value and returned, and only then was the culprit called. The report shows the last such
  *    operation.
  */
-function plainReason(
-  prefix: readonly Piece[],
+function unwrittenOrStaleValueWindow(
+  prefix: readonly WindowOperation[],
   culprit: HistoryOperation,
-  first: FirstValue,
-): Rest | undefined {
+  first: InitialValueKind,
+): CandidateWindow | undefined {
   const found = valueFound(culprit);
   if (found === undefined) return undefined;
   const own = prefix.filter(({ shown }) => shown === culprit);
   const sources = prefix.filter(
-    ({ shown, checked }) => shown !== culprit && valueLeft(checked) === found,
+    ({ shown, checked }) => shown !== culprit && valueWritten(checked) === found,
   );
   if (first === 'nil' && sources.length === 0 && found !== null)
     return { pieces: own, start: 'nil', free: [] };
@@ -192,7 +199,7 @@ function plainReason(
     lastSourceReturn = Math.max(lastSourceReturn, checked.returnedAt);
   }
   const between = prefix.findLast(({ shown, checked }) => {
-    const left = valueLeft(checked);
+    const left = valueWritten(checked);
     const seen = left === undefined ? valueFound(checked) : left;
     if (checked.outcome !== 'ok' || seen === undefined || seen === found) return false;
     return lastSourceReturn < shown.invokedAt && shown.returnedAt < culprit.invokedAt;
@@ -204,16 +211,19 @@ function plainReason(
  * The history up to a return, in the order of calls. Operations that had not returned by then may
  * or may not have taken effect.
  */
-function piecesUntil(culprit: HistoryOperation, all: readonly HistoryOperation[]): Piece[] {
+function operationsUpToReturn(
+  culprit: HistoryOperation,
+  all: readonly HistoryOperation[],
+): WindowOperation[] {
   const end = culprit.returnedAt;
   const byCall = all
-    .filter((shown) => isRelevant(shown) && shown.invokedAt <= end)
+    .filter((shown) => affectsLinearizability(shown) && shown.invokedAt <= end)
     .sort((a, b) => a.invokedAt - b.invokedAt);
   const own = byCall.indexOf(culprit);
-  return byCall.flatMap((shown, offset): Piece[] => {
+  return byCall.flatMap((shown, offset): WindowOperation[] => {
     // Returns at the same time are in the order of their calls, as in the search.
     const isOpen = shown.returnedAt > end || (shown.returnedAt === end && offset > own);
-    const checked = isOpen ? opened(shown) : shown;
+    const checked = isOpen ? asUnknownUpdate(shown) : shown;
     return checked === undefined ? [] : [{ shown, checked }];
   });
 }
@@ -222,19 +232,20 @@ function piecesUntil(culprit: HistoryOperation, all: readonly HistoryOperation[]
  * The update with its outcome changed to unknown, as it may have taken effect outside the window. Undefined for
  * a read.
  */
-function opened(operation: HistoryOperation): HistoryOperation | undefined {
+function asUnknownUpdate(operation: HistoryOperation): HistoryOperation | undefined {
   if (operation.outcome === 'unknown') return operation;
   if (!isUpdate(operation)) return undefined;
   return { ...operation, outcome: 'unknown' };
 }
 
 /** The shortest suffix of `prefix` that is not linearizable from any start value, or else all of `prefix`. */
-function latestCut(
-  prefix: readonly Piece[],
-  first: FirstValue,
-  budget: Budget,
-): Pick<Rest, 'pieces' | 'start'> {
-  const cutAt = (length: number): readonly Piece[] => cutBefore(prefix, prefix.length - length);
+function shortestViolatingSuffix(
+  prefix: readonly WindowOperation[],
+  first: InitialValueKind,
+  budget: StepBudget,
+): Pick<CandidateWindow, 'pieces' | 'start'> {
+  const cutAt = (length: number): readonly WindowOperation[] =>
+    suffixFrom(prefix, prefix.length - length);
   const isLongEnough = (length: number): boolean =>
     isViolated({ pieces: cutAt(length), start: 'any', free: [] }, budget);
   let length = 1;
@@ -253,28 +264,34 @@ function latestCut(
 }
 
 /** The operations from one call on, and earlier ones that may still take effect after that call. */
-function cutBefore(prefix: readonly Piece[], offset: number): readonly Piece[] {
+function suffixFrom(
+  prefix: readonly WindowOperation[],
+  offset: number,
+): readonly WindowOperation[] {
   const begin = prefix[offset].shown.invokedAt;
-  const reaching = prefix.slice(0, offset).flatMap(({ shown, checked }): Piece[] => {
+  const reaching = prefix.slice(0, offset).flatMap(({ shown, checked }): WindowOperation[] => {
     if (checked.outcome !== 'unknown' && checked.returnedAt < begin) return [];
-    const open = opened(checked);
+    const open = asUnknownUpdate(checked);
     return open === undefined ? [] : [{ shown, checked: open }];
   });
   return [...reaching, ...prefix.slice(offset)];
 }
 
 /** Whether the candidate is proved not to be linearizable. False if the budget runs out first. */
-function isViolated({ pieces, start, free }: Rest, budget: Budget): boolean {
-  const freeWrites = free.flatMap((value) => writesOf(value, pieces));
-  const { checked, model } = prepare([...freeWrites, ...pieces.map((piece) => piece.checked)]);
-  const starts = start === 'any' ? model.anyStart() : startsOf(model, start);
+function isViolated({ pieces, start, free }: CandidateWindow, budget: StepBudget): boolean {
+  const freeWrites = free.flatMap((value) => anytimeWritesOf(value, pieces));
+  const { checked, model } = prepareModel([...freeWrites, ...pieces.map((piece) => piece.checked)]);
+  const starts = start === 'any' ? model.anyStart() : startStatesOf(model, start);
   return search(checked, model, starts, budget).verdict === 'violated';
 }
 
 /**
  * Writes of a value that can take effect at any time: one for each operation that could read it.
  */
-function writesOf(value: HistoryValue, pieces: readonly Piece[]): HistoryOperation[] {
+function anytimeWritesOf(
+  value: HistoryValue,
+  pieces: readonly WindowOperation[],
+): HistoryOperation[] {
   const looking = pieces.filter(
     ({ checked }) => valueFound(checked) === value || checked.outcome === 'mismatch',
   );
@@ -289,12 +306,12 @@ function writesOf(value: HistoryValue, pieces: readonly Piece[]): HistoryOperati
 }
 
 /** Tries to remove operations, first many at once and then fewer, starting with the earliest. */
-function withoutNeedless(
-  all: Rest,
+function minimizeWindow(
+  all: CandidateWindow,
   culprit: HistoryOperation,
-  choose: typeof removable,
-  budget: Budget,
-): Rest {
+  choose: typeof removableOperations,
+  budget: StepBudget,
+): CandidateWindow {
   let kept = all;
   let size = all.pieces.length;
   for (;;) {
@@ -319,7 +336,10 @@ function withoutNeedless(
  * remaining operation observes. A valid order stays valid without them, so a violation in the rest is a real
  * one.
  */
-function removable(chunk: ReadonlySet<Piece>, { pieces, free }: Rest): ReadonlySet<Piece> {
+function removableOperations(
+  chunk: ReadonlySet<WindowOperation>,
+  { pieces, free }: CandidateWindow,
+): ReadonlySet<WindowOperation> {
   const removed = new Set(chunk);
   for (;;) {
     const staying = pieces.filter((piece) => !removed.has(piece));
@@ -329,7 +349,7 @@ function removable(chunk: ReadonlySet<Piece>, { pieces, free }: Rest): ReadonlyS
     // A cas that found another value may have found any.
     const findsAny = staying.some(({ checked }) => checked.outcome === 'mismatch');
     const needed = [...removed].filter(({ checked }) => {
-      const left = valueLeft(checked);
+      const left = valueWritten(checked);
       return left !== undefined && !free.includes(left) && (findsAny || found.has(left));
     });
     if (needed.length === 0) return removed;
@@ -341,23 +361,27 @@ function removable(chunk: ReadonlySet<Piece>, { pieces, free }: Rest): ReadonlyS
  * The read-only operations of a chunk. With lists or versions only these can be removed, since every update
  * shows.
  */
-function observers(chunk: ReadonlySet<Piece>): ReadonlySet<Piece> {
+function readOnlyOperations(chunk: ReadonlySet<WindowOperation>): ReadonlySet<WindowOperation> {
   return new Set([...chunk].filter(({ checked }) => !isUpdate(checked)));
 }
 
 /** Removes the unknown operations whose effect no other operation can have observed. */
-function withoutUnnoticed(rest: Rest): Rest {
-  const kept = new Set(prepare(rest.pieces.map(({ checked }) => checked)).checked);
+function withoutUnobservedOperations(rest: CandidateWindow): CandidateWindow {
+  const kept = new Set(prepareModel(rest.pieces.map(({ checked }) => checked)).checked);
   return { ...rest, pieces: rest.pieces.filter(({ checked }) => kept.has(checked)) };
 }
 
 /** Drops each write for which the violation remains even if its value could have been written at any time. */
-function withFreeValues(all: Rest, culprit: HistoryOperation, budget: Budget): Rest {
+function withFreeValues(
+  all: CandidateWindow,
+  culprit: HistoryOperation,
+  budget: StepBudget,
+): CandidateWindow {
   let kept = all;
   for (const piece of all.pieces) {
-    const left = valueLeft(piece.checked);
+    const left = valueWritten(piece.checked);
     if (left === undefined || piece.shown === culprit || budget.left <= 0) continue;
-    const rest: Rest = {
+    const rest: CandidateWindow = {
       start: kept.start,
       pieces: kept.pieces.filter((other) => other !== piece),
       free: kept.free.includes(left) ? kept.free : [...kept.free, left],

@@ -8,7 +8,7 @@ import { World } from '../world.ts';
  * A new cluster of the built-in Raft with a world's number of voters, timeouts and delays. Undefined if the
  * voters' timing options differ or are invalid for it, or if a voter is not running.
  */
-export function builtInTwin(world: World): World | undefined {
+export function builtInClusterWithSameTiming(world: World): World | undefined {
   const ids = world.checker.committedConfiguration.configuration.voters;
   const voters = ids.map((id) => world.node(id));
   const timings = voters.map(({ options }) => ({

@@ -3,24 +3,24 @@
 // Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import { checkGap, type Gap } from '../common/findings/gaps.ts';
+import { notCheckedGap, type Gap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
-import { countExcuse, exemptionFor, retimedCopy } from './excused.ts';
+import { recordStallExemption, stallExemptionFor, copyWithBetterTiming } from './excused.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-import { takeOutcome } from './trials.ts';
-import { unrecoverable } from './unrecoverable.ts';
+import { adoptViolationsOfCopy } from './trials.ts';
+import { whyUnrecoverable } from './unrecoverable.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 
 /**
  * The members that have not applied the log up to `owed`. If they are exempt, `behind` is empty, and `gap`
  * says why.
  */
-interface Lag {
+interface LaggingMembers {
   readonly behind: readonly NodeId[];
   readonly owed: LogIndex;
   readonly gap?: Gap;
@@ -30,17 +30,17 @@ interface Lag {
  * Waits for all members to catch up without a new write. Returns those that lag at the deadline, or undefined
  * if none does.
  */
-export function* catchingUp(
+export function* awaitCatchUp(
   world: World,
   deadline: Deadline,
   isRetimed = false,
   isWorthWaiting?: () => boolean,
 ) {
   // Fix the target now: clients may still add to the log, and members would never reach a moving target.
-  const end = endOf(world);
+  const end = catchUpTarget(world);
   while (!world.halted && !hasCaughtUp(world, end)) {
     if (deadline.hasPassed()) {
-      const lag = lagOf(world, end, isRetimed);
+      const lag = findLaggingMembers(world, end, isRetimed);
       const fails = lag !== undefined && lag.behind.length > 0;
       if (!fails || !deadline.extendForRepair(isWorthWaiting)) return lag;
     }
@@ -49,24 +49,27 @@ export function* catchingUp(
   return undefined;
 }
 
-export function catchUpInCopy(copy: World, isRetimed = false): Lag | undefined {
+export function catchUpInCopy(copy: World, isRetimed = false): LaggingMembers | undefined {
   const deadline = new Deadline(copy);
-  return deadline.finish(catchingUp(copy, deadline, isRetimed));
+  return deadline.finish(awaitCatchUp(copy, deadline, isRetimed));
 }
 
 /** Whether all members have applied all that their leader can commit without a new write. */
-export function hasCaughtUp(world: World, end = endOf(world)): boolean {
+export function hasCaughtUp(world: World, end = catchUpTarget(world)): boolean {
   const members = membersOf(world);
-  if (!isReported(world.raft.about, 'status')) return members.every((one) => has(one, end));
+  if (!isReported(world.raft.about, 'status'))
+    return members.every((one) => hasAppliedUpTo(one, end));
   const leader = world.currentLeader()?.core;
   if (leader === undefined) return false;
-  const index = Math.min(end, committable(world, leader));
-  const isDone = members.every((one) => one.currentTerm === leader.currentTerm && has(one, index));
-  if (isDone) waiveRest(world, index, end);
+  const index = Math.min(end, committableIndex(world, leader));
+  const isDone = members.every(
+    (one) => one.currentTerm === leader.currentTerm && hasAppliedUpTo(one, index),
+  );
+  if (isDone) recordCatchUpExemptions(world, index, end);
   return isDone;
 }
 
-function endOf(world: World): LogIndex {
+function catchUpTarget(world: World): LogIndex {
   const lastIndex = world.currentLeader()?.core.log.lastIndex ?? 0;
   return world.checks.commands?.all.length ?? Math.max(world.checker.committedIndex, lastIndex);
 }
@@ -75,10 +78,10 @@ function endOf(world: World): LogIndex {
  * Records the exemptions for committed entries up to `end` that members have not applied, although all have
  * reached `owed`.
  */
-function waiveRest(world: World, owed: LogIndex, end: LogIndex): void {
+function recordCatchUpExemptions(world: World, owed: LogIndex, end: LogIndex): void {
   const { checks, checker, raft } = world;
   const all = Math.min(end, checks.commands?.all.length ?? checker.committedIndex);
-  if (membersOf(world).some((one) => !has(one, all)))
+  if (membersOf(world).some((one) => !hasAppliedUpTo(one, all)))
     checks.rules.exempt('idle-member-behind/no-entry-in-term');
   const skips = ({ id, lastApplied }: NodeView): boolean =>
     lastApplied < owed && !isHeldUp(world, world.node(id), ['write']);
@@ -86,33 +89,39 @@ function waiveRest(world: World, owed: LogIndex, end: LogIndex): void {
     checks.rules.exempt('idle-member-behind/only-commands');
 }
 
-function lagOf(world: World, end: LogIndex, isRetimed: boolean): Lag | undefined {
+function findLaggingMembers(
+  world: World,
+  end: LogIndex,
+  isRetimed: boolean,
+): LaggingMembers | undefined {
   const members = membersOf(world);
-  const owed = Math.min(end, committed(world, members));
-  let behind: readonly NodeId[] = members.filter((one) => !has(one, owed)).map(({ id }) => id);
+  const owed = Math.min(end, requiredAppliedIndex(world, members));
+  let behind: readonly NodeId[] = members
+    .filter((one) => !hasAppliedUpTo(one, owed))
+    .map(({ id }) => id);
   if (behind.length === 0) {
     // Without a leader, the next phase reports the stall or exempts it.
-    if (world.currentLeader() !== undefined) waiveRest(world, owed, end);
+    if (world.currentLeader() !== undefined) recordCatchUpExemptions(world, owed, end);
     return undefined;
   }
   if (!isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp)) {
     world.checks.rules.exempt('idle-member-behind/unknown-leader');
-    return { behind: [], owed, gap: checkGap('catch-up', 'unknown-leader') };
+    return { behind: [], owed, gap: notCheckedGap('catch-up', 'unknown-leader') };
   }
-  const exemption = unrecoverable(world);
-  if (!exemption || !exemptionFor(world, exemption.code, 'idle-member-behind'))
+  const exemption = whyUnrecoverable(world);
+  if (!exemption || !stallExemptionFor(world, exemption.code, 'idle-member-behind'))
     return { behind, owed };
   if (exemption.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
     behind = behindDespiteDamage(world, behind);
   else {
-    const copy = isRetimed ? undefined : retimedCopy(world, exemption);
+    const copy = isRetimed ? undefined : copyWithBetterTiming(world, exemption);
     const again = copy && catchUpInCopy(copy, true);
-    if (copy !== undefined) takeOutcome(world, copy, 'a better timing');
+    if (copy !== undefined) adoptViolationsOfCopy(world, copy, 'a better timing');
     behind = behind.filter((id) => again?.behind.includes(id));
   }
   if (behind.length > 0) return { behind, owed };
-  countExcuse(world, exemption.code, 'idle-member-behind');
-  return { behind, owed, gap: checkGap('catch-up', exemption.code, exemption.detail) };
+  recordStallExemption(world, exemption.code, 'idle-member-behind');
+  return { behind, owed, gap: notCheckedGap('catch-up', exemption.code, exemption.detail) };
 }
 
 /**
@@ -129,7 +138,9 @@ function behindDespiteDamage(world: World, behind: readonly NodeId[]): readonly 
     leader !== undefined &&
     !hasMajority(leader.configuration, (voter) => intact.some(({ id }) => id === voter));
   return intact
-    .filter((one) => behind.includes(one.id) && !(isStuck && has(one, leader.commitIndex)))
+    .filter(
+      (one) => behind.includes(one.id) && !(isStuck && hasAppliedUpTo(one, leader.commitIndex)),
+    )
     .map(({ id }) => id);
 }
 
@@ -145,7 +156,7 @@ function membersOf(world: World): readonly NodeView[] {
  * The highest index that a leader can commit without a new write. Older entries need one of its own term
  * (paper 5.4.2).
  */
-function committable({ checks }: World, leader: NodeView): LogIndex {
+function committableIndex({ checks }: World, leader: NodeView): LogIndex {
   const { options, log, currentTerm, commitIndex, lastApplied } = leader;
   if (checks.commands !== null) return options.noOp ? checks.commands.all.length : lastApplied;
   return options.noOp || log.lastTerm === currentTerm ? log.lastIndex : commitIndex;
@@ -155,7 +166,7 @@ function committable({ checks }: World, leader: NodeView): LogIndex {
  * The index that members must have applied by the deadline: the leader's commit index. If the leader has an
  * entry of its term, all that earlier leaders have committed counts too.
  */
-function committed(world: World, members: readonly NodeView[]): LogIndex {
+function requiredAppliedIndex(world: World, members: readonly NodeView[]): LogIndex {
   if (!isReported(world.raft.about, 'status'))
     return Math.max(0, ...members.map(({ lastApplied }) => lastApplied));
   const leader = world.currentLeader()?.core;
@@ -170,7 +181,7 @@ function committed(world: World, members: readonly NodeView[]): LogIndex {
  * Whether a node has applied the log up to `index`. Trailing no-ops and configurations only have to be
  * committed, because a library may report them as applied only with the next command.
  */
-function has({ lastApplied, commitIndex, log }: NodeView, index: LogIndex): boolean {
+function hasAppliedUpTo({ lastApplied, commitIndex, log }: NodeView, index: LogIndex): boolean {
   if (lastApplied >= index) return true;
   if (commitIndex < index) return false;
   for (let next = lastApplied + 1; next <= index; next++) {

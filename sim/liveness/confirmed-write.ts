@@ -4,25 +4,25 @@
 
 import { submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
-import { clientEndpoint, PROBES_FIRST } from '../common/endpoint.ts';
+import { clientEndpoint, FIRST_EXTRA_PROBE } from '../common/endpoint.ts';
 import type { ClientRequest, Travelling } from '../common/packet.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import { electionRound } from '../faults/election.ts';
 import type { World } from '../world.ts';
-import { patientCopy, runUntil, unlessCrashed } from './trials.ts';
+import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
 
 const ELECTION_ROUNDS = 10;
 
 export function tryWithoutRetry(world: World, { request, ask, to }: ClientRequest): void {
   const { confirmations } = world.checks;
-  if (ask.kind !== 'command' || request.client === PROBES_FIRST) return;
+  if (ask.kind !== 'command' || request.client === FIRST_EXTRA_PROBE) return;
   const write = { request, command: ask.command };
   if (!confirmations.isOpen(write)) return;
-  const copy = patientCopy(world);
+  const copy = copyWithoutProgressRules(world);
   confirmations.close(write);
   unlessCrashed(undefined, () => {
     endRequestsAndFaults(copy);
-    submit(copy, PROBES_FIRST, {
+    submit(copy, FIRST_EXTRA_PROBE, {
       ask: commandAsk({ kind: 'value', value: 'later' }),
       to,
       redirects: true,
@@ -45,7 +45,9 @@ function endRequestsAndFaults(world: World): void {
   network.held = network.held.filter(isKept);
   for (const server of nodes) server.backlog = server.backlog.filter(isKept);
   clearFaults(world);
-  const from = [...clients.keys()].filter((client) => client !== PROBES_FIRST).map(clientEndpoint);
+  const from = [...clients.keys()]
+    .filter((client) => client !== FIRST_EXTRA_PROBE)
+    .map(clientEndpoint);
   network.rules = [
     { action: 'drop', filter: { from }, remaining: Infinity, since: now, caught: 0 },
   ];

@@ -7,34 +7,34 @@ import type { NodeId } from '../../core/index.ts';
 import { findRule } from '../checks/catalogue.ts';
 import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
-import { checkGap, type Excuse } from '../common/findings/gaps.ts';
+import { notCheckedGap, type AppliedExemption } from '../common/findings/gaps.ts';
 import { isReported } from '../common/declared/model.ts';
 import { grouped } from '../common/text/grouped.ts';
 import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { Server } from '../server/server.ts';
-import { takeWaivers } from '../tolerance.ts';
+import { mergeExemptionsAndWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
-import { builtInTwin } from './built-in-twin.ts';
+import { builtInClusterWithSameTiming } from './built-in-twin.ts';
 import { liveServers } from './electable.ts';
-import { countExcuse, exemptionFor, retimedCopy } from './excused.ts';
-import { freezeOthers, silenceOthers, takeOutcome, unlessCrashed } from './trials.ts';
-import { outrunExcuse } from './term-race.ts';
-import { phasesOf, type Ticks } from './phases.ts';
-import { usualTicks } from './recovery-time.ts';
-import { Recovery } from './recovery.ts';
-import { slowDiskExcuse } from './slow-disk.ts';
+import { recordStallExemption, stallExemptionFor, copyWithBetterTiming } from './excused.ts';
+import { freezeOthers, silenceOthers, adoptViolationsOfCopy, unlessCrashed } from './trials.ts';
+import { lostTermRaceExemption } from './term-race.ts';
+import { phasesOf, type RunningPhase } from './phases.ts';
+import { usualRecoveryTicks } from './recovery-time.ts';
+import { RecoveryProgress } from './recovery.ts';
+import { slowDiskExemption } from './slow-disk.ts';
 import { fasterRival, fasterRivalText } from './faster-rival.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
-import { type StallExcuse, unrecoverable } from './unrecoverable.ts';
+import { type StallExemption, whyUnrecoverable } from './unrecoverable.ts';
 
-const CURED = 'with one more write, the cluster recovers';
-const RETIMED =
+const RECOVERS_WITH_WRITE_NOTE = 'with one more write, the cluster recovers';
+const STALLS_WITH_BETTER_TIMING_NOTE =
   'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
-const NO_OP_ASSUMED =
+const NO_OP_ADAPTER_HINT =
   'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in the adapter, but first rule out a bug that looks the same: a new leader may forget its no-op';
-const LEADER_UNNAMED =
+const LEADER_FIELD_ADAPTER_HINT =
   'if the library does not track its leader, let the adapter report the sender of the last AppendEntries that the node accepted in its term, or take `status` out of `reports`';
 
 /**
@@ -42,7 +42,7 @@ const LEADER_UNNAMED =
  * lines.
  */
 export function isAdapterHint(reason: string): boolean {
-  return reason === NO_OP_ASSUMED || reason === LEADER_UNNAMED;
+  return reason === NO_OP_ADAPTER_HINT || reason === LEADER_FIELD_ADAPTER_HINT;
 }
 
 /**
@@ -59,15 +59,15 @@ export type ConvergenceState = 'running' | 'converged' | 'stalled' | 'impossible
  */
 export class Convergence {
   private readonly world: World;
-  private readonly recovery: Recovery;
-  private readonly ticks: Ticks;
+  private readonly recovery: RecoveryProgress;
+  private readonly ticks: RunningPhase;
   /** The tick in which the check began. */
   readonly startedAt: number;
   private state: ConvergenceState = 'running';
   /** Why a recovery is impossible; empty otherwise. */
   reason = '';
   /** The code of `reason`. */
-  code: Excuse['code'] | undefined;
+  code: AppliedExemption['code'] | undefined;
   /**
    * Whether this is the test's final check, as opposed to an experiment in a copy or a check of only some
    * nodes.
@@ -96,7 +96,7 @@ export class Convergence {
     this.startedAt = world.now;
     this.isFinal = among === null && from !== 'write';
     this.isTrial = from === 'write';
-    this.recovery = new Recovery(world, among);
+    this.recovery = new RecoveryProgress(world, among);
     this.ticks = this.runPhases();
     if (from === 'write') return;
     world.remark('phase', 'convergence begins');
@@ -131,21 +131,21 @@ export class Convergence {
     const isBehind = ({ state, core }: Server): boolean =>
       state === 'read-only' && (core?.commitIndex ?? 0) < recovery.write.index;
     if (recovery.servers.some(isBehind)) {
-      world.noteGap(checkGap('read-only-peers', 'no-source'));
+      world.noteGap(notCheckedGap('read-only-peers', 'no-source'));
       world.checks.rules.exempt('peer-behind/no-source');
     }
     if (recovery.obeysAsCandidate && recovery.hasEqualLogs() && !recovery.hasEqualLogs(false))
       world.checks.rules.exempt('member-behind/obeys-as-candidate');
-    if (world.generation > 0) probeOldClusters(world, usualTicks(world, world.nodes));
+    if (world.generation > 0) probeOldClusters(world, usualRecoveryTicks(world, world.nodes));
     this.state = world.halted ? 'stalled' : 'converged';
   }
 
-  private endAsImpossible({ code, detail }: Excuse): void {
+  private endAsImpossible({ code, detail }: AppliedExemption): void {
     this.state = 'impossible';
     this.reason = detail;
     this.code = code;
     if (this.world.checker.checks('convergence'))
-      countExcuse(this.world, code, this.stallViolation().rule);
+      recordStallExemption(this.world, code, this.stallViolation().rule);
     this.world.suspend('convergence', detail, code);
   }
 
@@ -166,7 +166,7 @@ export class Convergence {
     return state;
   }
 
-  private *runPhases(): Ticks {
+  private *runPhases(): RunningPhase {
     for (const phase of phasesOf(this.world, this.isFinal))
       yield* phase(this.recovery, (world) => Convergence.tryWrite(world));
     this.endAsConverged();
@@ -198,11 +198,11 @@ export class Convergence {
     const { world } = this;
     // A retimed copy has already held back the nodes whose shorter timeouts prevent an election, so
     // those timeouts explain no stall there.
-    const exemption: StallExcuse | undefined =
-      unrecoverable(world) ?? (this.isRetimed ? undefined : outrunExcuse(world));
+    const exemption: StallExemption | undefined =
+      whyUnrecoverable(world) ?? (this.isRetimed ? undefined : lostTermRaceExemption(world));
     if (
       exemption === undefined ||
-      exemptionFor(world, exemption.code, this.stallViolation().rule) === undefined ||
+      stallExemptionFor(world, exemption.code, this.stallViolation().rule) === undefined ||
       this.stallsWithout(exemption.culprit) ||
       this.stallsRetimed(exemption)
     ) {
@@ -224,7 +224,10 @@ export class Convergence {
 
   private compareWithBuiltIn(): void {
     const { world } = this;
-    const twin = this.isFinal && world.raft.library !== undefined ? builtInTwin(world) : undefined;
+    const twin =
+      this.isFinal && world.raft.library !== undefined
+        ? builtInClusterWithSameTiming(world)
+        : undefined;
     if (twin === undefined || new Convergence(twin).finish() !== 'converged') return;
     const ticks = world.now - this.startedAt;
     // If the built-in Raft needs nearly as long, the difference may be luck.
@@ -242,7 +245,7 @@ export class Convergence {
     this.state = 'stalled';
     const isProven = world.halted || this.retimed !== undefined;
     if (isProven || this.isTrial || !world.checker.checks('convergence')) return;
-    const exemption = slowDiskExcuse(world, (copy) => {
+    const exemption = slowDiskExemption(world, (copy) => {
       const rest = new Convergence(copy, recovery.among);
       if (rest.finish() !== 'converged') return false;
       checkClientHistory(copy);
@@ -266,20 +269,20 @@ export class Convergence {
     const rest = Convergence.alone(copy, others);
     rest.isTrial = true;
     const state = rest.finish();
-    takeWaivers(this.world, copy);
+    mergeExemptionsAndWaivers(this.world, copy);
     return state === 'stalled';
   }
 
   /**
    * Whether the cluster stalls even with better timing, if the exemption blames the timing. Tried in a copy.
    */
-  private stallsRetimed(exemption: Excuse): boolean {
-    const copy = this.isRetimed ? undefined : retimedCopy(this.world, exemption);
+  private stallsRetimed(exemption: AppliedExemption): boolean {
+    const copy = this.isRetimed ? undefined : copyWithBetterTiming(this.world, exemption);
     if (copy === undefined) return false;
     const rest = new Convergence(copy, this.recovery.among, 'write');
     rest.isRetimed = true;
     const state = rest.finish();
-    if (takeOutcome(this.world, copy, 'a better timing')) return this.world.halted;
+    if (adoptViolationsOfCopy(this.world, copy, 'a better timing')) return this.world.halted;
     if (state === 'stalled') this.retimed = rest;
     return this.retimed !== undefined;
   }
@@ -331,7 +334,8 @@ export class Convergence {
 
   /** The reasons for a stall, as data where possible. */
   reasons(): readonly (Reason | string)[] {
-    if (this.retimed !== undefined) return [RETIMED, ...this.retimed.reasons()];
+    if (this.retimed !== undefined)
+      return [STALLS_WITH_BETTER_TIMING_NOTE, ...this.retimed.reasons()];
     const why = whyStalled(this.world);
     const faster = fasterRival(this.world, this.recovery.deadline.traffic);
     if (faster !== undefined) return [...why, fasterRivalText(faster)];
@@ -340,11 +344,12 @@ export class Convergence {
       // Only the log shows whether a leader has appended a no-op.
       const isAssumed =
         !isReported(raft.about, 'writes') && nodes.some(({ options }) => options.noOp);
-      return [...why, CURED, ...(isAssumed ? [NO_OP_ASSUMED] : [])];
+      return [...why, RECOVERS_WITH_WRITE_NOTE, ...(isAssumed ? [NO_OP_ADAPTER_HINT] : [])];
     }
     const { read, unaware } = this.recovery.stall;
     const isUnnamed = unaware.length > 0 && this.stallViolation().rule === 'member-behind';
-    if (isUnnamed && this.world.raft.library !== undefined) return [...why, LEADER_UNNAMED];
+    if (isUnnamed && this.world.raft.library !== undefined)
+      return [...why, LEADER_FIELD_ADAPTER_HINT];
     return read === undefined ? why : [read.why, ...why];
   }
 }

@@ -9,14 +9,14 @@ import type { World } from '../world.ts';
 import {
   catchUpTicks,
   longestTimeout,
-  pendingTicks,
+  leftoverDelayTicks,
   remainingTicks,
-  usualTicks,
+  usualRecoveryTicks,
 } from './recovery-time.ts';
 import { CommittedCommands } from './committed-commands.ts';
-import { Repair } from './repair.ts';
+import { LogRepairTracker } from './repair.ts';
 import { ticksToWinRace } from './term-race.ts';
-import { Traffic } from './traffic.ts';
+import { RecentTraffic } from './traffic.ts';
 
 /**
  * Elections explain a few no-ops. If more entries than this are committed without a command, they do not
@@ -49,14 +49,14 @@ export class Deadline {
    * The messages of the last `listenTicks` before the deadline, which explain a stall. Most clusters recover
    * before then.
    */
-  readonly traffic = new Traffic();
+  readonly traffic = new RecentTraffic();
   private readonly world: World;
   private readonly among: readonly NodeId[] | null;
   readonly startedAt: number;
   private readonly longestTimeout: number;
   private readonly listenTicks: number;
   /** Tracks the progress of log repair. It starts together with `traffic`. */
-  private repair: Repair | undefined;
+  private repair: LogRepairTracker | undefined;
   private isRepairWorthwhile: boolean | undefined;
   /** The lowest estimate, at any earlier deadline, of the ticks that the cluster still needed. */
   private remaining = Infinity;
@@ -84,16 +84,20 @@ export class Deadline {
 
   constructor(world: World, among: readonly NodeId[] | null = null) {
     const servers = recoveringServers(world, among);
-    const usual = usualTicks(world, servers);
+    const usual = usualRecoveryTicks(world, servers);
     this.world = world;
     this.among = among;
     this.startedAt = world.now;
     this.ledAt = world.now;
     this.longestTimeout = longestTimeout(servers);
-    this.at = world.now + pendingTicks(world, servers) + usual;
+    this.at = world.now + leftoverDelayTicks(world, servers) + usual;
     this.listenTicks = usual >> 1;
     const { committedIndex } = world.checker;
-    this.queue = { length: waitingFor(world, 'command').length, at: world.now, committedIndex };
+    this.queue = {
+      length: clientsWaitingFor(world, 'command').length,
+      at: world.now,
+      committedIndex,
+    };
   }
 
   tick(): void {
@@ -123,7 +127,7 @@ export class Deadline {
   extendForLateLeader(): boolean {
     const { world, electedLateAt } = this;
     if (electedLateAt === undefined) return false;
-    const at = electedLateAt + usualTicks(world, recoveringServers(world, this.among));
+    const at = electedLateAt + usualRecoveryTicks(world, recoveringServers(world, this.among));
     if (at <= world.now) return false;
     this.at = at;
     return true;
@@ -156,7 +160,7 @@ export class Deadline {
 
   private listen(): void {
     if (this.repair === undefined) {
-      this.repair = new Repair(this.world);
+      this.repair = new LogRepairTracker(this.world);
       this.world.listen(this.repair);
       this.world.listen(this.traffic);
     }
@@ -169,7 +173,7 @@ export class Deadline {
     if (catchUpTicks(world, recoveringServers(world, this.among)) === 0) return;
     this.backlogAt = world.now;
     const { committedIndex } = world.checker;
-    const isLoaded = waitingFor(world, 'command').length > 0;
+    const isLoaded = clientsWaitingFor(world, 'command').length > 0;
     // Under load, the backlog of a healthy cluster may grow.
     if (isLoaded && committedIndex > this.committedIndex) this.remaining = Infinity;
     this.committedIndex = committedIndex;
@@ -183,7 +187,7 @@ export class Deadline {
     const { world, queue } = this;
     if (queue.length === 0 || world.edition.awaitsShrinkingQueue !== true) return;
     const { committedIndex } = world.checker;
-    const length = waitingFor(world, 'command').length;
+    const length = clientsWaitingFor(world, 'command').length;
     if (length < queue.length && committedIndex > queue.committedIndex)
       this.queue = { length, at: world.now, committedIndex };
   }
@@ -200,7 +204,7 @@ export class Deadline {
   private extend(): boolean {
     const { world } = this;
     const servers = recoveringServers(world, this.among);
-    const usual = usualTicks(world, servers);
+    const usual = usualRecoveryTicks(world, servers);
     // Until its damage is discovered, a node takes part and may disturb the others, which then need
     // the whole time without it.
     const damaged = servers.filter(({ condition }) => condition === 'corrupt');
@@ -246,7 +250,7 @@ export class Deadline {
 }
 
 /** The test's clients that are waiting for a request of this kind. The checks' own clients are left out. */
-export function waitingFor({ clients }: World, kind: Ask['kind']): readonly Client[] {
+export function clientsWaitingFor({ clients }: World, kind: Ask['kind']): readonly Client[] {
   return [...clients.values()].filter(
     ({ number, outstanding }) => !isProbe(number) && outstanding?.operation.ask.kind === kind,
   );

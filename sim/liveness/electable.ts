@@ -5,8 +5,8 @@ import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { isNewer } from '../checks/facts/elections/receivers.ts';
-import { isReplaced } from '../checks/facts/elections/rivals.ts';
+import { isMoreUpToDate } from '../checks/facts/elections/receivers.ts';
+import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 
 /** The nodes that are running and not paused, without those that `recover` has replaced. */
 export function liveServers(world: World): readonly Server[] {
@@ -26,7 +26,7 @@ export function couldLead(server: Server, live: readonly Server[]): boolean {
   const isOpen = newest.index > core.commitIndex;
   const candidacies = isOpen ? configurations.slice(-2) : [newest];
   const mayCampaign = candidacies.some(({ configuration }) => mayVote(configuration, server.id));
-  if (!leads && (!mayCampaign || isReplaced(server, newest.index))) return false;
+  if (!leads && (!mayCampaign || hasRejoinedSince(server, newest.index))) return false;
   return hasMajority(newest.configuration, (id) => wouldSupport(id, server, live));
 }
 
@@ -35,17 +35,17 @@ export function wouldSupport(id: NodeId, candidate: Server, live: readonly Serve
   const voter = live.find((server) => server.id === id);
   if (voter === undefined) return false;
   const known = candidate.configurations.at(-1)?.index ?? 0;
-  if (voter !== candidate && isReplaced(voter, known)) return false;
-  return candidate.core?.role.kind === 'leader' || !isAhead(voter, candidate);
+  if (voter !== candidate && hasRejoinedSince(voter, known)) return false;
+  return candidate.core?.role.kind === 'leader' || !hasMoreUpToDateLog(voter, candidate);
 }
 
 /**
  * Whether the log of `one` is more up to date than that of `other`, so that `one` would not vote for it
  * (paper 5.4.1).
  */
-export function isAhead(one: Server, other: Server): boolean {
+export function hasMoreUpToDateLog(one: Server, other: Server): boolean {
   if (one.core === null || other.core === null) return false;
   const a = one.core.log;
   const b = other.core.log;
-  return isNewer(a.lastIndex, a.lastTerm, b.lastIndex, b.lastTerm);
+  return isMoreUpToDate(a.lastIndex, a.lastTerm, b.lastIndex, b.lastTerm);
 }

@@ -4,15 +4,20 @@ import type { NodeId } from '../../core/index.ts';
 import { hasMajority, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { couldLead, isAhead, wouldSupport } from './electable.ts';
-import { isIdle } from './timing-requirement.ts';
-import type { Traffic } from './traffic.ts';
+import { couldLead, hasMoreUpToDateLog, wouldSupport } from './electable.ts';
+import { hasNoElectionActivity } from './timing-requirement.ts';
+import type { RecentTraffic } from './traffic.ts';
 
 /** Two facts about a cluster without a leader: how the election is stuck, and why. */
-export function electionFacts(world: World, live: readonly Server[], traffic: Traffic): string[] {
+export function electionFacts(
+  world: World,
+  live: readonly Server[],
+  traffic: RecentTraffic,
+): string[] {
   const electable = live.filter((server) => couldLead(server, live));
-  if (electable.length === 0) return ['no-node-can-win', obstacle(world, live)];
-  if (!isIdle(world, electable)) return ['possible-winner-loses', defeat(electable, live, traffic)];
+  if (electable.length === 0) return ['no-node-can-win', whyNoNodeCanWin(world, live)];
+  if (!hasNoElectionActivity(world, electable))
+    return ['possible-winner-loses', whyPossibleWinnersLose(electable, live, traffic)];
   const isLeaving = !electable.some((server) => countsAsVoter(server, server.id));
   return ['possible-winner-does-not-campaign', isLeaving ? 'its-removal-is-open' : 'it-is-a-voter'];
 }
@@ -21,11 +26,11 @@ export function electionFacts(world: World, live: readonly Server[], traffic: Tr
  * The fact that says why no node can win. It describes the committed voter with the best log that comes
  * closest to winning.
  */
-function obstacle({ checker }: World, live: readonly Server[]): string {
+function whyNoNodeCanWin({ checker }: World, live: readonly Server[]): string {
   const { configuration, index } = checker.committedConfiguration;
   if (configuration.voters.length === 0) return 'no-voters-left';
   const voters = live.filter(({ id }) => mayVote(configuration, id));
-  const best = voters.filter((voter) => !voters.some((other) => isAhead(other, voter)));
+  const best = voters.filter((voter) => !voters.some((other) => hasMoreUpToDateLog(other, voter)));
   if (best.every(({ core }) => (core?.configurationIndex ?? 0) >= index))
     return 'members-are-known';
   const willing = best.filter((voter) => countsAsVoter(voter, voter.id));
@@ -37,7 +42,11 @@ function obstacle({ checker }: World, live: readonly Server[]): string {
 }
 
 /** The fact that says why the nodes that could win keep losing. */
-function defeat(electable: readonly Server[], live: readonly Server[], traffic: Traffic): string {
+function whyPossibleWinnersLose(
+  electable: readonly Server[],
+  live: readonly Server[],
+  traffic: RecentTraffic,
+): string {
   const voters = electable.filter((server) => countsAsVoter(server, server.id));
   if (voters.length === 0) return 'its-removal-is-open';
   const isKnown = (candidate: Server): boolean =>

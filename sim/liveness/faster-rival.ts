@@ -5,8 +5,8 @@
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { couldLead, liveServers } from './electable.ts';
-import { timeoutOf } from './timing-requirement.ts';
-import type { Traffic } from './traffic.ts';
+import { timeoutRangeText } from './timing-requirement.ts';
+import type { RecentTraffic } from './traffic.ts';
 
 export interface FasterRival {
   /** A node that could win. */
@@ -18,7 +18,7 @@ export interface FasterRival {
  * Finds a node that cannot win, has a shorter election timeout than every possible winner, and requests their
  * votes. If some possible winners campaign, only those are compared.
  */
-export function fasterRival(world: World, traffic: Traffic): FasterRival | undefined {
+export function fasterRival(world: World, traffic: RecentTraffic): FasterRival | undefined {
   if (world.currentLeader() !== undefined) return undefined;
   const live = liveServers(world);
   const electable = live.filter((server) => couldLead(server, live));
@@ -40,5 +40,5 @@ export function fasterRival(world: World, traffic: Traffic): FasterRival | undef
 }
 
 export function fasterRivalText({ slower, rival }: FasterRival): string {
-  return `${slower.name} could win, but its election timeout is ${timeoutOf(slower)}, and that of ${rival.name}, which cannot, is ${timeoutOf(rival)}; check that a node that rejects a vote request adopts its term, and does not reset its election timer (paper Figure 2)`;
+  return `${slower.name} could win, but its election timeout is ${timeoutRangeText(slower)}, and that of ${rival.name}, which cannot, is ${timeoutRangeText(rival)}; check that a node that rejects a vote request adopts its term, and does not reset its election timer (paper Figure 2)`;
 }

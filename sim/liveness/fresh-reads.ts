@@ -4,22 +4,22 @@
 import { NOBODY, type NodeId } from '../../core/index.ts';
 import { clientOf, submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
-import { endpointName, PROBES_FIRST, READS_LAST } from '../common/endpoint.ts';
-import { checkGap } from '../common/findings/gaps.ts';
+import { endpointName, FIRST_EXTRA_PROBE, LAST_READ_PROBE } from '../common/endpoint.ts';
+import { notCheckedGap } from '../common/findings/gaps.ts';
 import { isMember } from '../common/majority.ts';
 import { silenceOperators } from '../clients/operators.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
-import { patientCopy, runUntil, takeOutcome } from './trials.ts';
+import { copyWithoutProgressRules, runUntil, adoptViolationsOfCopy } from './trials.ts';
 
 /** The most members that get a read, besides the leader. */
-const MEMBERS_MAX = READS_LAST - PROBES_FIRST - 1;
+const READ_TARGETS_MAX = LAST_READ_PROBE - FIRST_EXTRA_PROBE - 1;
 
 /** How often reads are repeated if a change of leader keeps them from being served. */
-const REPEATS = 3;
+const READ_RETRIES = 3;
 
 /** A read that was not served. */
-export interface MissingRead {
+export interface UnservedRead {
   readonly node: NodeId;
   readonly isAtLeader: boolean;
   /** Whether the read was rejected. Otherwise it got no answer. */
@@ -33,11 +33,11 @@ export interface MissingRead {
  * Sends a read to the leader and to some members, and returns the first that is not served within `ticks`, or
  * undefined. Members other than the leader may reject their read.
  */
-export function missingReads(
+export function findUnservedRead(
   world: World,
   ticks: number,
-  makeCopy = (): World => patientCopy(world),
-): MissingRead | undefined {
+  makeCopy = (): World => copyWithoutProgressRules(world),
+): UnservedRead | undefined {
   const leader = world.leader();
   if (leader === undefined || !world.raft.about.can.has('reads')) return undefined;
   const copy = makeCopy();
@@ -47,16 +47,16 @@ export function missingReads(
   const missing = tryReads(copy, leader, ticks);
   // After an election, even of the same node, missing answers say nothing about reads.
   const hasChanged = copy.leader()?.core.currentTerm !== currentTerm;
-  const again = hasChanged && missing !== undefined ? missingAgain(copy, ticks) : undefined;
-  if (takeOutcome(world, copy, 'new reads')) return undefined;
+  const again = hasChanged && missing !== undefined ? retryUnservedReads(copy, ticks) : undefined;
+  if (adoptViolationsOfCopy(world, copy, 'new reads')) return undefined;
   if (!hasChanged) return missing;
   if (again !== undefined) return again;
-  world.noteGap(checkGap('final-reads', 'leader-changed'));
+  world.noteGap(notCheckedGap('final-reads', 'leader-changed'));
   if (missing !== undefined) world.checks.rules.exempt(`${ruleOf(missing)}/leader-changed`);
   return undefined;
 }
 
-function ruleOf({ isAtLeader, isRefused }: MissingRead) {
+function ruleOf({ isAtLeader, isRefused }: UnservedRead) {
   if (!isAtLeader) return 'member-ignores-read';
   return isRefused ? 'leader-refuses-read' : 'leader-ignores-read';
 }
@@ -65,9 +65,9 @@ function ruleOf({ isAtLeader, isRefused }: MissingRead) {
  * Retries the reads after a leader change. Returns the unserved read if every retry fails, although each
  * leader stays in place in a copy without reads. The reads themselves are then the problem.
  */
-function missingAgain(copy: World, ticks: number): MissingRead | undefined {
-  let missing: MissingRead | undefined;
-  for (let count = 0; count < REPEATS; count++) {
+function retryUnservedReads(copy: World, ticks: number): UnservedRead | undefined {
+  let missing: UnservedRead | undefined;
+  for (let count = 0; count < READ_RETRIES; count++) {
     runUntil(copy, copy.now + ticks, () => false);
     const idle = copy.copy();
     const leader = copy.leader();
@@ -78,37 +78,37 @@ function missingAgain(copy: World, ticks: number): MissingRead | undefined {
     missing = tryReads(copy, leader, ticks);
     if (missing === undefined || copy.halted) return undefined;
   }
-  const why = `the final check's reads failed ${REPEATS + 1} times, at first with a change of leader; without reads, the later leaders kept leading`;
+  const why = `the final check's reads failed ${READ_RETRIES + 1} times, at first with a change of leader; without reads, the later leaders kept leading`;
   return missing && { ...missing, why };
 }
 
 /** Sends the reads in `copy`, and returns the first that is not served within `ticks`. */
-function tryReads(copy: World, leader: RunningServer, ticks: number): MissingRead | undefined {
+function tryReads(copy: World, leader: RunningServer, ticks: number): UnservedRead | undefined {
   const startedAt = copy.now;
-  const others = copy.nodes.filter(({ id }) => id !== leader.id && isServing(copy, id));
-  const asked = [leader, ...others.slice(0, MEMBERS_MAX)].map(({ id }) => id);
+  const others = copy.nodes.filter(({ id }) => id !== leader.id && isRunningMember(copy, id));
+  const asked = [leader, ...others.slice(0, READ_TARGETS_MAX)].map(({ id }) => id);
   const until = copy.now + ticks;
   const { log, commitIndex, currentTerm } = leader.core;
   if (log.termAt(commitIndex) !== currentTerm) {
     // Without a no-op, a leader cannot answer reads before it commits a write in its term (paper
     // section 8).
     const ask = commandAsk({ kind: 'value', value: 'read' });
-    const write = submit(copy, PROBES_FIRST, { ask, to: leader.id, redirects: false });
-    runUntil(copy, until, () => clientOf(copy, PROBES_FIRST).outcomeOf(write) !== undefined);
+    const write = submit(copy, FIRST_EXTRA_PROBE, { ask, to: leader.id, redirects: false });
+    runUntil(copy, until, () => clientOf(copy, FIRST_EXTRA_PROBE).outcomeOf(write) !== undefined);
   }
-  const reads = asked.map((id, offset) => readAt(copy, id, PROBES_FIRST + 1 + offset));
+  const reads = asked.map((id, offset) => readAt(copy, id, FIRST_EXTRA_PROBE + 1 + offset));
   runUntil(copy, until, () => reads.every((read) => read() !== undefined));
   // A node that was removed in the meantime no longer learns what is committed.
   const silent = asked.findIndex(
     (id, offset) =>
-      (copy.leader() === undefined || isServing(copy, id)) && reads[offset]() === undefined,
+      (copy.leader() === undefined || isRunningMember(copy, id)) && reads[offset]() === undefined,
   );
   const isRefused = silent < 0;
   if (isRefused && reads[0]() === 'ok') return undefined;
   const node = isRefused ? leader.id : asked[silent];
   const why = isRefused
     ? `${leader.name} leads term ${currentTerm}`
-    : `${whySilent(copy.node(node), PROBES_FIRST + 1 + silent)}: tried by the final check for ${copy.now - startedAt} ticks`;
+    : `${whySilent(copy.node(node), FIRST_EXTRA_PROBE + 1 + silent)}: tried by the final check for ${copy.now - startedAt} ticks`;
   return { node, isAtLeader: node === leader.id, isRefused, world: copy, why };
 }
 
@@ -125,7 +125,7 @@ function whySilent({ name, reads, core }: Server, probe: number): string {
 }
 
 /** Whether a node of the current cluster is running, and is a member of the leader's configuration. */
-export function isServing(world: World, id: NodeId): boolean {
+export function isRunningMember(world: World, id: NodeId): boolean {
   const { core, condition, generation } = world.node(id);
   const configuration = world.leader()?.core.configuration;
   if (configuration === undefined || core === null || condition !== 'up') return false;

@@ -3,15 +3,18 @@
 // world and its hash do not change.
 
 import type { NodeId } from '../../core/index.ts';
-import { activeConfigurations, unreached } from '../server/active-configurations.ts';
-import { hasUnknownChange } from '../checks/design.ts';
+import {
+  activeConfigurations,
+  configurationsWithoutQuorum,
+} from '../server/active-configurations.ts';
+import { hasUnappliedChange } from '../checks/design.ts';
 import { Convergence } from './convergence.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
 import { nodeProblem } from '../explain/links.ts';
 import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
 import { isMember, mayVote } from '../common/majority.ts';
-import type { Excuse } from '../common/findings/gaps.ts';
+import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { drawChance, type Salt, shuffle } from '../common/determinism/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -32,7 +35,7 @@ export interface IsolatedQuorumResult {
   /** Why recovery is impossible, or what a stalled majority has not achieved; otherwise empty. */
   readonly reason: string;
   /** The code of the exemption, if recovery is impossible. */
-  readonly excuse?: Excuse['code'];
+  readonly excuse?: AppliedExemption['code'];
   /** For a stall: the rule that it breaks, with its facts. */
   readonly cause?: ReturnType<Convergence['cause']>;
   /** The reasons for a stall. */
@@ -47,8 +50,8 @@ export interface IsolatedQuorumResult {
  * a new write. `world` does not change, except that it keeps a copy in which the library has crashed.
  */
 export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): IsolatedQuorumResult {
-  const obstacle = reasonAgainstAll(world, ids);
-  if (obstacle !== undefined) return impossible(world, obstacle);
+  const obstacle = whyCannotRecoverAlone(world, ids);
+  if (obstacle !== undefined) return impossibleResult(world, obstacle);
   const copy = world.copy();
   try {
     return recoverAlone(copy, ids);
@@ -65,7 +68,7 @@ export function checkIsolatedQuorum(world: World, ids: readonly NodeId[]): Isola
   }
 }
 
-function impossible(world: World, { code, detail }: Excuse): IsolatedQuorumResult {
+function impossibleResult(world: World, { code, detail }: AppliedExemption): IsolatedQuorumResult {
   return { world, ticks: 0, reason: detail, why: [], state: 'impossible', excuse: code };
 }
 
@@ -74,7 +77,7 @@ function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult
   const convergence = Convergence.alone(copy, ids);
   const broken = copy.nodes.find((server) => ids.includes(server.id) && server.core === null);
   if (broken !== undefined && !copy.halted) {
-    return impossible(copy, { code: 'lost-data', detail: reasonAgainst(broken) });
+    return impossibleResult(copy, { code: 'lost-data', detail: whyNodeCannotServe(broken) });
   }
   const state = convergence.finish();
   const end = { world: copy, ticks: copy.now - startedAt, reason: '', why: [] };
@@ -95,11 +98,11 @@ function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult
 }
 
 /** Why some nodes cannot be expected to recover alone; undefined when they can. */
-function reasonAgainstAll(world: World, ids: readonly NodeId[]): Excuse | undefined {
+function whyCannotRecoverAlone(world: World, ids: readonly NodeId[]): AppliedExemption | undefined {
   const servers = ids.map((id) => world.node(id));
   const unable = servers.find((server) => !canServe(world, server));
-  if (unable !== undefined) return { code: 'lost-data', detail: reasonAgainst(unable) };
-  const [missed] = unreached(activeConfigurations(world, servers), ids);
+  if (unable !== undefined) return { code: 'lost-data', detail: whyNodeCannotServe(unable) };
+  const [missed] = configurationsWithoutQuorum(activeConfigurations(world, servers), ids);
   if (missed === undefined) return undefined;
   const { configuration, index, holder } = missed;
   const source =
@@ -117,7 +120,7 @@ function canServe(world: World, server: Server): boolean {
   return canRun && !disk.isSpoilt && !disk.wiped && generation === world.generation;
 }
 
-function reasonAgainst(server: Server): string {
+function whyNodeCannotServe(server: Server): string {
   const { name, disk, condition } = server;
   if (condition === 'up' || condition === 'down') {
     if (disk.wiped) return `${name} lost its disk, and it was not added again`;
@@ -139,14 +142,14 @@ export function drawIsolatedQuorum(
   ordinal: number,
 ): readonly NodeId[] | null {
   const draw = (fits: (server: Server) => boolean) =>
-    drawAmong(world, candidatesOf(world, fits), salt, ordinal);
+    drawMajorityAmong(world, candidatesOf(world, fits), salt, ordinal);
   // Edition 0.5 prefers nodes with pre-vote, check-quorum and no unapplied change, if those are a majority.
   const isSettled = (server: Server): boolean =>
-    server.options.preVote && server.options.checkQuorum && !hasUnknownChange(world, server);
+    server.options.preVote && server.options.checkQuorum && !hasUnappliedChange(world, server);
   return (world.edition.prefersSettledQuorums ? draw(isSettled) : null) ?? draw(() => true);
 }
 
-function drawAmong(
+function drawMajorityAmong(
   world: World,
   servers: readonly Server[],
   salt: Salt,
@@ -154,21 +157,21 @@ function drawAmong(
 ): readonly NodeId[] | null {
   const ids = servers.map(({ id }) => id);
   const active = activeConfigurations(world, servers);
-  if (unreached(active, ids).length > 0) return null;
+  if (configurationsWithoutQuorum(active, ids).length > 0) return null;
   shuffle(ids, salt, world.now, ordinal);
   const chosen: NodeId[] = [];
   for (const [offset, id] of ids.entries()) {
-    const isNeeded = unreached(active, chosen).some(({ configuration }) =>
+    const isNeeded = configurationsWithoutQuorum(active, chosen).some(({ configuration }) =>
       mayVote(configuration, id),
     );
     const extra = ordinal + world.nodes.length + offset;
-    if (isNeeded || drawChance(salt, world.now, extra, EXTRA_PERCENT)) chosen.push(id);
+    if (isNeeded || drawChance(salt, world.now, extra, EXTRA_NODE_PERCENT)) chosen.push(id);
   }
   return chosen.sort((one, other) => one - other);
 }
 
 /** The chance, in percent, of including a node that the majority does not need. */
-const EXTRA_PERCENT = 25;
+const EXTRA_NODE_PERCENT = 25;
 
 /**
  * The usable nodes from which a majority is drawn. Their logs may name further members, so this repeats until

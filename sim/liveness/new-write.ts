@@ -3,20 +3,20 @@
 import type { NodeId } from '../../core/index.ts';
 import { clientOf, repeatRequest, submit } from '../clients/simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
-import { PROBE, PROBES_LAST } from '../common/endpoint.ts';
+import { PROBE_CLIENT, LAST_EXTRA_PROBE } from '../common/endpoint.ts';
 import type { NodeView } from '../common/node-view.ts';
 import { presumedLeader } from '../server/presumed-leader.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 
-export class NewWrite {
+export class FinalCheckWrite {
   /** What all members must apply: the committed index when the write succeeded. 0 before. */
   index = 0;
   /**
    * The final check's own client, which sends the write. `sequence` numbers its request, and is 0 before the
    * first.
    */
-  private probe = PROBE;
+  private probe = PROBE_CLIENT;
   private sequence = 0;
   private readonly world: World;
   private readonly startedAt: number;
@@ -83,7 +83,7 @@ export class NewWrite {
     if (status === 'ok')
       this.index = world.checks.commands?.all.length ?? world.checker.committedIndex;
     else if (status !== undefined) {
-      this.probe = this.probe === PROBE ? PROBES_LAST : this.probe - 1;
+      this.probe = this.probe === PROBE_CLIENT ? LAST_EXTRA_PROBE : this.probe - 1;
       this.submit(to);
     }
   }

@@ -1,49 +1,52 @@
 // The phases of the final check, in their order. Each is a generator that yields once for every tick that
 // it needs, and returns when it is done. `Convergence` moves the world in between.
 
-import { leavesOut } from '../common/declared/stage.ts';
-import { takeKnown, takeWaivers } from '../tolerance.ts';
+import { excludesFault } from '../common/declared/stage.ts';
+import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import type { ConvergenceState } from './convergence.ts';
 import { Deadline } from './deadline.ts';
-import { missingReads } from './fresh-reads.ts';
-import { awaitsWrite, leavingJoint, owesEnd } from './idle-joint.ts';
-import { requestTicks, usualTicks } from './recovery-time.ts';
-import type { Recovery } from './recovery.ts';
-import { patientCopy, unlessCrashed } from './trials.ts';
+import { findUnservedRead } from './fresh-reads.ts';
+import { needsWriteToLeaveJoint, awaitLeavingJoint, mustLeaveJointNow } from './idle-joint.ts';
+import { requestTicks, usualRecoveryTicks } from './recovery-time.ts';
+import type { RecoveryProgress } from './recovery.ts';
+import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
 import type { Server } from '../server/server.ts';
-import { catchingUp, catchUpInCopy, hasCaughtUp } from './catch-up.ts';
+import { awaitCatchUp, catchUpInCopy, hasCaughtUp } from './catch-up.ts';
 import { isMember } from '../common/majority.ts';
 
 /**
  * A running phase. It yields once for each tick:
  *
- * - `missing`: the phase is not done. After `Recovery.deadline`, that is a stall, unless an exemption
+ * - `missing`: the phase is not done. After `RecoveryProgress.deadline`, that is a stall, unless an exemption
  *   applies.
  * - `waiting`: the phase is not done, and watches its deadline itself.
  * - `stalled`: the phase has failed.
  */
-export type Ticks = Generator<'missing' | 'waiting' | 'stalled', void>;
+export type RunningPhase = Generator<'missing' | 'waiting' | 'stalled', void>;
 
 /** Tells how the check would end if it sent its write now. It tries that in a copy of the world. */
 type TryWrite = (world: World) => ConvergenceState;
 
-type Phase = (recovery: Recovery, tryWrite: TryWrite) => Ticks;
+type RecoveryPhase = (recovery: RecoveryProgress, tryWrite: TryWrite) => RunningPhase;
 
 /**
  * The phases of a liveness check, in order. A check other than the final one, as of a majority alone, begins
  * with the write.
  */
-export function phasesOf({ raft }: World, isFinal: boolean): readonly Phase[] {
-  if (leavesOut(raft.about, 'clients')) return [follow, isFinal ? answer : answerOverdue];
-  return isFinal ? [elect, catchUp, leaveJoint, write, read, answer] : [write, read, answerOverdue];
+export function phasesOf({ raft }: World, isFinal: boolean): readonly RecoveryPhase[] {
+  if (excludesFault(raft.about, 'clients'))
+    return [followLeaderPhase, isFinal ? openRequestsPhase : overdueRequestsPhase];
+  return isFinal
+    ? [electionPhase, catchUpPhase, leaveJointPhase, writePhase, readPhase, openRequestsPhase]
+    : [writePhase, readPhase, overdueRequestsPhase];
 }
 
 /**
  * Waits for a leader. If the log is not reported, any running node may be one. Later phases call this again.
  */
-function* elect(recovery: Recovery): Ticks {
+function* electionPhase(recovery: RecoveryProgress): RunningPhase {
   const { world } = recovery;
   const mayHaveLeader = (): boolean =>
     world.checks.reportsLog
@@ -56,7 +59,7 @@ function* elect(recovery: Recovery): Ticks {
  * Waits until all members follow one leader. That is all that a Raft must do whose stage has no client
  * requests yet.
  */
-function* follow(recovery: Recovery): Ticks {
+function* followLeaderPhase(recovery: RecoveryProgress): RunningPhase {
   while (!recovery.hasEqualLogs()) yield 'missing';
 }
 
@@ -64,13 +67,13 @@ function* follow(recovery: Recovery): Ticks {
  * Waits until all members have caught up without a new write. Older editions skip this phase to keep their
  * hashes, unless a copy shows that the write would hide a failure.
  */
-function* catchUp(recovery: Recovery, tryWrite: TryWrite): Ticks {
+function* catchUpPhase(recovery: RecoveryProgress, tryWrite: TryWrite): RunningPhase {
   const { world } = recovery;
   if (!world.checker.checks('convergence') || hasCaughtUp(world)) return;
   if (!world.edition.catchesUpFirst && !(failsWhileIdle(world) && tryWrite(world) === 'converged'))
     return;
   recovery.deadline = new Deadline(world);
-  const lag = yield* catchingUp(world, recovery.deadline, false, () => !failsWhileIdle(world));
+  const lag = yield* awaitCatchUp(world, recovery.deadline, false, () => !failsWhileIdle(world));
   const { behind = [], owed = 0, gap } = lag ?? {};
   if (gap !== undefined) world.noteGap(gap);
   const withWrite = behind.length > 0 ? tryWrite(world) : undefined;
@@ -86,8 +89,8 @@ function failsWhileIdle(world: World): boolean {
   return unlessCrashed(true, () => {
     const { behind = [], gap } = catchUpInCopy(copy) ?? {};
     if (gap !== undefined) world.noteGap(gap);
-    takeKnown(world, copy);
-    takeWaivers(world, copy);
+    mergeKnownBugs(world, copy);
+    mergeExemptionsAndWaivers(world, copy);
     return copy.halted || behind.length > 0;
   });
 }
@@ -96,20 +99,20 @@ function failsWhileIdle(world: World): boolean {
  * Waits until the leader leaves a joint configuration by itself. Older editions wait in a copy, to keep their
  * hashes.
  */
-function* leaveJoint(recovery: Recovery, tryWrite: TryWrite): Ticks {
+function* leaveJointPhase(recovery: RecoveryProgress, tryWrite: TryWrite): RunningPhase {
   const { world } = recovery;
-  yield* elect(recovery);
+  yield* electionPhase(recovery);
   const leader = world.currentLeader()?.core;
   if (leader === undefined || !world.checks.reportsLog) return;
-  if (awaitsWrite(leader)) world.checks.rules.exempt('idle-joint/no-entry-in-term');
-  if (!owesEnd(leader) || !world.checker.checks('convergence')) return;
+  if (needsWriteToLeaveJoint(leader)) world.checks.rules.exempt('idle-joint/no-entry-in-term');
+  if (!mustLeaveJointNow(leader) || !world.checker.checks('convergence')) return;
   const idle = world.edition.failsOnIdleJoint ? world : world.copy();
   const deadline = new Deadline(idle);
-  const steps = leavingJoint(idle, deadline);
+  const steps = awaitLeavingJoint(idle, deadline);
   if (idle === world) recovery.deadline = deadline;
   const stuck = idle === world ? yield* steps : deadline.finish(steps);
   if (idle === world) recovery.deadline = new Deadline(world);
-  else takeWaivers(world, idle);
+  else mergeExemptionsAndWaivers(world, idle);
   // Report this only if a write would end the stall. Otherwise the next phase finds a worse failure, or an
   // exemption.
   if (stuck !== undefined && tryWrite(idle) === 'converged') {
@@ -120,10 +123,10 @@ function* leaveJoint(recovery: Recovery, tryWrite: TryWrite): Ticks {
   if (world.halted) yield 'stalled';
 }
 
-function* write(recovery: Recovery): Ticks {
+function* writePhase(recovery: RecoveryProgress): RunningPhase {
   const { world } = recovery;
   for (;;) {
-    yield* elect(recovery);
+    yield* electionPhase(recovery);
     const leader = world.currentLeader();
     if (leader !== undefined && world.checks.reportsLog) recovery.write.sendTo(leader);
     else {
@@ -136,16 +139,16 @@ function* write(recovery: Recovery): Ticks {
 }
 
 /** Waits until the cluster serves reads. Failed reads are retried after the longest election timeout. */
-function* read(recovery: Recovery): Ticks {
+function* readPhase(recovery: RecoveryProgress): RunningPhase {
   const { world, longestTimeout } = recovery;
-  const makeCopy = (): World => (recovery.readCopy = patientCopy(world));
+  const makeCopy = (): World => (recovery.readCopy = copyWithoutProgressRules(world));
   for (;;) {
-    recovery.unread = missingReads(world, requestTicks(world, longestTimeout), makeCopy);
+    recovery.unread = findUnservedRead(world, requestTicks(world, longestTimeout), makeCopy);
     if (recovery.unread === undefined) return;
     const repeatAt = world.now + longestTimeout;
     while (world.now < repeatAt) {
       yield 'missing';
-      yield* write(recovery);
+      yield* writePhase(recovery);
     }
   }
 }
@@ -154,11 +157,11 @@ function* read(recovery: Recovery): Ticks {
  * Waits for everything that is still open: an adapter's operations, overdue requests, and the clients'
  * requests.
  */
-function* answer(recovery: Recovery): Ticks {
+function* openRequestsPhase(recovery: RecoveryProgress): RunningPhase {
   const { world } = recovery;
   const recoveredAt = world.now;
-  yield* endOperations(world);
-  yield* answerOverdue(recovery);
+  yield* awaitAdapterOperations(world);
+  yield* overdueRequestsPhase(recovery);
   checkWaitingClients(world, world.now === recoveredAt ? recovery.readCopy : undefined);
 }
 
@@ -166,10 +169,10 @@ function* answer(recovery: Recovery): Ticks {
  * Waits for overdue answers. Even in a run where a late answer only warns, an answer that never comes is a
  * failure.
  */
-function* answerOverdue({ world, among, servers }: Recovery): Ticks {
+function* overdueRequestsPhase({ world, among, servers }: RecoveryProgress): RunningPhase {
   if (world.failOn === 'convention' || among !== null) return;
   const { requests } = world.checks;
-  const due = world.now + usualTicks(world, servers);
+  const due = world.now + usualRecoveryTicks(world, servers);
   while (requests.hasOverdue && world.now < due) yield 'waiting';
   requests.closeOverdue();
 }
@@ -178,11 +181,11 @@ function* answerOverdue({ world, among, servers }: Recovery): Ticks {
  * Waits for adapter-defined operations. They may need a quorum, so they must return only after recovery, and
  * only on members.
  */
-function* endOperations(world: World): Ticks {
+function* awaitAdapterOperations(world: World): RunningPhase {
   const owes = ({ id, operations, hasOpaqueDisk }: Server): boolean =>
     operations.length > 0 &&
     (hasOpaqueDisk || isMember(world.checker.committedConfiguration.configuration, id));
-  const ticks = usualTicks(world, world.nodes);
+  const ticks = usualRecoveryTicks(world, world.nodes);
   for (let left = ticks; left > 0 && world.nodes.some(owes); left--) yield 'waiting';
   for (const server of world.nodes.filter(owes)) {
     // No message has caused the violation.

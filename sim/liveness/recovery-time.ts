@@ -2,17 +2,17 @@
 // costs time.
 
 import { entrySize, majorityOf } from '../../core/index.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
-import { rpcTicksOf } from '../checks/design.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
+import { rpcTimeoutTicks } from '../checks/design.ts';
 import { drawBetween } from '../common/determinism/random.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import type { AppliedCommands } from '../checks/facts/replication/applied-commands.ts';
 import { isBlockedByWrite } from '../checks/hold-ups.ts';
-import { backlogOf } from '../checks/facts/leadership/transfers.ts';
+import { writeBacklogTicks } from '../checks/facts/leadership/transfers.ts';
 
 /** The usual deadline for recovery, in longest election timeouts. */
-const BOUND_TIMEOUTS = 20;
+const RECOVERY_TIMEOUTS = 20;
 /** The shorter deadline with `setup.impatient`, for searches that only look for suspected stalls. */
 const IMPATIENT_TIMEOUTS = 6;
 
@@ -20,7 +20,7 @@ const IMPATIENT_TIMEOUTS = 6;
  * An upper bound on the sequential messages, each with its write, that an election, a write and a read need
  * together.
  */
-const TRIPS = 24;
+const RECOVERY_TRIPS_MAX = 24;
 
 /**
  * How many RPC timeouts a recovery may need: a RequestVote, an AppendEntries and a snapshot may each wait
@@ -29,12 +29,12 @@ const TRIPS = 24;
 const RPC_WAITS = 3;
 
 /** How many elections are sampled to estimate the chance of a split vote. */
-const ELECTIONS_DRAWN = 400;
+const ELECTIONS_SAMPLED = 400;
 
 /**
  * The deadline allows for so many split votes in a row that only one correct cluster in this many exceeds it.
  */
-const UNLUCKIEST = 1_000_000_000;
+const FALSE_STALL_ODDS = 1_000_000_000;
 
 /**
  * If a smaller percentage of elections has a winner, no deadline allows for the split votes, and a stall may
@@ -43,28 +43,38 @@ const UNLUCKIEST = 1_000_000_000;
 export const DECIDED_PERCENT_MIN = 20;
 
 /** Conflicting terms in a follower's log that the usual bound allows for. */
-const TERMS_MAX = 10;
+const CONFLICTING_TERMS_MAX = 10;
 
 /**
  * How many snapshots a follower may need to catch up: the one in transit, a newer one, and an earlier
  * leader's.
  */
-const SNAPSHOTS = 3;
+const SNAPSHOTS_PER_CATCH_UP = 3;
 
 /** The assumed size of a command in a library's snapshot, beyond its text, in characters. */
 const COMMAND_OVERHEAD = 30;
 
 /** Ticks that a message, and the write that follows it, take at most by the settings. */
-export function tripTicks({ network, settings }: World): number {
+export function messageAndWriteTicks({ network, settings }: World): number {
   return network.latency.max + settings.diskLatency.max;
 }
 
 /** The usual deadline for a phase of the recovery, in ticks, before any extension. */
-export function usualTicks(world: World, servers: readonly Server[]): number {
+export function usualRecoveryTicks(world: World, servers: readonly Server[]): number {
   if (world.setup.impatient === true)
-    return Math.max(IMPATIENT_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
-  const waits = RPC_WAITS * Math.max(...servers.map(({ options }) => rpcTicksOf(world, options)));
-  return waits + Math.max(BOUND_TIMEOUTS * longestTimeout(servers), TRIPS * tripTicks(world));
+    return Math.max(
+      IMPATIENT_TIMEOUTS * longestTimeout(servers),
+      RECOVERY_TRIPS_MAX * messageAndWriteTicks(world),
+    );
+  const waits =
+    RPC_WAITS * Math.max(...servers.map(({ options }) => rpcTimeoutTicks(world, options)));
+  return (
+    waits +
+    Math.max(
+      RECOVERY_TIMEOUTS * longestTimeout(servers),
+      RECOVERY_TRIPS_MAX * messageAndWriteTicks(world),
+    )
+  );
 }
 
 /**
@@ -72,7 +82,7 @@ export function usualTicks(world: World, servers: readonly Server[]): number {
  * election timeout.
  */
 export function requestTicks(world: World, longest: number): number {
-  return 2 * longest + TRIPS * tripTicks(world);
+  return 2 * longest + RECOVERY_TRIPS_MAX * messageAndWriteTicks(world);
 }
 
 /** The longest election timeout that a node may draw. */
@@ -82,15 +92,15 @@ export function longestTimeout(servers: readonly Server[]): number {
 
 /**
  * Ticks that a healthy cluster may still need after `elapsed` ticks, which were at least
- * `usualTicks`; 0 in most clusters. Anything that began under earlier settings must end first.
+ * `usualRecoveryTicks`; 0 in most clusters. Anything that began under earlier settings must end first.
  * Without a leader, elections may tie for longer than usual. In any case, the members must get
  * the entries that they lack.
  */
 export function remainingTicks(world: World, servers: readonly Server[], elapsed: number): number {
-  const pending = pendingTicks(world, servers);
-  const catchUp = catchUpTicks(world, servers) + storingTicks(world, servers);
+  const pending = leftoverDelayTicks(world, servers);
+  const catchUp = catchUpTicks(world, servers) + blockedWriteTicks(world, servers);
   if (pending > 0 || world.currentLeader() !== undefined) return pending + catchUp;
-  const elections = electionsNeeded(decidedPercent(world, servers));
+  const elections = electionsNeeded(decidedElectionsPercent(world, servers));
   return catchUp + Math.max(0, elections * longestTimeout(servers) - elapsed);
 }
 
@@ -98,7 +108,7 @@ export function remainingTicks(world: World, servers: readonly Server[], elapsed
  * Extra ticks for a node that is blocked by a write now: one write for each entry that it lacks, because a
  * library that blocks may store a batch entry by entry.
  */
-function storingTicks(world: World, servers: readonly Server[]): number {
+function blockedWriteTicks(world: World, servers: readonly Server[]): number {
   if (world.edition.awaitsBlockedWrites !== true) return 0;
   const end = Math.max(...servers.map(({ core }) => core?.log.lastIndex ?? 0));
   const lacking = servers
@@ -111,7 +121,7 @@ function storingTicks(world: World, servers: readonly Server[]): number {
 function electionsNeeded(decided: number): number {
   if (decided < DECIDED_PERCENT_MIN) return 0;
   let elections = 0;
-  for (let clusters = UNLUCKIEST; clusters > 0; elections++) {
+  for (let clusters = FALSE_STALL_ODDS; clusters > 0; elections++) {
     clusters = Math.trunc((clusters * (100 - decided)) / 100);
   }
   return elections;
@@ -121,13 +131,13 @@ function electionsNeeded(decided: number): number {
  * Estimates the percentage of elections without a split vote, by sampling the nodes' timeouts. An election
  * has a winner if enough voters have not campaigned yet when the first RequestVote arrives.
  */
-export function decidedPercent(world: World, servers: readonly Server[]): number {
+export function decidedElectionsPercent(world: World, servers: readonly Server[]): number {
   const { voters } = world.checker.committedConfiguration.configuration;
   const candidates = servers.filter(({ id, isLive }) => isLive && voters.includes(id));
   const tiedMax = candidates.length + 1 - majorityOf(voters);
-  const trip = Math.max(1, tripTicks(world));
+  const trip = Math.max(1, messageAndWriteTicks(world));
   let decided = 0;
-  for (let election = 0; election < ELECTIONS_DRAWN; election++) {
+  for (let election = 0; election < ELECTIONS_SAMPLED; election++) {
     const timeouts = candidates.map(({ id, options }) => {
       const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = options;
       return drawBetween(0, election, id, least, most);
@@ -135,19 +145,22 @@ export function decidedPercent(world: World, servers: readonly Server[]): number
     const first = Math.min(...timeouts);
     if (timeouts.filter((timeout) => timeout < first + trip).length <= tiedMax) decided += 1;
   }
-  return Math.trunc((100 * decided) / ELECTIONS_DRAWN);
+  return Math.trunc((100 * decided) / ELECTIONS_SAMPLED);
 }
 
 /** Ticks until all slow writes and long timeouts from earlier settings have ended. */
-export function pendingTicks(world: World, servers: readonly Server[]): number {
-  return Math.max(...servers.map((server) => pendingTicksOf(world, server)));
+export function leftoverDelayTicks(world: World, servers: readonly Server[]): number {
+  return Math.max(...servers.map((server) => leftoverDelayTicksOf(world, server)));
 }
 
-function pendingTicksOf(world: World, server: Server): number {
+function leftoverDelayTicksOf(world: World, server: Server): number {
   const { core, options, timeoutGiven } = server;
   const isLong = core !== null && timeoutGiven > options.electionTimeoutTicksMax;
   const isWaiting = isLong && !world.currentLeader();
-  return Math.max(backlogOf(world, server), isWaiting ? timeoutLeft(core, timeoutGiven) : 0);
+  return Math.max(
+    writeBacklogTicks(world, server),
+    isWaiting ? timeoutLeft(core, timeoutGiven) : 0,
+  );
 }
 
 /**
@@ -155,7 +168,7 @@ function pendingTicksOf(world: World, server: Server): number {
  * its timer.
  */
 function timeoutLeft(node: NodeView, given: number): number {
-  const inside = insideOf(node);
+  const inside = internalStateOf(node);
   if (inside === undefined) return given;
   return inside.electionTimeout === given ? given - inside.electionElapsed : 0;
 }
@@ -180,7 +193,7 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
   // reordered and rejected.
   const isPipelined = readOnly === 0 && latency.min === latency.max;
   // A leader that waits for each response may also probe for the last common entry one index at a time.
-  const waits = rpcTicksOf(world, leader.options) > 0;
+  const waits = rpcTimeoutTicks(world, leader.options) > 0;
   const together = waits
     ? 1
     : Math.min(
@@ -198,15 +211,15 @@ export function catchUpTicks(world: World, servers: readonly Server[]): number {
   ).size;
   const turns =
     Math.trunc(lag / together) +
-    SNAPSHOTS * Math.trunc(size / piece) +
-    (terms > TERMS_MAX ? terms : 0);
+    SNAPSHOTS_PER_CATCH_UP * Math.trunc(size / piece) +
+    (terms > CONFLICTING_TERMS_MAX ? terms : 0);
   const pause = waits ? leader.options.heartbeatTicks : 0;
   // Read-only peers may form a chain, in which each waits for its source.
-  return turns * (1 + readOnly) * (pause + turnTicks(world));
+  return turns * (1 + readOnly) * (pause + replicationRoundTicks(world));
 }
 
 /** Ticks for a request, its write and its response. */
-export function turnTicks({ network, settings }: World): number {
+export function replicationRoundTicks({ network, settings }: World): number {
   return 2 * Math.max(1, network.latency.max) + settings.diskLatency.max;
 }
 
@@ -224,9 +237,9 @@ function opaqueCatchUpTicks(
   const { all, proposedCount } = commands;
   const size = all.reduce((sum, { entry }) => sum + entry.command.length + COMMAND_OVERHEAD, 0);
   const piece = Math.min(...cores.map(({ options }) => options.snapshotChunkSize));
-  const pieces = applied < all.length ? SNAPSHOTS * Math.trunc(size / piece) : 0;
+  const pieces = applied < all.length ? SNAPSHOTS_PER_CATCH_UP * Math.trunc(size / piece) : 0;
   const turns = Math.max(all.length, proposedCount) - applied + pieces;
-  return turns * (cores[0].options.heartbeatTicks + turnTicks(world));
+  return turns * (cores[0].options.heartbeatTicks + replicationRoundTicks(world));
 }
 
 /** The number of entries that always fit in one batch. */

@@ -3,36 +3,36 @@
 import type { NodeId } from '../../core/index.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
-import { leavesOut } from '../common/declared/stage.ts';
+import { excludesFault } from '../common/declared/stage.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
-import type { MissingRead } from './fresh-reads.ts';
-import { isChanging } from './idle-joint.ts';
-import { NewWrite } from './new-write.ts';
-import { arePeersUpToDate } from './read-only-peers.ts';
+import type { UnservedRead } from './fresh-reads.ts';
+import { isInAutoLeavingJoint } from './idle-joint.ts';
+import { FinalCheckWrite } from './new-write.ts';
+import { areReadOnlyPeersUpToDate } from './read-only-peers.ts';
 import { longestTimeout } from './recovery-time.ts';
 
 /** What a cluster has and has not achieved when its deadline passes. */
-export type Stall = Readonly<Recovery['stall']>;
+export type Stall = Readonly<RecoveryProgress['stall']>;
 
 /**
  * The progress of one liveness check. The phases set the fields. The getters and methods must not change the
  * world, because reports call them again after the check has ended.
  */
-export class Recovery {
+export class RecoveryProgress {
   readonly world: World;
   /** If set, only these nodes recover. */
   readonly among: readonly NodeId[] | null;
   readonly longestTimeout: number;
-  readonly write: NewWrite;
+  readonly write: FinalCheckWrite;
   /** The deadline of the present phase. */
   deadline: Deadline;
   /** Set if the catch-up has failed: the members that have not applied the log up to `owed`. */
   idle: { behind: readonly NodeId[]; owed: number; recoversWithWrite: boolean } | undefined;
   /** The read that was not served at the last attempt. */
-  unread: MissingRead | undefined;
+  unread: UnservedRead | undefined;
   /**
    * The copy of the world in which the reads were tried. The last phase reuses it, because copying a library
    * replays all of its calls.
@@ -43,7 +43,7 @@ export class Recovery {
     this.world = world;
     this.among = among;
     this.longestTimeout = longestTimeout(this.servers);
-    this.write = new NewWrite(world, this.longestTimeout);
+    this.write = new FinalCheckWrite(world, this.longestTimeout);
     this.deadline = new Deadline(world, among);
   }
 
@@ -68,10 +68,10 @@ export class Recovery {
       /** The members that did not catch up before the new write. */
       idleBehind: this.idle?.behind ?? [],
       /** Whether the new write has succeeded. */
-      hasWritten: write.index > 0 || leavesOut(world.raft.about, 'clients'),
+      hasWritten: write.index > 0 || excludesFault(world.raft.about, 'clients'),
       /** Learners that have the whole log and were to be promoted. */
-      unpromoted: leader === undefined ? [] : stagedMembers(leader),
-      arePeersUpToDate: arePeersUpToDate(world, this.servers, write.index),
+      unpromoted: leader === undefined ? [] : learnersDueForPromotion(leader),
+      arePeersUpToDate: areReadOnlyPeersUpToDate(world, this.servers, write.index),
       /** A read that was not served, although all members have the new write. */
       read: this.hasEqualLogs() ? this.unread : undefined,
       /**
@@ -80,7 +80,7 @@ export class Recovery {
        */
       unaware: leader === undefined ? [] : this.unawareOf(leader),
       /** Whether the leader has a joint configuration to end. */
-      isChanging: leader !== undefined && isChanging(leader.core),
+      isChanging: leader !== undefined && isInAutoLeavingJoint(leader.core),
     };
   }
 
@@ -112,7 +112,7 @@ export class Recovery {
     if (!isReported(world.raft.about, 'status'))
       return this.servers.every(({ core }) => core === null || core.lastApplied >= target);
     const leader = world.currentLeader()?.core;
-    if (leader === undefined || isChanging(leader)) return false;
+    if (leader === undefined || isInAutoLeavingJoint(leader)) return false;
     const members = this.servers.filter(
       ({ id, core, condition }) =>
         condition === 'up' && core !== null && isMember(leader.configuration, id),
@@ -131,7 +131,9 @@ export class Recovery {
 }
 
 /** Learners that have the whole log and were to be promoted, but are not voters yet. */
-function stagedMembers({ core: { role, configuration, log } }: RunningServer): readonly NodeId[] {
+function learnersDueForPromotion({
+  core: { role, configuration, log },
+}: RunningServer): readonly NodeId[] {
   // A promotion is a membership change, so it waits until an operator ends the joint configuration.
   if (role.kind !== 'leader' || configuration.staysJoint === true) return [];
   return configuration.staged.filter((id) => role.matchIndex[id] === log.lastIndex);

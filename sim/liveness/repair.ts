@@ -15,15 +15,15 @@ import type { NodeView } from '../common/node-view.ts';
 import type { Packet } from '../common/packet.ts';
 import type { Listener } from '../listener.ts';
 import type { World } from '../world.ts';
-import { longestTimeout, turnTicks } from './recovery-time.ts';
+import { longestTimeout, replicationRoundTicks } from './recovery-time.ts';
 
 /**
  * Only the repairs of this many leaders count. Each leader starts over, so endless elections would look like
  * progress.
  */
-const LEADERS_MAX = 3;
+const REPAIRING_LEADERS_MAX = 3;
 
-export class Repair implements Listener {
+export class LogRepairTracker implements Listener {
   /** The ticks in which the repair made progress. */
   private readonly steps: number[] = [];
   /**
@@ -49,7 +49,7 @@ export class Repair implements Listener {
       checks.commands?.proposedCount ?? 0,
       ...nodes.map(({ core }) => core?.log.lastIndex ?? 0),
     );
-    this.pace = longestTimeout(nodes) + turnTicks(world);
+    this.pace = longestTimeout(nodes) + replicationRoundTicks(world);
     // Each entry may take two steps: one to probe back past it, and one to send it.
     this.until = now + 2 * this.end * this.pace;
   }
@@ -112,7 +112,7 @@ export class Repair implements Listener {
     this.records.set(record, value);
     if (
       best !== undefined &&
-      this.leaders <= LEADERS_MAX &&
+      this.leaders <= REPAIRING_LEADERS_MAX &&
       now <= this.until &&
       this.steps.at(-1) !== now
     )

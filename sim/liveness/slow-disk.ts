@@ -11,47 +11,47 @@
 
 import { diskIdleAt, writeBursts } from '../checks/hold-ups.ts';
 import { isReported } from '../common/declared/model.ts';
-import type { Excuse } from '../common/findings/gaps.ts';
+import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
 import type { Server } from '../server/server.ts';
-import { takeTolerated } from '../tolerance.ts';
+import { mergeNonFatalFindings } from '../tolerance.ts';
 import type { World } from '../world.ts';
-import { waitingFor } from './deadline.ts';
+import { clientsWaitingFor } from './deadline.ts';
 import { liveServers } from './electable.ts';
-import { usualTicks } from './recovery-time.ts';
+import { usualRecoveryTicks } from './recovery-time.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-import { patientCopy, unlessCrashed } from './trials.ts';
+import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 
 /** How many long bursts of writes a node must have had for its disk to be blamed. Fewer may be chance. */
-const BURSTS_MIN = 3;
+const LONG_WRITE_BURSTS_MIN = 3;
 
 /**
  * How many campaigns in quick succession show a broken timer. Fewer may come from ticks that were queued
  * behind a write.
  */
-const CAMPAIGNS_MIN = 8;
+const EARLY_CAMPAIGNS_MIN = 8;
 
 /**
  * The exemption `slow-disk`, if queued writes explain a stall and a copy with fast disks `recovers`.
  * Otherwise undefined.
  */
-export function slowDiskExcuse(
+export function slowDiskExemption(
   world: World,
   recovers: (copy: World) => boolean,
-): Excuse | undefined {
+): AppliedExemption | undefined {
   const { max } = world.settings.diskLatency;
   // Only libraries are exempt: the built-in Raft never makes one write wait for another.
   if (max === 0 || world.raft.library === undefined) return undefined;
   const live = liveServers(world);
   // Look only at the second half of the deadline. The first may go to an election, with few writes.
-  const ticks = usualTicks(world, live) / 2;
+  const ticks = usualRecoveryTicks(world, live) / 2;
   if (live.some((one) => campaignsEarly(world, one)) || floodsNoOps(world, ticks)) return undefined;
   const reason = backlogReason(live, ticks) ?? burstsReason(world, live, ticks);
   if (reason === undefined) return undefined;
-  const copy = patientCopy(world);
+  const copy = copyWithoutProgressRules(world);
   copy.settings.diskLatency = { min: 0, max: 0 };
   if (!unlessCrashed(false, () => recovers(copy)) || copy.halted) return undefined;
-  takeTolerated(world, copy);
+  mergeNonFatalFindings(world, copy);
   return {
     code: 'slow-disk',
     detail: `the disk is too slow for this Raft: ${reason}, and a copy of the cluster recovers with \`set disk.latency to 0\``,
@@ -63,10 +63,10 @@ export function slowDiskExcuse(
  * again every 3 ticks keeps a disk of latency 3 busy, and wins on a fast disk, but the fault is its timer's.
  */
 function campaignsEarly({ now }: World, { campaigns, options }: Server): boolean {
-  const first = campaigns.at(-CAMPAIGNS_MIN);
+  const first = campaigns.at(-EARLY_CAMPAIGNS_MIN);
   if (first === undefined) return false;
   // With pre-vote, one timeout can start two campaigns: the pre-vote and the vote.
-  const timeouts = (options.preVote ? CAMPAIGNS_MIN / 2 : CAMPAIGNS_MIN) - 1;
+  const timeouts = (options.preVote ? EARLY_CAMPAIGNS_MIN / 2 : EARLY_CAMPAIGNS_MIN) - 1;
   return now - first < timeouts * options.electionTimeoutTicksMin;
 }
 
@@ -75,7 +75,7 @@ function campaignsEarly({ now }: World, { campaigns, options }: Server): boolean
  * is needed, and so may be those for waiting reads.
  */
 function floodsNoOps(world: World, ticks: number): boolean {
-  if (waitingFor(world, 'read').length > 0) return false;
+  if (clientsWaitingFor(world, 'read').length > 0) return false;
   return liveServers(world).some(({ core }) => {
     if (core === null) return false;
     const { log } = core;
@@ -105,7 +105,7 @@ function burstsReason(world: World, live: readonly Server[], ticks: number): str
     burst > world.settings.diskLatency.max && 2 * (world.network.latency.max + burst) >= timeout;
   for (const server of live) {
     const long = writeBursts(server, server.ownTicks - ticks).filter(isLong);
-    if (long.length < BURSTS_MIN) continue;
+    if (long.length < LONG_WRITE_BURSTS_MIN) continue;
     return `${server.name} keeps writing for up to ${grouped(Math.max(...long))} ticks at a time, so an election may outlast the shortest election timeout of ${timeout}`;
   }
   return undefined;

@@ -3,7 +3,7 @@
 // same facts.
 
 import type { AppendRequest, LogIndex, NodeId } from '../../core/index.ts';
-import { lagOf } from '../checks/facts/replication/lag.ts';
+import { memberLagFact } from '../checks/facts/replication/lag.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';
@@ -12,19 +12,23 @@ import { liveServers } from './electable.ts';
 import { electionFacts } from './election-facts.ts';
 import { fasterRival } from './faster-rival.ts';
 import { longestTimeout } from './recovery-time.ts';
-import { isRefusal, type Traffic } from './traffic.ts';
-import { reportsLess } from '../common/declared/model.ts';
+import { isAppendRejection, type RecentTraffic } from './traffic.ts';
+import { omitsSomeReport } from '../common/declared/model.ts';
 
 /** A leader counts as newly elected for this many of the longest election timeouts. */
-const NEW_TIMEOUTS = 5;
+const NEW_LEADER_TIMEOUTS = 5;
 
 /** The facts of a stalled world, sorted. `target`: the index that all members must have applied. */
-export function stallFacts(world: World, target: LogIndex, traffic: Traffic): readonly string[] {
+export function stallFacts(
+  world: World,
+  target: LogIndex,
+  traffic: RecentTraffic,
+): readonly string[] {
   const live = liveServers(world);
-  if (reportsLess(world.raft.about)) return reportedFacts(world, target, traffic);
+  if (omitsSomeReport(world.raft.about)) return coarseStallFacts(world, target, traffic);
   const leader = world.currentLeader();
-  if (leader === undefined) return sorted(electionFacts(world, live, traffic));
-  return sorted(leaderFacts(world, live, leader, target, traffic));
+  if (leader === undefined) return sortedUniqueFacts(electionFacts(world, live, traffic));
+  return sortedUniqueFacts(leaderFacts(world, live, leader, target, traffic));
 }
 
 /**
@@ -35,15 +39,15 @@ export function stallFacts(world: World, target: LogIndex, traffic: Traffic): re
  * - A node that cannot win has a shorter election timeout than those that can.
  * - A member without pre-vote and check-quorum is in a later term, and a leader with check-quorum ignores it.
  */
-export function stallDetails(world: World, traffic: Traffic): readonly string[] {
+export function stallDetails(world: World, traffic: RecentTraffic): readonly string[] {
   const leader = world.currentLeader();
-  const details = liveServers(world).flatMap(({ id, core, options }): Facts => {
+  const details = liveServers(world).flatMap(({ id, core, options }): OptionalFacts => {
     if (leader === undefined) return [];
     const requests = traffic.from(leader.id, id).filter((one) => one.kind === 'append-request');
     const offers = requests.filter(({ entries }) => entries.length > 0);
     const isCovered = (one: AppendRequest): boolean =>
       one.prevLogIndex < (core?.snapshot?.index ?? 0);
-    const refuses = traffic.from(id, leader.id).some(isRefusal);
+    const refuses = traffic.from(id, leader.id).some(isAppendRejection);
     const isAhead = (core?.currentTerm ?? 0) > leader.core.currentTerm;
     const isUnlike = leader.options.checkQuorum && !options.checkQuorum && !options.preVote;
     return [
@@ -52,7 +56,7 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
       refuses && requests.some(isCovered) && 'refusals-before-snapshot',
     ];
   });
-  return sorted([
+  return sortedUniqueFacts([
     world.checker.causes.hasSnapshotOverEntries && 'snapshot-overlaps-entries',
     fasterRival(world, traffic) !== undefined && 'rival-has-shorter-timeout',
     ...details,
@@ -60,7 +64,11 @@ export function stallDetails(world: World, traffic: Traffic): readonly string[] 
 }
 
 /** The coarser facts of a stall, for an adapter that does not report everything. */
-function reportedFacts(world: World, target: LogIndex, traffic: Traffic): readonly string[] {
+function coarseStallFacts(
+  world: World,
+  target: LogIndex,
+  traffic: RecentTraffic,
+): readonly string[] {
   const { nodes } = world;
   const term = world.currentLeader()?.core.currentTerm;
   const hasAll = ({ core }: Server): boolean =>
@@ -71,27 +79,27 @@ function reportedFacts(world: World, target: LogIndex, traffic: Traffic): readon
   return [allRefuse ? 'all-refuse' : 'write-is-not-applied'];
 }
 
-function sorted(facts: Facts): readonly string[] {
+function sortedUniqueFacts(facts: OptionalFacts): readonly string[] {
   return [...new Set(facts.filter((fact) => fact !== false))].sort();
 }
 
-type Facts = readonly (string | false)[];
+type OptionalFacts = readonly (string | false)[];
 
 function leaderFacts(
   world: World,
   live: readonly Server[],
   { core: leader, roleSince }: RunningServer,
   target: LogIndex,
-  traffic: Traffic,
-): Facts {
-  if (world.now - roleSince < NEW_TIMEOUTS * longestTimeout(live)) return ['leaders-change'];
+  traffic: RecentTraffic,
+): OptionalFacts {
+  if (world.now - roleSince < NEW_LEADER_TIMEOUTS * longestTimeout(live)) return ['leaders-change'];
   const { configuration, id, log } = leader;
   const members = live.flatMap(({ core }) =>
     core !== null && core.id !== id && isMember(configuration, core.id) ? core : [],
   );
-  const factsOf = (member: NodeView, index: LogIndex): Facts => {
-    const lag = lagOf(member, leader, index);
-    return lag === false ? [] : withExchange(lag, member, leader, traffic);
+  const factsOf = (member: NodeView, index: LogIndex): OptionalFacts => {
+    const lag = memberLagFact(member, leader, index);
+    return lag === false ? [] : laggingMemberFacts(lag, member, leader, traffic);
   };
   if (target > 0) {
     const lags = members.flatMap((member) => factsOf(member, target));
@@ -118,7 +126,12 @@ function leaderFacts(
 }
 
 /** The facts of a lagging member: what it lacks, and which messages it keeps exchanging with its leader. */
-function withExchange(lag: string, member: NodeView, leader: NodeView, traffic: Traffic): Facts {
+function laggingMemberFacts(
+  lag: string,
+  member: NodeView,
+  leader: NodeView,
+  traffic: RecentTraffic,
+): OptionalFacts {
   const requests = traffic.from(leader.id, member.id);
   const answers = traffic.from(member.id, leader.id);
   const appends = requests.filter((packet) => packet.kind === 'append-request');
@@ -130,7 +143,7 @@ function withExchange(lag: string, member: NodeView, leader: NodeView, traffic: 
   }
   if (member.currentTerm !== leader.currentTerm) return [lag, 'member-answers'];
   const offers = appends.filter(({ entries }) => entries.length > 0);
-  if (answers.some(isRefusal)) {
+  if (answers.some(isAppendRejection)) {
     const covered = member.snapshot?.index ?? -1;
     if (offers.some(({ prevLogIndex }) => prevLogIndex <= covered))
       return [

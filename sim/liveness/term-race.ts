@@ -11,14 +11,14 @@
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { couldLead, liveServers } from './electable.ts';
-import { longestTimeout, tripTicks } from './recovery-time.ts';
-import { patientCopy, runUntil, unlessCrashed } from './trials.ts';
-import type { Excuse } from '../common/findings/gaps.ts';
+import { longestTimeout, messageAndWriteTicks } from './recovery-time.ts';
+import { copyWithoutProgressRules, runUntil, unlessCrashed } from './trials.ts';
+import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { mayVote } from '../common/majority.ts';
-import { timeoutOf } from './timing-requirement.ts';
+import { timeoutRangeText } from './timing-requirement.ts';
 
 /** How long a term race may take to elect a leader, in longest election timeouts. */
-const RACE_TIMEOUTS = 400;
+const TERM_RACE_TIMEOUTS = 400;
 
 /** How many terms a candidate can fall behind a rival that rejects each of its requests. */
 const TERMS_BEHIND_MAX = 3;
@@ -32,28 +32,28 @@ export function ticksToWinRace(world: World, servers: readonly Server[]): number
   const live = servers.filter(({ isLive }) => isLive);
   const races = live
     .filter((server) => couldLead(server, live))
-    .flatMap((one) => live.filter((rival) => isRace(one, rival)).map(({ id }) => [one.id, id]));
+    .flatMap((one) => live.filter((rival) => isTermRace(one, rival)).map(({ id }) => [one.id, id]));
   if (races.length === 0) return undefined;
-  const copy = patientCopy(world);
-  const end = world.now + RACE_TIMEOUTS * longestTimeout(servers);
+  const copy = copyWithoutProgressRules(world);
+  const end = world.now + TERM_RACE_TIMEOUTS * longestTimeout(servers);
   const goesOn = (): boolean =>
-    races.some(([one, rival]) => isRace(copy.node(one), copy.node(rival)));
+    races.some(([one, rival]) => isTermRace(copy.node(one), copy.node(rival)));
   return unlessCrashed(undefined, () => {
     runUntil(copy, end, () => copy.currentLeader() !== undefined || !goesOn());
     return copy.currentLeader() && copy.now - world.now;
   });
 }
 
-function isRace(one: Server, rival: Server): boolean {
+function isTermRace(one: Server, rival: Server): boolean {
   const apart = Math.abs((rival.core?.currentTerm ?? 0) - (one.core?.currentTerm ?? 0));
-  return isUnasked(one, rival) && apart <= TERMS_BEHIND_MAX;
+  return isUnknownToRival(one, rival) && apart <= TERMS_BEHIND_MAX;
 }
 
 /**
  * Whether the second node is a voter of the first, but campaigns without pre-vote and does not know the first
  * as a voter.
  */
-function isUnasked({ core: one }: Server, { core: rival, options }: Server): boolean {
+function isUnknownToRival({ core: one }: Server, { core: rival, options }: Server): boolean {
   if (one === null || rival === null || options.preVote) return false;
   return (
     mayVote(one.configuration, rival.id) &&
@@ -66,13 +66,13 @@ function isUnasked({ core: one }: Server, { core: rival, options }: Server): boo
  * Pairs each possible winner with the rivals that stay ahead of it in terms. Empty if there is a leader, or
  * if some possible winner has no such rival.
  */
-export function lostRaces(world: World): readonly { one: Server; rival: Server }[] {
+export function lostTermRaces(world: World): readonly { one: Server; rival: Server }[] {
   if (world.currentLeader() !== undefined) return [];
   const live = liveServers(world);
   const electable = live.filter((server) => couldLead(server, live));
   const races = electable.map((one) =>
     live
-      .filter((rival) => !electable.includes(rival) && outruns(world, rival, one))
+      .filter((rival) => !electable.includes(rival) && staysAheadInTerms(world, rival, one))
       .map((rival) => ({ one, rival })),
   );
   return races.some(({ length }) => length === 0) ? [] : races.flat();
@@ -82,11 +82,11 @@ export function lostRaces(world: World): readonly { one: Server; rival: Server }
  * The exemption for a stall in which every possible winner stays behind the terms of a rival with shorter
  * timeouts.
  */
-export function outrunExcuse(world: World): Excuse | undefined {
-  const race = lostRaces(world).at(0);
+export function lostTermRaceExemption(world: World): AppliedExemption | undefined {
+  const race = lostTermRaces(world).at(0);
   if (race === undefined) return undefined;
   const { one, rival } = race;
-  const detail = `${one.name} could win, but ${rival.name} does not know it as a voter, runs without pre-vote, and stays ahead in terms, because its election timeout is ${timeoutOf(rival)} and that of ${one.name} is ${timeoutOf(one)}`;
+  const detail = `${one.name} could win, but ${rival.name} does not know it as a voter, runs without pre-vote, and stays ahead in terms, because its election timeout is ${timeoutRangeText(rival)} and that of ${one.name} is ${timeoutRangeText(one)}`;
   return { code: 'equal-timeouts', detail };
 }
 
@@ -94,12 +94,12 @@ export function outrunExcuse(world: World): Excuse | undefined {
  * Whether `rival` stays ahead of `one` in terms only because its timeouts are shorter. Both must keep
  * campaigning, and `one` must adopt the term of each rejection.
  */
-function outruns(world: World, rival: Server, one: Server): boolean {
-  if (one.core === null || rival.core === null || !isUnasked(one, rival)) return false;
+function staysAheadInTerms(world: World, rival: Server, one: Server): boolean {
+  if (one.core === null || rival.core === null || !isUnknownToRival(one, rival)) return false;
   const { electionTimeoutTicksMin: least, electionTimeoutTicksMax: most } = rival.options;
   const { electionTimeoutTicksMin: ownLeast, electionTimeoutTicksMax: ownMost } = one.options;
   // From one rejection to the next, a candidate waits for a timeout and for an answer.
-  const round = ownMost + 4 * tripTicks(world);
+  const round = ownMost + 4 * messageAndWriteTicks(world);
   const campaigns = ({ campaigned }: Server): boolean =>
     campaigned !== null && world.now - campaigned.tick <= 2 * round;
   const behind = rival.core.currentTerm - one.core.currentTerm;

@@ -3,15 +3,15 @@
 
 import { blocksOnWrites } from '../checks/design.ts';
 import { designOf } from '../common/declared/design.ts';
-import { type Excuse, excuseOf } from '../common/findings/gaps.ts';
+import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
 import { hasMajority, isSoleVoter, mayVote } from '../common/majority.ts';
 import type { NodeView } from '../common/node-view.ts';
 import {
   DECIDED_PERCENT_MIN,
-  decidedPercent,
+  decidedElectionsPercent,
   longestTimeout,
-  tripTicks,
-  usualTicks,
+  messageAndWriteTicks,
+  usualRecoveryTicks,
 } from './recovery-time.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -22,24 +22,28 @@ import { isHeldUp } from '../checks/hold-ups.ts';
  * Why the settings may keep a cluster without faults from recovering; undefined when they do not.
  * `candidates`: the nodes among `servers` that may disturb each other's elections.
  */
-export function timingExcuse(
+export function timingExemption(
   world: World,
   servers: readonly Server[],
   candidates: readonly Server[],
-): Excuse | undefined {
-  if (isIdle(world, servers)) return undefined;
+): AppliedExemption | undefined {
+  if (hasNoElectionActivity(world, servers)) return undefined;
   return (
-    excuseOf('slow-messages', latencyReason(world, servers) ?? lateVotesReason(world, servers)) ??
-    excuseOf('equal-timeouts', tieReason(world, servers, candidates)) ??
-    excuseOf(
+    appliedExemption(
+      'slow-messages',
+      latencyReason(world, servers) ?? lateVotesReason(world, servers),
+    ) ??
+    appliedExemption('equal-timeouts', splitVoteReason(world, servers, candidates)) ??
+    appliedExemption(
       'short-terms',
-      transferReason(world, servers) ?? snapshotReason(servers, world.network.latency.max),
+      shortLeadershipReason(world, servers) ??
+        slowSnapshotReason(servers, world.network.latency.max),
     )
   );
 }
 
 /** Whether no node has led or campaigned for a long time, which no timing can explain. */
-export function isIdle(world: World, servers: readonly Server[]): boolean {
+export function hasNoElectionActivity(world: World, servers: readonly Server[]): boolean {
   if (!isReported(world.raft.about, 'status')) return false;
   const since = world.now - RECENT_TIMEOUTS * longestTimeout(servers);
   return servers.every(
@@ -50,7 +54,7 @@ export function isIdle(world: World, servers: readonly Server[]): boolean {
 /** Whether one node has led for all the time that a recovery usually takes. */
 export function hasSteadyLeader(world: World, servers: readonly Server[]): boolean {
   const leader = world.currentLeader();
-  return leader !== undefined && world.now - leader.roleSince >= usualTicks(world, servers);
+  return leader !== undefined && world.now - leader.roleSince >= usualRecoveryTicks(world, servers);
 }
 
 /**
@@ -115,10 +119,11 @@ function lateVotesReason(world: World, servers: readonly Server[]): string | und
  * Explains a stall by a `maxLeaderTicks` so short that leadership moves before a write reaches all members.
  * Otherwise undefined.
  */
-function transferReason(world: World, servers: readonly Server[]): string | undefined {
+function shortLeadershipReason(world: World, servers: readonly Server[]): string | undefined {
   for (const { name, options } of servers) {
     const { heartbeatTicks, maxLeaderTicks } = options;
-    const ticks = heartbeatTicks + 2 * Math.max(1, world.network.latency.max) + tripTicks(world);
+    const ticks =
+      heartbeatTicks + 2 * Math.max(1, world.network.latency.max) + messageAndWriteTicks(world);
     if (maxLeaderTicks === 0 || maxLeaderTicks > ticks) continue;
     return `${name} transfers leadership after ${maxLeaderTicks} tick${maxLeaderTicks === 1 ? '' : 's'} (maxLeaderTicks), but a write may take ${ticks} to reach all members`;
   }
@@ -133,14 +138,14 @@ const RECENT_TIMEOUTS = 10;
  * before either received the other's request, and be likely to do so again: either few elections have a
  * winner, or the timeouts of both vary by no more than the time that a request takes.
  */
-function tieReason(
+function splitVoteReason(
   world: World,
   servers: readonly Server[],
   candidates: readonly Server[],
 ): string | undefined {
   if (hasSteadyLeader(world, servers)) return undefined;
-  const ticks = Math.max(1, tripTicks(world));
-  const isRarelyDecided = decidedPercent(world, servers) < DECIDED_PERCENT_MIN;
+  const ticks = Math.max(1, messageAndWriteTicks(world));
+  const isRarelyDecided = decidedElectionsPercent(world, servers) < DECIDED_PERCENT_MIN;
   const tying = candidates.filter(
     ({ options }) =>
       isRarelyDecided || options.electionTimeoutTicksMax - options.electionTimeoutTicksMin <= ticks,
@@ -148,21 +153,22 @@ function tieReason(
   for (const one of tying) {
     const own = recentCampaigns(one, world.now);
     const other = tying.find((each) => {
-      const apart = isUnheard(one, each) ? one.options.electionTimeoutTicksMin : ticks;
+      const apart = areRacingWithoutAsking(one, each) ? one.options.electionTimeoutTicksMin : ticks;
       // The campaigns of a black box cannot be seen, so assume that they have coincided.
       const isUnseen = !isReported(world.raft.about, 'status');
       return (
-        each.id > one.id && (isUnseen || haveMet(own, recentCampaigns(each, world.now), apart))
+        each.id > one.id &&
+        (isUnseen || haveCoincided(own, recentCampaigns(each, world.now), apart))
       );
     });
     if (other === undefined) continue;
-    return `the election timeouts of ${one.name} and ${other.name}, ${timeoutOf(one)} and ${timeoutOf(other)}, vary so little that the two tie again and again, because a vote request may take ${ticks === 1 ? '1 tick' : `${ticks} ticks`} (paper section 5.2)`;
+    return `the election timeouts of ${one.name} and ${other.name}, ${timeoutRangeText(one)} and ${timeoutRangeText(other)}, vary so little that the two tie again and again, because a vote request may take ${ticks === 1 ? '1 tick' : `${ticks} ticks`} (paper section 5.2)`;
   }
   return undefined;
 }
 
 /** Whether two nodes keep up with each other's terms, and one does not ask the other for its vote. */
-function isUnheard({ core: one }: Server, { core: other }: Server): boolean {
+function areRacingWithoutAsking({ core: one }: Server, { core: other }: Server): boolean {
   if (one === null || other === null) return false;
   const areKnown = mayVote(one.configuration, other.id) && mayVote(other.configuration, one.id);
   return !areKnown && Math.abs(one.currentTerm - other.currentTerm) <= 1;
@@ -174,12 +180,12 @@ function recentCampaigns({ campaigns, options }: Server, now: number): readonly 
   );
 }
 
-function haveMet(some: readonly number[], others: readonly number[], ticks: number): boolean {
+function haveCoincided(some: readonly number[], others: readonly number[], ticks: number): boolean {
   return some.some((tick) => others.some((other) => Math.abs(tick - other) < ticks));
 }
 
 /** The range of a node's election timeout, as a test writes it. */
-export function timeoutOf({ options }: Server): string {
+export function timeoutRangeText({ options }: Server): string {
   return `${options.electionTimeoutTicksMin}..${options.electionTimeoutTicksMax}`;
 }
 
@@ -188,7 +194,7 @@ export function timeoutOf({ options }: Server): string {
  * over. Otherwise undefined. Leadership may just have changed, so every node that might send a snapshot
  * counts.
  */
-function snapshotReason(servers: readonly Server[], message: number): string | undefined {
+function slowSnapshotReason(servers: readonly Server[], message: number): string | undefined {
   const cores = servers.flatMap(({ core }) => (core === null ? [] : [core]));
   for (const { snapshot, log, options } of cores) {
     const { snapshotChunkSize: piece, maxLeaderTicks } = options;

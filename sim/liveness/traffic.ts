@@ -7,21 +7,21 @@ import type { Listener } from '../listener.ts';
 /**
  * How many packets are kept for each link and kind. A few suffice, because a stalled cluster repeats itself.
  */
-const KEPT = 4;
+const PACKETS_KEPT = 4;
 
 /**
  * The last few packets of each link and kind. AppendEntries with entries, and rejections, are kept apart from
  * heartbeats.
  */
-export class Traffic implements Listener {
+export class RecentTraffic implements Listener {
   private readonly packets = new Map<string, Packet[]>();
   private readonly counts = new Map<string, number>();
 
   sent(packet: Packet): void {
-    const key = `${packet.from} ${packet.to} ${packet.kind} ${isRare(packet)}`;
+    const key = `${packet.from} ${packet.to} ${packet.kind} ${carriesOrRejectsEntries(packet)}`;
     const last = this.packets.get(key);
     if (last === undefined) this.packets.set(key, [packet]);
-    else if (last.push(packet) > KEPT) last.shift();
+    else if (last.push(packet) > PACKETS_KEPT) last.shift();
     this.counts.set(key, (this.counts.get(key) ?? 0) + 1);
   }
 
@@ -57,10 +57,10 @@ export class Traffic implements Listener {
  * Whether a packet carries entries or rejects them. Heartbeats and their responses must not evict such
  * packets.
  */
-function isRare(packet: Packet): boolean {
-  return packet.kind === 'append-request' ? packet.entries.length > 0 : isRefusal(packet);
+function carriesOrRejectsEntries(packet: Packet): boolean {
+  return packet.kind === 'append-request' ? packet.entries.length > 0 : isAppendRejection(packet);
 }
 
-export function isRefusal(packet: Packet): boolean {
+export function isAppendRejection(packet: Packet): boolean {
   return packet.kind === 'append-response' && !packet.success;
 }

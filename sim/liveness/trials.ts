@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
-import { takeTolerated } from '../tolerance.ts';
+import { mergeNonFatalFindings } from '../tolerance.ts';
 import type { World } from '../world.ts';
 import { endpointCodes, endpointNames, WORLD } from '../common/endpoint.ts';
 import { crashNode } from '../server/server-lifecycle.ts';
@@ -13,7 +13,7 @@ import { silenceOperators } from '../clients/operators.ts';
  * Copies a world, without the rules about late answers and stalled commits. They would end an experiment
  * before it shows its result.
  */
-export function patientCopy(world: World): World {
+export function copyWithoutProgressRules(world: World): World {
   const copy = world.copy();
   copy.checker.suspend('responsiveness');
   copy.checker.suspend('commit-progress');
@@ -24,8 +24,8 @@ export function patientCopy(world: World): World {
  * Carries a copy's results over to the original world: the violations that the copy continued after, and the
  * one that halted it. Returns whether one halted it. `tried` names the experiment in the report.
  */
-export function takeOutcome(world: World, copy: World, tried: string): boolean {
-  takeTolerated(world, copy);
+export function adoptViolationsOfCopy(world: World, copy: World, tried: string): boolean {
+  mergeNonFatalFindings(world, copy);
   if (copy.violation === undefined) return false;
   const message = `when the final check tries ${tried}, ${copy.violation.message}`;
   world.reportViolation({ ...copy.violation, message });

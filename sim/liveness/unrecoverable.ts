@@ -12,22 +12,22 @@ import { missingQuorum } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
-import { type Excuse, excuseOf } from '../common/findings/gaps.ts';
-import { couldLead, isAhead, liveServers, wouldSupport } from './electable.ts';
-import { isReplaced } from '../checks/facts/elections/rivals.ts';
-import { timingExcuse } from './timing-requirement.ts';
+import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
+import { couldLead, hasMoreUpToDateLog, liveServers, wouldSupport } from './electable.ts';
+import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
+import { timingExemption } from './timing-requirement.ts';
 import type { World } from '../world.ts';
 
 /**
  * The reason why a stall is exempt. With a `culprit`, it applies only if the other nodes recover without that
  * node.
  */
-export interface StallExcuse extends Excuse {
+export interface StallExemption extends AppliedExemption {
   readonly culprit?: NodeId;
 }
 
 /** Why no correct implementation could be sure to recover here; undefined if one could. */
-export function unrecoverable(world: World): StallExcuse | undefined {
+export function whyUnrecoverable(world: World): StallExemption | undefined {
   // An empty configuration is never exempt: no fault causes it, so the implementation has accepted that
   // change.
   if (world.checker.committedConfiguration.configuration.voters.length === 0) return undefined;
@@ -44,8 +44,11 @@ export function unrecoverable(world: World): StallExcuse | undefined {
   // If no node could win anyway, neither the timing nor a disruptive node explains the stall.
   if (isStuck) {
     return countsOnApply
-      ? excuseOf('no-known-majority', knownQuorumReason(world, live))
-      : excuseOf('open-change', openQuorumReason(world, live) ?? openChangeReason(world, live));
+      ? appliedExemption('no-known-majority', noKnownQuorumReason(world, live))
+      : appliedExemption(
+          'open-change',
+          uncommittedQuorumReason(world, live) ?? openChangeReason(world, live),
+        );
   }
   // Without pre-vote, nodes that cannot win campaign as well. After an election, all other nodes
   // could have won it.
@@ -54,9 +57,9 @@ export function unrecoverable(world: World): StallExcuse | undefined {
     (server) => isDecided || electable.includes(server) || !server.options.preVote,
   );
   return (
-    damageExcuse(world, live) ??
-    timingExcuse(world, live, candidates) ??
-    disturbanceExcuse(world, live, electable)
+    damagedLeaderExemption(world, live) ??
+    timingExemption(world, live, candidates) ??
+    removedDisrupterExemption(world, live, electable)
   );
 }
 
@@ -70,7 +73,7 @@ export function unrecoverable(world: World): StallExcuse | undefined {
  *
  * If one running node knew of the commit, it could tell the others, and the stall would not be exempt.
  */
-function knownQuorumReason(world: World, live: readonly Server[]): string | undefined {
+function noKnownQuorumReason(world: World, live: readonly Server[]): string | undefined {
   const commitIndex = Math.max(...live.map(({ core }) => core?.commitIndex ?? 0));
   const known = world.checker.configurationAt(commitIndex);
   if (known === undefined) return undefined;
@@ -79,7 +82,7 @@ function knownQuorumReason(world: World, live: readonly Server[]): string | unde
   const missing = missingQuorum(world, configuration);
   if (missing !== undefined) return `${missing} (${members})`;
   const voters = live.filter(({ id }) => mayVote(configuration, id));
-  const replaced = voters.filter((server) => isReplaced(server, index)).map(({ id }) => id);
+  const replaced = voters.filter((server) => hasRejoinedSince(server, index)).map(({ id }) => id);
   const isIntact = (id: NodeId): boolean =>
     voters.some((server) => server.id === id) && !replaced.includes(id);
   if (hasMajority(configuration, isIntact)) return undefined;
@@ -94,7 +97,7 @@ function knownQuorumReason(world: World, live: readonly Server[]): string | unde
  * 2. n1 loses its disk before it gets the entry, and does not return.
  * 3. n0 now needs n1 for every commit and every election.
  */
-function openQuorumReason(world: World, live: readonly Server[]): string | undefined {
+function uncommittedQuorumReason(world: World, live: readonly Server[]): string | undefined {
   for (const { configuration, index, holder } of activeConfigurations(world, live)) {
     const missing = missingQuorum(world, configuration);
     if (missing === undefined || holder === null) continue;
@@ -119,7 +122,7 @@ function openChangeReason(world: World, live: readonly Server[]): string | undef
     if (!mayVote(committed.configuration, server.id)) continue;
     if (!hasMajority(committed.configuration, (id) => wouldSupport(id, server, live))) continue;
     const refuser = live.find(
-      (other) => mayVote(newest.configuration, other.id) && isAhead(other, server),
+      (other) => mayVote(newest.configuration, other.id) && hasMoreUpToDateLog(other, server),
     );
     if (refuser === undefined) continue;
     const members = configurationText(newest.configuration);
@@ -133,16 +136,16 @@ function openChangeReason(world: World, live: readonly Server[]): string | undef
  * campaign starts a new term, so other elections may fail (thesis 4.2.3). `electable` has the nodes that could
  * lead.
  */
-function disturbanceExcuse(
+function removedDisrupterExemption(
   world: World,
   live: readonly Server[],
   electable: readonly Server[],
-): StallExcuse | undefined {
+): StallExemption | undefined {
   for (const { id, campaigned, configurations, options } of live) {
     if (options.preVote || campaigned === null || campaigned.isOrdered) continue;
     if (world.now - campaigned.tick > 2 * options.electionTimeoutTicksMax) continue;
     const newest = configurations.at(-1);
-    const departure = departureOf(world, id, newest?.index ?? 0, electable);
+    const departure = configurationThatRemoved(world, id, newest?.index ?? 0, electable);
     if (departure === undefined) continue;
     const knows =
       newest?.index === departure.index
@@ -159,7 +162,7 @@ function disturbanceExcuse(
  * the log of a possible leader, which no longer sends entries to the node. The node may campaign
  * until it knows that its removal is committed.
  */
-function departureOf(
+function configurationThatRemoved(
   world: World,
   id: NodeId,
   known: LogIndex,
@@ -176,10 +179,10 @@ function departureOf(
  * The exemption for a stall in which a fault has corrupted an entry of the leader, so that a follower rejects
  * it.
  */
-function damageExcuse(world: World, live: readonly Server[]): StallExcuse | undefined {
+function damagedLeaderExemption(world: World, live: readonly Server[]): StallExemption | undefined {
   const leader = world.currentLeader();
   if (leader === undefined || leader.damagedIndex === 0) return undefined;
-  const exemption = excuseOf('damaged-leader', damageReason(leader, live));
+  const exemption = appliedExemption('damaged-leader', damageReason(leader, live));
   return exemption && { ...exemption, culprit: leader.id };
 }
 

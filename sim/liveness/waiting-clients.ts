@@ -6,26 +6,26 @@ import { clientEndpoint } from '../common/endpoint.ts';
 import type { Ask, Client } from '../../core/client/index.ts';
 import { NEVER } from '../common/latency.ts';
 import type { Server } from '../server/server.ts';
-import { Traffic } from './traffic.ts';
+import { RecentTraffic } from './traffic.ts';
 import type { World } from '../world.ts';
-import { catchUpTicks, longestTimeout, requestTicks, usualTicks } from './recovery-time.ts';
-import { checkGap } from '../common/findings/gaps.ts';
-import { exemptionFor, retimedCopy } from './excused.ts';
+import { catchUpTicks, longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';
+import { notCheckedGap } from '../common/findings/gaps.ts';
+import { stallExemptionFor, copyWithBetterTiming } from './excused.ts';
 import { isReported } from '../common/declared/model.ts';
 import { liveServers } from './electable.ts';
-import { patientCopy, runUntil, takeOutcome } from './trials.ts';
+import { copyWithoutProgressRules, runUntil, adoptViolationsOfCopy } from './trials.ts';
 import { repeatRequest } from '../clients/simulated-clients.ts';
 import { silenceOperators } from '../clients/operators.ts';
-import { slowDiskExcuse } from './slow-disk.ts';
-import { unrecoverable } from './unrecoverable.ts';
+import { slowDiskExemption } from './slow-disk.ts';
+import { whyUnrecoverable } from './unrecoverable.ts';
 import { CommittedCommands } from './committed-commands.ts';
-import { waitingFor } from './deadline.ts';
+import { clientsWaitingFor } from './deadline.ts';
 
 /**
  * The most rounds of retries, plus one for each waiting client. A cluster that is still busy then is reported
  * as not checked.
  */
-const ROUNDS_MAX = 40;
+const RETRY_ROUNDS_MAX = 40;
 
 /**
  * This many rounds in a row without serving a client count as a livelock. Split votes alone do not last that
@@ -34,11 +34,16 @@ const ROUNDS_MAX = 40;
 const FRUITLESS_ROUNDS_MAX = 30;
 
 /** Every library must accept a command of up to this many characters. */
-const SHORT_COMMAND = 64;
+const ALWAYS_ACCEPTED_COMMAND_LENGTH = 64;
 
 export function checkWaitingClients(world: World, readCopy: World | undefined): void {
-  if (waitingIn(world).length === 0 || world.halted || !world.checker.checks('convergence')) return;
-  serve(world, readCopy?.halted === false ? readCopy : patientCopy(world), false);
+  if (waitingClientsOf(world).length === 0 || world.halted || !world.checker.checks('convergence'))
+    return;
+  retryWaitingClients(
+    world,
+    readCopy?.halted === false ? readCopy : copyWithoutProgressRules(world),
+    false,
+  );
 }
 
 /**
@@ -48,9 +53,9 @@ export function checkWaitingClients(world: World, readCopy: World | undefined): 
  * elections and no-ops serve no client: a leader that campaigns whenever it gets a certain write is never
  * idle. So the check also ends after many rounds in a row without a committed command or a result.
  */
-function serve(world: World, copy: World, isRetimed: boolean): void {
+function retryWaitingClients(world: World, copy: World, isRetimed: boolean): void {
   const round = requestTicks(copy, longestTimeout(copy.nodes));
-  const traffic = new Traffic();
+  const traffic = new RecentTraffic();
   const commands = new CommittedCommands(copy);
   copy.listen(traffic);
   copy.listen(commands);
@@ -58,31 +63,33 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
   copy.settings.clientTimeout = NEVER;
   copy.settings.clientRetry = round;
   for (const client of copy.clients.values()) client.queue = [];
-  let waiting = waitingIn(copy);
+  let waiting = waitingClientsOf(copy);
   let idleTicks = 0;
   let fruitless = 0;
-  for (let left = ROUNDS_MAX + waiting.length; left > 0; left--) {
+  for (let left = RETRY_ROUNDS_MAX + waiting.length; left > 0; left--) {
     const before = { mark: commands.mark, clients: waiting.length };
     const isIdle = staysIdle(copy, waiting, round);
-    if (copy.halted) return void takeOutcome(world, copy, 'the waiting requests');
+    if (copy.halted) return void adoptViolationsOfCopy(world, copy, 'the waiting requests');
     waiting = waiting.filter(({ outstanding }) => outstanding !== null);
     if (waiting.length === 0) return;
     const hasServed = commands.mark > before.mark || waiting.length < before.clients;
-    fruitless = hasServed || awaitsWrite(copy) ? 0 : fruitless + 1;
+    fruitless = hasServed || readsNeedWrite(copy) ? 0 : fruitless + 1;
     const isLivelock = !isIdle && fruitless >= FRUITLESS_ROUNDS_MAX;
     if (!isIdle && !isLivelock) continue;
-    if (waiting.every((one) => isTooLong(copy, one, traffic))) return omit(world, 'long-command');
+    if (waiting.every((one) => isRejectedAsTooLong(copy, one, traffic)))
+      return exemptWaitingClients(world, 'long-command');
     idleTicks = isLivelock ? fruitless * round : idleTicks + round;
-    if (idleTicks <= usualTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy))) continue;
+    if (idleTicks <= usualRecoveryTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy)))
+      continue;
     // The exemptions for the final check's own write also apply to the clients' requests.
-    const exemption = unrecoverable(copy) ?? slowDiskExcuse(copy, servesAll);
-    const exemptionId = exemption && exemptionFor(copy, exemption.code, 'no-write');
+    const exemption = whyUnrecoverable(copy) ?? slowDiskExemption(copy, servesAll);
+    const exemptionId = exemption && stallExemptionFor(copy, exemption.code, 'no-write');
     if (exemption === undefined || exemptionId === undefined) {
       // No message has caused the violation.
       world.cause = -1;
       return world.checks.rules.leftWaiting(waiting, copy.now - world.now, idleTicks, isLivelock);
     }
-    world.noteGap(checkGap('waiting-clients', exemption.code, exemption.detail));
+    world.noteGap(notCheckedGap('waiting-clients', exemption.code, exemption.detail));
     world.checks.rules.exempt(exemptionId);
     if (exemption.code === 'slow-disk')
       world.checks.rules.stalledByDelays(
@@ -90,33 +97,40 @@ function serve(world: World, copy: World, isRetimed: boolean): void {
         copy.now - world.now,
         exemption.detail,
       );
-    const retimed = isRetimed ? undefined : retimedCopy(copy, exemption);
-    if (retimed !== undefined) serve(world, retimed, true);
+    const retimed = isRetimed ? undefined : copyWithBetterTiming(copy, exemption);
+    if (retimed !== undefined) retryWaitingClients(world, retimed, true);
     return;
   }
-  omit(world, 'still-busy');
+  exemptWaitingClients(world, 'still-busy');
 }
 
 function servesAll(copy: World): boolean {
-  serve(copy, copy, true);
-  return waitingIn(copy).length === 0;
+  retryWaitingClients(copy, copy, true);
+  return waitingClientsOf(copy).length === 0;
 }
 
-function omit(world: World, reason: 'still-busy' | 'long-command'): void {
-  world.noteGap(checkGap('waiting-clients', reason));
+function exemptWaitingClients(world: World, reason: 'still-busy' | 'long-command'): void {
+  world.noteGap(notCheckedGap('waiting-clients', reason));
   world.checks.rules.exempt(`clients-wait/${reason}`);
 }
 
-function waitingIn(world: World): readonly Client[] {
-  return [...waitingFor(world, 'command'), ...waitingFor(world, 'read')];
+function waitingClientsOf(world: World): readonly Client[] {
+  return [...clientsWaitingFor(world, 'command'), ...clientsWaitingFor(world, 'read')];
 }
 
 /** Whether the library rejects a client's command, which is longer than any that has succeeded. */
-function isTooLong(copy: World, { number, outstanding }: Client, traffic: Traffic): boolean {
+function isRejectedAsTooLong(
+  copy: World,
+  { number, outstanding }: Client,
+  traffic: RecentTraffic,
+): boolean {
   const lengthOf = (ask?: Ask): number => (ask?.kind === 'command' ? ask.command.length : 0);
   const longest = copy.history.records
     .filter(({ ended }) => ended.outcome.status === 'ok')
-    .reduce((most, { ended }) => Math.max(most, lengthOf(ended.operation.ask)), SHORT_COMMAND);
+    .reduce(
+      (most, { ended }) => Math.max(most, lengthOf(ended.operation.ask)),
+      ALWAYS_ACCEPTED_COMMAND_LENGTH,
+    );
   const rejects = ({ id }: Server): boolean => traffic.hasRejected(id, clientEndpoint(number));
   return lengthOf(outstanding?.operation.ask) > longest && possibleLeaders(copy).some(rejects);
 }
@@ -131,10 +145,10 @@ function possibleLeaders(copy: World): readonly Server[] {
  * Whether reads are legally stuck: a leader without a no-op serves them only after a write (paper section 8),
  * and no client has one.
  */
-function awaitsWrite(copy: World): boolean {
+function readsNeedWrite(copy: World): boolean {
   const leader = copy.currentLeader()?.core;
   const needsWrite = leader?.options.noOp === false && leader.log.lastTerm !== leader.currentTerm;
-  return needsWrite && waitingFor(copy, 'command').length === 0;
+  return needsWrite && clientsWaitingFor(copy, 'command').length === 0;
 }
 
 /** Repeats each request to the leader. Returns whether no commit and no election followed. */
@@ -146,6 +160,6 @@ function staysIdle(copy: World, waiting: readonly Client[], ticks: number): bool
   const term = leader?.currentTerm;
   for (const { number } of waiting) for (const { id } of asked) repeatRequest(copy, number, id);
   runUntil(copy, copy.now + ticks, () => waiting.every(({ outstanding }) => outstanding === null));
-  if (asked.length === 0 || awaitsWrite(copy)) return false;
+  if (asked.length === 0 || readsNeedWrite(copy)) return false;
   return committed() === index && copy.currentLeader()?.core.currentTerm === term;
 }

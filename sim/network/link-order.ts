@@ -8,7 +8,7 @@ import type { Packet } from '../common/packet.ts';
  * The state of one FIFO link. Its packets have sequence numbers from 1, in the order of sending. `received`
  * never decreases, so a packet that arrives with a lower number was overtaken.
  */
-interface Stream {
+interface FifoLinkState {
   /** The sequence number of the last packet that was sent. */
   sent: number;
   /** The highest sequence number that has reached the receiver. */
@@ -23,7 +23,7 @@ interface Stream {
  * Whether a packet arrives in order. If not, it is `overtaken` if the test allowed that, and otherwise
  * `stale`.
  */
-export type Turn = 'in-order' | 'overtaken' | 'stale';
+export type ArrivalOrder = 'in-order' | 'overtaken' | 'stale';
 
 /**
  * Keeps the links between nodes FIFO. It ignores clients, whose transport is not the library's. Copied with
@@ -31,7 +31,7 @@ export type Turn = 'in-order' | 'overtaken' | 'stale';
  */
 export class LinkOrder {
   /** The state of each link, by `linkKey`. */
-  private streams = new Map<number, Stream>();
+  private streams = new Map<number, FifoLinkState>();
   /** The link and the sequence number of each packet. They never change, so copies share this map. */
   private sequences = new WeakMap<Packet, { readonly link: number; readonly sequence: number }>();
 
@@ -69,7 +69,7 @@ export class LinkOrder {
   }
 
   /** Notes that a packet has reached its receiver. */
-  arrive(packet: Packet): Turn {
+  arrive(packet: Packet): ArrivalOrder {
     const stream = this.streamOf(packet);
     const sequence = this.sequenceOf(packet);
     if (stream === undefined) return 'in-order';
@@ -84,7 +84,7 @@ export class LinkOrder {
     return this.sequenceOf(packet) < (this.streamOf(packet)?.received ?? 0);
   }
 
-  private streamOf(packet: Packet): Stream | undefined {
+  private streamOf(packet: Packet): FifoLinkState | undefined {
     return this.streams.get(this.sequences.get(packet)?.link ?? -1);
   }
 

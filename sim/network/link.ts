@@ -1,12 +1,12 @@
 // A link is a direction between two endpoints. Maps hold what is known about a link under its key.
 
-import { type Endpoint, LATER } from '../common/endpoint.ts';
+import { type Endpoint, FUTURE_NODES } from '../common/endpoint.ts';
 
-const LINK_BASE = 8192;
+const LINK_KEY_RADIX = 8192;
 
 /** Encodes the two ends of a link as one integer, for use as the key of a map. */
 export function linkKey(from: Endpoint, to: Endpoint): number {
-  return (from * LINK_BASE + to) | 0;
+  return (from * LINK_KEY_RADIX + to) | 0;
 }
 
 /** One direction between two endpoints. */
@@ -28,21 +28,21 @@ export function directionsOf(connection: Connection): readonly Link[] {
 
 /** The inverse of `linkKey`. */
 export function linkEnds(key: number): Link {
-  return { from: Math.trunc(key / LINK_BASE), to: key % LINK_BASE };
+  return { from: Math.trunc(key / LINK_KEY_RADIX), to: key % LINK_KEY_RADIX };
 }
 
 /**
- * The links of the new node `id` that inherit the faults of a link to or from `LATER`. Empty for any other
+ * The links of the new node `id` that inherit the faults of a link to or from `FUTURE_NODES`. Empty for any other
  * link.
  */
-export function heirsOf({ from, to }: Link, id: Endpoint): readonly Link[] {
+export function linksInheritingFaults({ from, to }: Link, id: Endpoint): readonly Link[] {
   return [
-    ...(from === LATER ? [{ from: id, to }] : []),
-    ...(to === LATER ? [{ from, to: id }] : []),
+    ...(from === FUTURE_NODES ? [{ from: id, to }] : []),
+    ...(to === FUTURE_NODES ? [{ from, to: id }] : []),
   ];
 }
 
 /** Whether an end of a link stands for nodes that do not exist yet. */
-export function isOfLater({ from, to }: Link): boolean {
-  return from === LATER || to === LATER;
+export function involvesFutureNodes({ from, to }: Link): boolean {
+  return from === FUTURE_NODES || to === FUTURE_NODES;
 }

@@ -2,12 +2,12 @@
 // Cuts apply both on sending and on arrival. Drop and hold rules apply on arrival, so they also catch packets
 // already in flight.
 
-import { type Endpoint, isClient, LATER } from '../common/endpoint.ts';
+import { type Endpoint, isClient, FUTURE_NODES } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
-import { withLatest } from '../common/latest.ts';
+import { appendBounded } from '../common/latest.ts';
 import { type Chance, type Chances, drawReordering, NO_CHANCES, replayAfter } from './chances.ts';
 import { Clogs } from './clogs.ts';
-import { heirsOf, type Link, linkEnds, linkKey } from './link.ts';
+import { linksInheritingFaults, type Link, linkEnds, linkKey } from './link.ts';
 import { matches, type PacketFilter } from './packet-filter.ts';
 import type { LinkOrder } from './link-order.ts';
 import { drawLatency, type Latency, type Range } from '../common/latency.ts';
@@ -34,7 +34,7 @@ export interface Rule {
  * Delays the next `remaining` matching packets by `ticks`, or sends a duplicate of each that arrives so much
  * later.
  */
-export interface Detour {
+export interface DelayOrDuplicateRule {
   readonly action: 'delay' | 'duplicate';
   readonly filter: PacketFilter;
   readonly remaining: number;
@@ -42,7 +42,7 @@ export interface Detour {
 }
 
 /** A latency for the packets that match a filter. It overrides the latency of their link. */
-interface SlowKind {
+interface FilteredDelay {
   readonly filter: PacketFilter;
   readonly latency: Latency;
 }
@@ -66,11 +66,11 @@ export interface Loss {
 /** The cuts of one link that have ended. */
 interface PastCuts {
   readonly count: number;
-  /** The ticks in which the last `PERIODS_KEPT` cuts began and ended. */
+  /** The ticks in which the last `CUT_PERIODS_KEPT` cuts began and ended. */
   readonly periods: readonly Range[];
 }
 
-const PERIODS_KEPT = 20;
+const CUT_PERIODS_KEPT = 20;
 const NEVER_CUT: PastCuts = { count: 0, periods: [] };
 
 /**
@@ -122,9 +122,9 @@ export class Network {
   /** The latencies that are set for single links, by `linkKey`. */
   private delays = new Map<number, Latency>();
   /** Latencies for the packets that match a filter. The last match applies. */
-  private filteredDelays: readonly SlowKind[] = [];
+  private filteredDelays: readonly FilteredDelay[] = [];
   /** Pending delays and duplications of single packets. The first match applies. */
-  private detours: readonly Detour[] = [];
+  private detours: readonly DelayOrDuplicateRule[] = [];
   /** The probabilities of random faults that are set for single links, by `linkKey`. */
   private linkChances = new Map<number, Partial<Chances>>();
   /** The tick in which each cut link was cut, by `linkKey`. */
@@ -256,7 +256,7 @@ export class Network {
   }
 
   /** Returns the first detour that matches a packet, and reduces its remaining count. */
-  private takeDetour(packet: Packet): Detour | undefined {
+  private takeDetour(packet: Packet): DelayOrDuplicateRule | undefined {
     const detour = this.detours.find(({ filter }) => matches(filter, packet));
     if (detour === undefined) return undefined;
     this.detours = this.detours
@@ -433,23 +433,23 @@ export class Network {
   /** Cuts a link, if it is not cut already. */
   cut(from: Endpoint, to: Endpoint, now: number): void {
     const key = linkKey(from, to);
-    if (from === LATER || to === LATER) this.laterCuts.add(key);
+    if (from === FUTURE_NODES || to === FUTURE_NODES) this.laterCuts.add(key);
     else if (!this.cuts.has(key)) this.cuts.set(key, now);
   }
 
-  /** @internal Like `isCut`, but an end may be `LATER`. */
+  /** @internal Like `isCut`, but an end may be `FUTURE_NODES`. */
   hasCut({ from, to }: Link): boolean {
     return this.isCut(from, to) || this.laterCuts.has(linkKey(from, to));
   }
 
-  /** @internal The links that are cut now, including those to or from `LATER`. */
+  /** @internal The links that are cut now, including those to or from `FUTURE_NODES`. */
   cutLinks(): readonly Link[] {
     return [...this.cuts.keys(), ...this.laterCuts].map(linkEnds);
   }
 
-  /** @internal Copies the faults on the links of the placeholder `LATER` to the links of a new node. */
+  /** @internal Copies the faults on the links of the placeholder `FUTURE_NODES` to the links of a new node. */
   inherit(id: Endpoint, now: number): void {
-    const heirs = (key: number): readonly Link[] => heirsOf(linkEnds(key), id);
+    const heirs = (key: number): readonly Link[] => linksInheritingFaults(linkEnds(key), id);
     for (const { from, to } of [...this.laterCuts].flatMap(heirs)) this.cut(from, to, now);
     for (const [key, latency] of [...this.delays]) this.setDelay(heirs(key), latency);
     for (const [key, chances] of [...this.linkChances])
@@ -473,7 +473,7 @@ export class Network {
     const { count, periods } = this.pastCutsOf(from, to);
     this.pastCuts.set(key, {
       count: count + 1,
-      periods: withLatest(periods, { min: since, max: now }, PERIODS_KEPT),
+      periods: appendBounded(periods, { min: since, max: now }, CUT_PERIODS_KEPT),
     });
   }
 
@@ -551,7 +551,7 @@ export class Network {
   }
 
   /** @internal */
-  addDetour(detour: Detour): void {
+  addDetour(detour: DelayOrDuplicateRule): void {
     this.detours = [...this.detours, detour];
     this.update();
   }

@@ -1,6 +1,6 @@
 // Which packets a rule or a delay applies to, and how that reads in a trace.
 
-import { type Endpoint, endpointNames, isClient, LATER } from '../common/endpoint.ts';
+import { type Endpoint, endpointNames, isClient, FUTURE_NODES } from '../common/endpoint.ts';
 import type { Range } from '../common/latency.ts';
 import type { Packet, PacketKind } from '../common/packet.ts';
 
@@ -15,9 +15,9 @@ export interface PacketFilter {
   readonly entries?: Range | undefined;
 }
 
-/** Whether a list includes an endpoint. A list with the placeholder `LATER` includes every node. */
+/** Whether a list includes an endpoint. A list with the placeholder `FUTURE_NODES` includes every node. */
 export function isAmong(ends: readonly Endpoint[], end: Endpoint): boolean {
-  return ends.includes(end) || (ends.includes(LATER) && !isClient(end));
+  return ends.includes(end) || (ends.includes(FUTURE_NODES) && !isClient(end));
 }
 
 export function matches(filter: PacketFilter, packet: Packet): boolean {

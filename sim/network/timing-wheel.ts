@@ -5,17 +5,17 @@
 import type { Endpoint } from '../common/endpoint.ts';
 import type { Packet, Travelling } from '../common/packet.ts';
 
-const SIZE = 64;
+const SLOT_COUNT = 64;
 /**
- * A tick's slot is `tick & LAST_SLOT`. `% SIZE` would be a division, because the bundler turns `SIZE` into a
+ * A tick's slot is `tick & LAST_SLOT`. `% SIZE` would be a division, because the bundler turns `SLOT_COUNT` into a
  * variable.
  */
-const LAST_SLOT = SIZE - 1;
+const LAST_SLOT = SLOT_COUNT - 1;
 /**
  * A packet due in fewer ticks than this goes into a slot. One slot is kept for the leftovers of the previous
  * tick.
  */
-const NEAR = SIZE - 1;
+const HORIZON_TICKS = SLOT_COUNT - 1;
 
 /** The packets of one tick: `packets[head..count)` are still to come. */
 class Slot {
@@ -95,14 +95,14 @@ class Slot {
 const NO_SLOT = new Slot();
 
 /** A packet with the tick it is due in. */
-export interface Due {
+export interface ScheduledPacket {
   readonly due: number;
   readonly travelling: Travelling;
 }
 
 /**
  * A timing wheel of the packets in flight. Each packet is either in the slot of its due tick, or in `far`,
- * and `count` is the sum of both. A slot is reused every `SIZE` ticks, so a packet must be taken in its due
+ * and `count` is the sum of both. A slot is reused every `SLOT_COUNT` ticks, so a packet must be taken in its due
  * tick or the next. Plain data; copied with the network.
  */
 export class Wheel {
@@ -110,17 +110,17 @@ export class Wheel {
   count = 0;
   /** Trace event that sent the packet taken last; -1 without a trace. */
   cause = -1;
-  /** The packets that are due soon, indexed by due tick modulo `SIZE`. */
-  private readonly slots = Array<Slot>(SIZE).fill(NO_SLOT);
+  /** The packets that are due soon, indexed by due tick modulo `SLOT_COUNT`. */
+  private readonly slots = Array<Slot>(SLOT_COUNT).fill(NO_SLOT);
   /** Empty slots for reuse. A few serve all ticks, so they stay in the processor's cache. */
   private readonly spare: Slot[] = [];
   /** The packets that are due too late for a slot, sorted by due tick and then by the order of sending. */
-  private far: Due[] = [];
+  private far: ScheduledPacket[] = [];
 
   /** Puts a packet on the way in tick `now`, to arrive in tick `due`, which may be `now`. */
   put(packet: Packet, cause: number, due: number, now: number): void {
     this.count += 1;
-    if (due - now >= NEAR) return this.putFar(packet, cause, due);
+    if (due - now >= HORIZON_TICKS) return this.putFar(packet, cause, due);
     const slot = this.slots[due & LAST_SLOT];
     (slot === NO_SLOT ? this.slotFor(due) : slot).push(packet, cause);
   }
@@ -182,7 +182,7 @@ export class Wheel {
   }
 
   /**
-   * Puts packets in front of all others that are due in tick `due`, which must be less than `NEAR` ticks
+   * Puts packets in front of all others that are due in tick `due`, which must be less than `HORIZON_TICKS` ticks
    * away.
    */
   putFirst(list: readonly Travelling[], due: number): void {
@@ -195,7 +195,7 @@ export class Wheel {
   /** How many packets are on their way from one endpoint to another in tick `now`. */
   countBetween(from: Endpoint, to: Endpoint, now: number): number {
     let count = 0;
-    for (let due = now + SIZE - 1, left = this.count - this.far.length; left > 0; due++) {
+    for (let due = now + SLOT_COUNT - 1, left = this.count - this.far.length; left > 0; due++) {
       const slot = this.slots[due & LAST_SLOT];
       count += slot.countBetween(from, to);
       left -= slot.count - slot.head;
@@ -209,7 +209,7 @@ export class Wheel {
   /** Removes and returns the first packet, in due order, that satisfies `accepts`, even if it is not due yet. */
   takeFirst(now: number, accepts?: (packet: Packet) => boolean): Packet | undefined {
     if (this.count === 0) return undefined;
-    for (let due = now; due < now + SIZE; due++) {
+    for (let due = now; due < now + SLOT_COUNT; due++) {
       const slot = this.slots[due & LAST_SLOT];
       if (slot.count === 0) continue;
       const offset = accepts === undefined ? slot.head : slot.find(accepts);
@@ -219,9 +219,9 @@ export class Wheel {
   }
 
   /** Every packet, in due order. */
-  list(now: number): Due[] {
-    const list: Due[] = [];
-    for (let due = now; due < now + SIZE; due++) {
+  list(now: number): ScheduledPacket[] {
+    const list: ScheduledPacket[] = [];
+    for (let due = now; due < now + SLOT_COUNT; due++) {
       for (const travelling of this.slots[due & LAST_SLOT].list()) list.push({ due, travelling });
     }
     return [...list, ...this.far];
@@ -272,8 +272,8 @@ export class Wheel {
   }
 
   private bringNear(now: number): void {
-    if (this.far[0].due - now >= NEAR) return;
-    const near = this.far.splice(0, this.countFarUpTo(now + NEAR - 1));
+    if (this.far[0].due - now >= HORIZON_TICKS) return;
+    const near = this.far.splice(0, this.countFarUpTo(now + HORIZON_TICKS - 1));
     // Packets from `far` were sent before those already in their slot, so they go in front.
     const byTick = new Map<number, Travelling[]>();
     for (const { due, travelling } of near) {

@@ -24,35 +24,40 @@ import {
 } from '../../core/index.ts';
 import {
   type Ahead,
-  byHost,
+  markRejectedByHost,
   designOf,
-  harmless,
+  sanitizedLine,
   type Implementation,
   isReported,
   isSameRequest,
   type Library,
-  namedByHost,
+  markErrorInferredByHost,
   type Raft,
-  unfollowed,
+  unsupportedOptionChange,
   UNPLACED,
   Unsupported,
 } from '../index.ts';
 import type { Adapter } from './adapter.ts';
-import type { Turn } from './agenda.ts';
-import { standsStill } from './former-names.ts';
-import { callFor, proposalOf, readOf, workAhead } from './look-ahead.ts';
-import { handOut } from './mirror/answers.ts';
-import { Extent } from './mirror/extent.ts';
-import { finishCall, handOutAfterOldRequest } from './mirror/first-call.ts';
+import type { CallTrigger } from './agenda.ts';
+import { isWipedNodeFrozen } from './former-names.ts';
+import { callFor, proposeCallOf, readCallOf, workAhead } from './look-ahead.ts';
+import { processAnswers } from './mirror/answers.ts';
+import { ClusterExtent } from './mirror/extent.ts';
+import { processPostponedAnswers, processAnswersToStaleRequest } from './mirror/first-call.ts';
 import type { MirroredNode } from './mirror/mirror.ts';
 import { standInsOf } from './mirror/stand-ins.ts';
 import { countInput, countWriteInRow } from './mirror/writes-in-row.ts';
 import { compactTo } from './mirror/writes.ts';
-import { type NodeCall, type Past, WRITTEN } from './past.ts';
-import { changeRefusalOf, impossibleTransfer, isChanging, refusalOf } from './refusals.ts';
+import { type NodeCall, type CallHistory, WRITTEN_CALL } from './past.ts';
+import {
+  changeRefusalOf,
+  impossibleTransfer,
+  isMembershipChanging,
+  refusalOf,
+} from './refusals.ts';
 import { askTick, askTicks } from './round-trip.ts';
-import { settingsOf, startNode } from './start.ts';
-import { membersOf, requestText, snapshotTo } from './translate.ts';
+import { adapterOptionsOf, startMirroredNode } from './start.ts';
+import { toAdapterMembers, requestText, toAdapterSnapshot } from './translate.ts';
 
 const NOT_IN_VERSION_1 = 'version 1 of the protocol passes on no impossible request';
 
@@ -67,28 +72,28 @@ export class AdapterRaft implements Raft {
    */
   private readonly isFirstVersion: boolean;
   /** The empty call history from which every node starts. It may be the root of a cache of answers. */
-  private readonly root: Past;
-  private readonly extent: Extent;
+  private readonly root: CallHistory;
+  private readonly extent: ClusterExtent;
 
-  constructor(adapter: Adapter, root: Past) {
+  constructor(adapter: Adapter, root: CallHistory) {
     this.root = root;
     this.adapter = adapter;
     this.about = adapter.about;
     this.isFirstVersion = adapter.hello.protocol === 1;
-    this.extent = new Extent(this.about.server !== undefined);
+    this.extent = new ClusterExtent(this.about.server !== undefined);
     this.library = libraryOf(adapter, this.extent);
   }
 
   restoreNode(...parameters: Parameters<Raft['restoreNode']>): Node {
-    return startNode(this.adapter, this.root, this.extent, ...parameters);
+    return startMirroredNode(this.adapter, this.root, this.extent, ...parameters);
   }
 
   stopNode(node: Node): void {
-    mirrored(node).remote.stop();
+    asMirrored(node).remote.stop();
   }
 
   copyNode(original: Node): Node {
-    const { remote, mirror } = mirrored(original);
+    const { remote, mirror } = asMirrored(original);
     return Object.assign(copyNode(original), {
       isMirror: true,
       waitingCommit: (original as MirroredNode).waitingCommit ?? 0,
@@ -107,8 +112,8 @@ export class AdapterRaft implements Raft {
   }
 
   tick(node: Node, _electionTimeout: number, out: Output): void {
-    if (holdBack(node)) return;
-    const { remote, mirror } = mirrored(node);
+    if (withholdFromWipedNode(node)) return;
+    const { remote, mirror } = asMirrored(node);
     countInput(mirror);
     const ticks = 1 / (this.about.stepsPerTick ?? 1);
     mirror.unheardTicks += ticks;
@@ -116,27 +121,27 @@ export class AdapterRaft implements Raft {
       askTick(this.adapter, remote);
       remote.reach('tick');
     }
-    for (const delivery of remote.deliveries) ask(node, { call: 'delivered', ...delivery });
+    for (const delivery of remote.deliveries) callLibrary(node, { call: 'delivered', ...delivery });
     if (remote.deliveries.length > 0) remote.deliveries = [];
     if (!this.isFirstVersion) ageTransfer(node, ticks);
-    handOut(mirrored(node), out);
+    processAnswers(asMirrored(node), out);
   }
 
   step(node: Node, message: Message, out: Output): void {
-    const { remote, mirror } = mirrored(node);
+    const { remote, mirror } = asMirrored(node);
     const isOfLeader = message.kind === 'append-request' || message.kind === 'snapshot-request';
     const isOld = isOfLeader && message.term < node.currentTerm;
     if (isOfLeader && !isOld) mirror.noteOffer(message);
     const earlierCount = remote.waiting.length;
-    ask(node, callFor(mirrored(node), message), message);
+    callLibrary(node, callFor(asMirrored(node), message), message);
     if (isOld && this.isFirstVersion)
-      handOutAfterOldRequest(mirrored(node), out, message, earlierCount);
-    else handOut(mirrored(node), out, message);
+      processAnswersToStaleRequest(asMirrored(node), out, message, earlierCount);
+    else processAnswers(asMirrored(node), out, message);
   }
 
   acknowledgeWrite(node: Node, { term, lastIndex, lastTerm }: WritePosition, out: Output): void {
     node.stableTerm = Math.max(node.stableTerm, term);
-    const { remote, mirror } = mirrored(node);
+    const { remote, mirror } = asMirrored(node);
     if (node.log.holds(lastIndex, lastTerm))
       node.stableIndex = mirror.written?.agreedIndex(node.log, lastIndex) ?? lastIndex;
     const count = mirror.writes.at(0) ?? 0;
@@ -144,11 +149,11 @@ export class AdapterRaft implements Raft {
     mirror.writesDurable += count;
     mirror.delaysWrite = false;
     for (let done = 0; done < count; done++) {
-      const { write } = remote.reach('written') ?? remote.ask(WRITTEN);
+      const { write } = remote.reach('written') ?? remote.ask(WRITTEN_CALL);
       if (write !== undefined)
-        countWriteInRow(mirrored(node), this.about.unseenSyncs === undefined);
+        countWriteInRow(asMirrored(node), this.about.unseenSyncs === undefined);
     }
-    handOut(mirrored(node), out);
+    processAnswers(asMirrored(node), out);
   }
 
   acknowledgeApply(node: Node, index: LogIndex): void {
@@ -157,11 +162,13 @@ export class AdapterRaft implements Raft {
 
   propose(node: Node, command: string, request: RequestId, out: Output) {
     const { lastIndex } = node.log;
-    const refused = act(node, proposalOf(command, request), out, request);
+    const refused = callAndProcess(node, proposeCallOf(command, request), out, request);
     if (refused !== undefined && !isReported(this.about, 'status'))
       return { ok: false, reason: 'refused', why: refused } as const;
-    if (refused !== undefined) return namedByHost(refusalOf(node, refused), refused);
-    const index = placeOf(node, lastIndex, (entry) => isSameRequest(entry.request, request));
+    if (refused !== undefined) return markErrorInferredByHost(refusalOf(node, refused), refused);
+    const index = indexOfNewEntry(node, lastIndex, (entry) =>
+      isSameRequest(entry.request, request),
+    );
     return { ok: true, index, term: node.currentTerm } as const;
   }
 
@@ -169,12 +176,12 @@ export class AdapterRaft implements Raft {
     const { voters, learners, joint } = members;
     const target = configurationOf(voters, learners);
     this.extent.addNodes(target);
-    if (node.role.kind === 'leader' && !isChanging(node) && joint !== 'leave') {
+    if (node.role.kind === 'leader' && !isMembershipChanging(node) && joint !== 'leave') {
       if (this.isFirstVersion && voters.length === 0)
-        return byHost({ ok: false, reason: 'no-voters' }, NOT_IN_VERSION_1);
+        return markRejectedByHost({ ok: false, reason: 'no-voters' }, NOT_IN_VERSION_1);
       // If the requested configuration is already in effect, the host answers without calling the library.
       if (sameConfiguration(node.configuration, target)) {
-        return byHost(
+        return markRejectedByHost(
           { ok: false, reason: 'no-change' },
           'the configuration would stay the same, so the library was not asked',
         );
@@ -183,23 +190,25 @@ export class AdapterRaft implements Raft {
     const { lastIndex } = node.log;
     const name = this.isFirstVersion ? {} : { request: requestText(by) };
     const refused =
-      act(
+      callAndProcess(
         node,
-        { call: 'change', members: membersOf(target), ...name, ...(joint && { joint }) },
+        { call: 'change', members: toAdapterMembers(target), ...name, ...(joint && { joint }) },
         out,
-      ) ?? takeFailure(node, by);
-    if (refused !== undefined) return namedByHost(changeRefusalOf(node, members, refused), refused);
-    const index = placeOf(node, lastIndex, ({ kind }) => kind === 'configuration');
+      ) ?? takeImmediateRejection(node, by);
+    if (refused !== undefined)
+      return markErrorInferredByHost(changeRefusalOf(node, members, refused), refused);
+    const index = indexOfNewEntry(node, lastIndex, ({ kind }) => kind === 'configuration');
     return { ok: true, index, term: node.currentTerm } as const;
   }
 
   transferLeadership(node: Node, to: NodeId, out: Output) {
     const impossible = impossibleTransfer(node, to);
     if (impossible !== undefined && this.isFirstVersion)
-      return byHost(impossible, NOT_IN_VERSION_1);
-    const refused = act(node, { call: 'transfer', to }, out);
-    if (refused !== undefined) return namedByHost(impossible ?? refusalOf(node, refused), refused);
-    mirrored(node).mirror.transferTarget = to;
+      return markRejectedByHost(impossible, NOT_IN_VERSION_1);
+    const refused = callAndProcess(node, { call: 'transfer', to }, out);
+    if (refused !== undefined)
+      return markErrorInferredByHost(impossible ?? refusalOf(node, refused), refused);
+    asMirrored(node).mirror.transferTarget = to;
     // The protocol does not report how long a transfer lasts. This record only explains the rejections
     // meanwhile.
     if (node.role.kind === 'leader') node.role.transfer = { target: to, isOrdered: true, ticks: 0 };
@@ -208,10 +217,10 @@ export class AdapterRaft implements Raft {
   }
 
   readIndex(node: Node, id: RequestId, manner: ReadManner, out: Output): ReadStart {
-    const { remote, mirror } = mirrored(node);
+    const { remote, mirror } = asMirrored(node);
     const request = remote.beginRead(id);
-    const call = readOf(mirrored(node), request, manner === 'lease');
-    const why = act(node, call, out, id);
+    const call = readCallOf(asMirrored(node), request, manner === 'lease');
+    const why = callAndProcess(node, call, out, id);
     if (why === undefined) return { ok: true };
     remote.endRead(request);
     // During a write, the status may be held back, so the node may have stepped down unseen.
@@ -220,9 +229,9 @@ export class AdapterRaft implements Raft {
     const redirect = { ok: false, reason: 'not-leader', leader: node.leaderId } as const;
     if (follows) return redirect;
     if (isWriting && mirror.guessesRedirects)
-      return byHost(
+      return markRejectedByHost(
         redirect,
-        `the library said “${harmless(why)}” during a write, when its role is unknown`,
+        `the library said “${sanitizedLine(why)}” during a write, when its role is unknown`,
       );
     // A leader may reject reads for a while, such as before its first commit.
     mirror.notify({ kind: 'failed', request: id, why });
@@ -231,37 +240,37 @@ export class AdapterRaft implements Raft {
 
   campaign(node: Node, { force }: CampaignManner, out: Output): void {
     const manner = force && this.about.can.has('forced-campaigns') ? { force } : {};
-    if (!holdBack(node)) act(node, { call: 'campaign', ...manner }, out);
+    if (!withholdFromWipedNode(node)) callAndProcess(node, { call: 'campaign', ...manner }, out);
   }
 
   setElectionTimeout(node: Node, ticks: number): void {
-    ask(node, { call: 'timeout', ticks: ticks * (this.about.stepsPerTick ?? 1) });
+    callLibrary(node, { call: 'timeout', ticks: ticks * (this.about.stepsPerTick ?? 1) });
   }
 
   takeSnapshot(node: Node, data: string, out: Output): Snapshot | null {
-    const { mirror } = mirrored(node);
+    const { mirror } = asMirrored(node);
     const snapshot = this.libraryDecidesSnapshots
-      ? offerOf(mirrored(node), data)
+      ? snapshotToOffer(asMirrored(node), data)
       : takeSnapshot(node, data, out);
     if (snapshot !== null) {
       mirror.offeredSnapshot = snapshot.index;
       if (!this.libraryDecidesSnapshots) mirror.written?.keep(snapshot);
-      act(node, { call: 'snapshot', snapshot: snapshotTo(snapshot) }, out);
+      callAndProcess(node, { call: 'snapshot', snapshot: toAdapterSnapshot(snapshot) }, out);
     }
     mirror.wantsSnapshot = false;
     return snapshot;
   }
 
   compactLog(node: Node, upTo: LogIndex, out: Output): void {
-    const { mirror, log, snapshot } = mirrored(node);
+    const { mirror, log, snapshot } = asMirrored(node);
     const index = Math.min(upTo, snapshot?.index ?? 0);
     if (index <= Math.max(log.baseIndex, mirror.offeredCompaction)) return;
     if (this.libraryDecidesSnapshots) mirror.offeredCompaction = index;
     else {
-      compactTo(mirrored(node), index, out);
-      mirror.written?.compactTo(mirrored(node), index);
+      compactTo(asMirrored(node), index, out);
+      mirror.written?.compactTo(asMirrored(node), index);
     }
-    act(node, { call: 'compact', index }, out);
+    callAndProcess(node, { call: 'compact', index }, out);
   }
 
   private get libraryDecidesSnapshots(): boolean {
@@ -270,11 +279,11 @@ export class AdapterRaft implements Raft {
 
   /** Queues the report of whether this node's snapshot has arrived, for the node's next tick. */
   snapshotSent(node: Node, to: NodeId, arrived: boolean): void {
-    mirrored(node).remote.deliveries.push({ to, arrived });
+    asMirrored(node).remote.deliveries.push({ to, arrived });
   }
 
   reportUnreachable(node: Node, to: NodeId, out: Output): void {
-    act(node, { call: 'unreachable', to }, out);
+    callAndProcess(node, { call: 'unreachable', to }, out);
   }
 
   attach(): AttachOutcome {
@@ -288,16 +297,19 @@ export class AdapterRaft implements Raft {
   forgetLeader(node: Node, out: Output): boolean {
     if (!this.about.can.has('forget-leader')) throw Unsupported.of('forget-leader');
     const { leaderId: leader } = node;
-    if (act(node, { call: 'forgetLeader' }, out) !== undefined) return false;
+    if (callAndProcess(node, { call: 'forgetLeader' }, out) !== undefined) return false;
     out.events.push({ kind: 'leader-forgotten', leader });
     return true;
   }
 
   setOptions(node: Node, options: Options): void {
     if (!this.about.can.has('changing-options')) throw Unsupported.of('changing-options');
-    const lacking = unfollowed(node.options, options, this.about);
+    const lacking = unsupportedOptionChange(node.options, options, this.about);
     if (lacking !== undefined) throw new Unsupported(`its \`${lacking}\` cannot change`);
-    const refused = ask(node, { call: 'configure', options: settingsOf(options, this.adapter) });
+    const refused = callLibrary(node, {
+      call: 'configure',
+      options: adapterOptionsOf(options, this.adapter),
+    });
     if (refused !== undefined) throw new Unsupported(refused);
     node.options = options;
   }
@@ -305,63 +317,63 @@ export class AdapterRaft implements Raft {
   stepDown(node: Node, out: Output): boolean {
     if (!this.about.can.has('step-down')) throw Unsupported.of('step-down');
     const { currentTerm: term } = node;
-    const refused = act(node, { call: 'stepDown' }, out);
-    mirrored(node).mirror.refusedStepDown = refused;
+    const refused = callAndProcess(node, { call: 'stepDown' }, out);
+    asMirrored(node).mirror.refusedStepDown = refused;
     const offset = [...out.events].findIndex(({ kind }) => kind === 'stepped-down');
     if (offset >= 0) out.events.items[offset] = { kind: 'stepped-down', reason: 'requested', term };
     return refused === undefined;
   }
 }
 
-function libraryOf(adapter: Adapter, { ownNames }: Extent): Library {
+function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
   const { hello, about } = adapter;
   return {
     hearsOfLosses: hello.can.includes('lost-messages'),
-    afterStart: hello.protocol === 1 ? null : (node, out) => handOut(mirrored(node), out),
+    afterStart: hello.protocol === 1 ? null : (node, out) => processAnswers(asMirrored(node), out),
     order(node, order, out, packet) {
-      if (order.call === 'failStorage') mirrored(node).mirror.mayStop = true;
-      if (order.call === 'step') mirrored(node).mirror.hasGotOther = true;
+      if (order.call === 'failStorage') asMirrored(node).mirror.mayStop = true;
+      if (order.call === 'step') asMirrored(node).mirror.hasGotOther = true;
       // If messages are opaque, any of them may be from the node's leader.
       if (order.call === 'step' && !isReported(about, 'messages'))
-        mirrored(node).mirror.unheardTicks = 0;
-      const refused = act(node, order as NodeCall, out, packet);
-      return refused && order.call === 'operate' ? harmless(refused) : refused;
+        asMirrored(node).mirror.unheardTicks = 0;
+      const refused = callAndProcess(node, order as NodeCall, out, packet);
+      return refused && order.call === 'operate' ? sanitizedLine(refused) : refused;
     },
     tickAhead(node, most) {
-      const { remote } = mirrored(node);
-      const isNext = !remote.isAhead && !standsStill(node) && remote.deliveries.length === 0;
+      const { remote } = asMirrored(node);
+      const isNext = !remote.isAhead && !isWipedNodeFrozen(node) && remote.deliveries.length === 0;
       // Only since protocol 5, because an older adapter may ignore `count`, which most runs would
       // not have revealed.
       if (isNext && hello.protocol >= 5) askTicks(adapter, remote, most);
     },
     stored(node) {
-      const { stored, written } = mirrored(node).mirror;
-      return written ? { ...stored, written: written.takeChanges(mirrored(node)) } : stored;
+      const { stored, written } = asMirrored(node).mirror;
+      return written ? { ...stored, written: written.takeChanges(asMirrored(node)) } : stored;
     },
-    delaysWrite: (node) => mirrored(node).mirror.delaysWrite,
-    unheardTicks: (node) => mirrored(node).mirror.unheardTicks,
-    own: { names: ownNames, valueOf: (node, name) => mirrored(node).mirror.own.get(name) ?? '' },
-    standIns: (node) => standInsOf(mirrored(node)),
+    delaysWrite: (node) => asMirrored(node).mirror.delaysWrite,
+    unheardTicks: (node) => asMirrored(node).mirror.unheardTicks,
+    own: { names: ownNames, valueOf: (node, name) => asMirrored(node).mirror.own.get(name) ?? '' },
+    standIns: (node) => standInsOf(asMirrored(node)),
     takeNotices(node) {
-      finishCall(mirrored(node));
-      const { mirror } = mirrored(node);
+      processPostponedAnswers(asMirrored(node));
+      const { mirror } = asMirrored(node);
       const { notices } = mirror;
       if (notices.length > 0) mirror.notices = [];
       return notices;
     },
     takeAnswers(node) {
-      const { mirror } = mirrored(node);
+      const { mirror } = asMirrored(node);
       const { served } = mirror;
       mirror.served = [];
       return served;
     },
     wantsSnapshot: (node) =>
-      mirrored(node).mirror.wantsSnapshot && offerOf(mirrored(node), '') !== null,
+      asMirrored(node).mirror.wantsSnapshot && snapshotToOffer(asMirrored(node), '') !== null,
   };
 }
 
 /** The cast is safe, because the world passes in only nodes that `AdapterRaft` has created. */
-function mirrored(node: Node): MirroredNode {
+function asMirrored(node: Node): MirroredNode {
   return node as MirroredNode;
 }
 
@@ -369,9 +381,9 @@ function mirrored(node: Node): MirroredNode {
  * Whether the host withholds a tick or a `campaign` call from a wiped node that is not added again yet.
  * Records that.
  */
-function holdBack(node: Node): boolean {
-  if (!standsStill(node)) return false;
-  mirrored(node).mirror.wasHeldBack = true;
+function withholdFromWipedNode(node: Node): boolean {
+  if (!isWipedNodeFrozen(node)) return false;
+  asMirrored(node).mirror.wasHeldBack = true;
   return true;
 }
 
@@ -379,8 +391,8 @@ function holdBack(node: Node): boolean {
  * Makes a call, unless the look-ahead already has its answer. Returns the reason if the library rejects the
  * call.
  */
-function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
-  const { remote, mirror } = mirrored(node);
+function callLibrary(node: Node, call: NodeCall, turn?: CallTrigger): string | undefined {
+  const { remote, mirror } = asMirrored(node);
   if (call.call !== 'snapshot') countInput(mirror);
   return (remote.reach(turn, call) ?? remote.ask(call)).refused;
 }
@@ -389,9 +401,14 @@ function ask(node: Node, call: NodeCall, turn?: Turn): string | undefined {
  * Makes a call, and writes the answer into the mirror and `out`. Returns the reason if the library rejects
  * the call.
  */
-function act(node: Node, call: NodeCall, out: Output, turn?: Turn): string | undefined {
-  const refused = ask(node, call, turn);
-  handOut(mirrored(node), out);
+function callAndProcess(
+  node: Node,
+  call: NodeCall,
+  out: Output,
+  turn?: CallTrigger,
+): string | undefined {
+  const refused = callLibrary(node, call, turn);
+  processAnswers(asMirrored(node), out);
   return refused;
 }
 
@@ -399,8 +416,8 @@ function act(node: Node, call: NodeCall, out: Output, turn?: Turn): string | und
  * Returns why a request is listed as `failed` in the answer to its own call, and removes that notice. This
  * counts as an immediate rejection, although the call may have had other effects.
  */
-function takeFailure(node: Node, request: RequestId): string | undefined {
-  const { mirror } = mirrored(node);
+function takeImmediateRejection(node: Node, request: RequestId): string | undefined {
+  const { mirror } = asMirrored(node);
   for (const notice of mirror.notices) {
     if (notice.kind !== 'failed' || !isSameRequest(notice.request, request)) continue;
     mirror.notices = mirror.notices.filter((other) => other !== notice);
@@ -414,7 +431,7 @@ function takeFailure(node: Node, request: RequestId): string | undefined {
  * before, unless the library asks for it: a library may want a snapshot of a state that it has just
  * installed.
  */
-function offerOf(node: MirroredNode, data: string): Snapshot | null {
+function snapshotToOffer(node: MirroredNode, data: string): Snapshot | null {
   const { mirror, lastApplied, log } = node;
   const isNews = lastApplied > mirror.offeredSnapshot;
   if (!(isNews || mirror.wantsSnapshot) || log.termAt(lastApplied) === undefined) return null;
@@ -432,7 +449,11 @@ function ageTransfer({ role, options }: Node, ticks: number): void {
 }
 
 /** The index of the first matching entry after `after`; `UNPLACED` if the node has not appended it yet. */
-function placeOf({ log }: Node, after: LogIndex, isWanted: (entry: Entry) => boolean): LogIndex {
+function indexOfNewEntry(
+  { log }: Node,
+  after: LogIndex,
+  isWanted: (entry: Entry) => boolean,
+): LogIndex {
   for (let index = after + 1; index <= log.lastIndex; index++) {
     const entry = log.entryAt(index);
     if (entry !== undefined && isWanted(entry)) return index;

@@ -1,24 +1,24 @@
 // Manages the process of an adapter: greets it, runs one cluster after another in it, and replaces it if it
 // fails.
 
-import type { Implementation, Raft, RaftFactory, Survival } from '../index.ts';
+import type { Implementation, Raft, RaftFactory, PanicSurvival } from '../index.ts';
 import { AdapterRaft } from './adapter-raft.ts';
 import { checkAnswer } from './check-answer.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
 import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
 import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
-import { KnownPast, type Past, UNBORN } from './past.ts';
-import { withViews } from './server/connection.ts';
-import { WriteHabits } from './write-habits.ts';
+import { CachedCallHistory, type CallHistory, EMPTY_CALL_HISTORY } from './past.ts';
+import { withServerTranslation } from './server/connection.ts';
+import { WriteStatisticsByPacket } from './write-habits.ts';
 
 /** The cache of answers is cleared when it takes about this much memory. */
-const REMEMBERED_BYTES_MAX = 100 * 2 ** 20;
+const ANSWER_CACHE_BYTES_MAX = 100 * 2 ** 20;
 /**
  * How often a run may restart a killed adapter. More kills are blamed on the run itself, as when it exhausts
  * memory.
  */
-const KILLS_MAX = 2;
+const KILL_RETRIES_MAX = 2;
 
 /**
  * The simulator's handle on an adapter. `nodes` lists the nodes that exist in the current process, so it is
@@ -39,7 +39,7 @@ export class Adapter implements RaftFactory {
   readonly nodes = new Set<number>();
   /** `budget` and `habits` steer the look-ahead across all runs. They affect speed, and never a result. */
   readonly budget = new GuessBudget();
-  readonly habits = new WriteHabits();
+  readonly habits = new WriteStatisticsByPacket();
   private lastNumber = 0;
   /** False once the current run has used its one retry after the adapter did not answer in time. */
   private isFirstAttempt = true;
@@ -49,8 +49,8 @@ export class Adapter implements RaftFactory {
    * Set if the current run lets the process survive a panic. `survived` is the value under which the current
    * process has survived one. A run with another value gets a fresh process.
    */
-  private survival: Survival | undefined;
-  private survived: Survival | undefined;
+  private survival: PanicSurvival | undefined;
+  private survived: PanicSurvival | undefined;
   /** False once a process could not stop its nodes after a panic, which may take a whole timeout to find out. */
   private survivesPanics = true;
 
@@ -60,24 +60,24 @@ export class Adapter implements RaftFactory {
    */
   constructor(open: () => Connection, amend = (hello: HelloAnswer) => hello) {
     this.open = open;
-    this.connection = withViews(open());
+    this.connection = withServerTranslation(open());
     this.isProcess = this.connection.received !== undefined;
     this.hello = amend(this.firstGreeting());
     this.about = this.attempt(() => implementationOf(this.hello));
   }
 
-  begin(survival?: Survival): Raft {
-    return this.beginAt(UNBORN, survival);
+  begin(survival?: PanicSurvival): Raft {
+    return this.beginAt(EMPTY_CALL_HISTORY, survival);
   }
 
   remembering(): RaftFactory {
     if (!this.isProcess) return this;
-    let root = new KnownPast();
+    let root = new CachedCallHistory();
     let since = this.received;
-    const begin = (survival?: Survival): Raft => {
+    const begin = (survival?: PanicSurvival): Raft => {
       const bytes = root.tree.bytes + this.received - since;
-      if (bytes > REMEMBERED_BYTES_MAX) {
-        root = new KnownPast();
+      if (bytes > ANSWER_CACHE_BYTES_MAX) {
+        root = new CachedCallHistory();
         since = this.received;
       }
       return this.beginAt(root, survival);
@@ -89,7 +89,7 @@ export class Adapter implements RaftFactory {
     return this.receivedBefore + (this.connection?.received ?? 0);
   }
 
-  private beginAt(root: Past, survival: Survival | undefined): Raft {
+  private beginAt(root: CallHistory, survival: PanicSurvival | undefined): Raft {
     if (this.survived !== undefined && this.survived !== survival) this.end();
     this.survival = this.isProcess ? survival : undefined;
     this.stopAll();
@@ -185,7 +185,7 @@ export class Adapter implements RaftFactory {
       return this.attempt(greet);
     } catch (error) {
       if (!this.mayRetryAfterKill(error)) throw error;
-      this.connection = withViews(this.open());
+      this.connection = withServerTranslation(this.open());
       return this.firstGreeting();
     }
   }
@@ -194,13 +194,13 @@ export class Adapter implements RaftFactory {
   private mayRetryAfterKill(error: unknown): boolean {
     if (!(error instanceof AdapterFailure) || !error.isKilled || error.isStopped) return false;
     this.kills += 1;
-    return this.kills <= KILLS_MAX;
+    return this.kills <= KILL_RETRIES_MAX;
   }
 
   private attempt<Answer>(make: (connection: Connection) => Answer): Answer {
     try {
       if (this.connection === null) {
-        this.connection = withViews(this.open());
+        this.connection = withServerTranslation(this.open());
         greet(this.connection);
       }
       return make(this.connection);

@@ -6,10 +6,10 @@ import type { Message, RequestId } from '../../core/index.ts';
 import type { OtherMessage } from '../index.ts';
 
 /** An event that causes a call of a node: a message, a client's request, a completed write, or a tick. */
-export type Turn = Message | OtherMessage | RequestId | 'written' | 'tick';
+export type CallTrigger = Message | OtherMessage | RequestId | 'written' | 'tick';
 
-export class Agenda {
-  private turns: Turn[] = [];
+export class PredictedEvents {
+  private turns: CallTrigger[] = [];
   /** How many of the predicted events have happened. */
   private reached = 0;
   private look: object | null = null;
@@ -18,7 +18,7 @@ export class Agenda {
    * Adds an event that the look-ahead `look` predicts, unless an earlier look-ahead's are pending. Returns
    * whether it did.
    */
-  list(turn: Turn, look: object): boolean {
+  list(turn: CallTrigger, look: object): boolean {
     if (this.reached === this.turns.length) {
       this.turns = [turn];
       this.reached = 0;
@@ -31,7 +31,7 @@ export class Agenda {
    * Records that an event has happened. Completed writes are ignored. Any other event that was not predicted
    * next discards the rest of the agenda.
    */
-  reach(turn: Turn | undefined): void {
+  reach(turn: CallTrigger | undefined): void {
     const { turns, reached } = this;
     if (reached === turns.length || turn === 'written') return;
     this.reached = turns[reached] === turn ? reached + 1 : turns.length;

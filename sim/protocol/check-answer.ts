@@ -8,7 +8,7 @@ import { type AnswerTo, type Call, PROTOCOL } from './messages.ts';
 import { withoutNulls } from './nulls.ts';
 import { KIT_ANSWERS } from './schema/server.ts';
 
-let compiled:
+let compiledSchemas:
   | {
       readonly hello: TypeCheck<TSchema>;
       readonly tick: TypeCheck<TSchema>;
@@ -21,18 +21,22 @@ let compiled:
  * Errors: throws an `AdapterFailure` that names the field.
  */
 export function checkAnswer<C extends Call>({ call }: C, answer: unknown): AnswerTo<C['call']> {
-  compiled ??= {
+  compiledSchemas ??= {
     hello: TypeCompiler.Compile(KIT_ANSWERS.hello),
     tick: TypeCompiler.Compile(KIT_ANSWERS.tick),
     other: TypeCompiler.Compile(KIT_ANSWERS.other),
   };
   // A promise has no fields of its own, so the schema would accept it as an empty output.
-  if (isPromise(answer)) throw needsProcess(call);
+  if (isPromise(answer)) throw asyncAdapterFailure(call);
   const check =
-    call === 'hello' ? compiled.hello : call === 'tick' ? compiled.tick : compiled.other;
+    call === 'hello'
+      ? compiledSchemas.hello
+      : call === 'tick'
+        ? compiledSchemas.tick
+        : compiledSchemas.other;
   if (check.Check(answer)) return answer as AnswerTo<C['call']>;
   const { adapterError } = (answer ?? {}) as { readonly adapterError?: unknown };
-  if (typeof adapterError === 'string') throw ownError(`in \`${call}\``, adapterError);
+  if (typeof adapterError === 'string') throw adapterCodeFailure(`in \`${call}\``, adapterError);
   const meant = withoutNulls(check.Schema(), answer);
   if (!check.Check(meant)) throw new AdapterFailure('unclear', problemOf(call, check, meant));
   return meant as AnswerTo<C['call']>;
@@ -42,7 +46,7 @@ function isPromise(answer: unknown): boolean {
   return typeof (answer as { readonly then?: unknown } | null | undefined)?.then === 'function';
 }
 
-function needsProcess(call: string): AdapterFailure {
+function asyncAdapterFailure(call: string): AdapterFailure {
   return new AdapterFailure(
     'unclear',
     `the adapter answers \`${call}\` with a promise, and such an adapter needs a process of its own: ` +
@@ -51,7 +55,7 @@ function needsProcess(call: string): AdapterFailure {
 }
 
 /** The failure for an answer with `adapterError`, which reports a bug in the adapter's own code. */
-export function ownError(where: string, text: string): AdapterFailure {
+export function adapterCodeFailure(where: string, text: string): AdapterFailure {
   return adapterFault(`the adapter’s own code fails ${where}: ${text}`);
 }
 

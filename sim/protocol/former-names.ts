@@ -15,10 +15,10 @@ export function isFormerSoleVoter(node: MirroredNode): boolean {
 }
 
 /** Whether a wiped node that is not added again yet gets neither ticks nor `campaign` calls. */
-export function standsStill(node: Node): boolean {
+export function isWipedNodeFrozen(node: Node): boolean {
   if (!awaitsAddition(node)) return false;
   const mirrored = node as MirroredNode;
-  return wouldElectItself(node) ? isFormerSoleVoter(mirrored) : wouldRunAhead(mirrored);
+  return wouldElectItself(node) ? isFormerSoleVoter(mirrored) : wouldInflateTerm(mirrored);
 }
 
 /**
@@ -26,7 +26,7 @@ export function standsStill(node: Node): boolean {
  * All ticks can be withheld only from a node that needs them for nothing else, such as check-quorum or its
  * own timers. Always false for protocol 1, whose runs must keep their hashes.
  */
-function wouldRunAhead({ id, options, configuration, mirror }: MirroredNode): boolean {
+function wouldInflateTerm({ id, options, configuration, mirror }: MirroredNode): boolean {
   const { about, hello } = mirror.adapter;
   if (options.preVote || options.checkQuorum || hello.protocol === 1) return false;
   if (!isVoter(configuration, id)) return false;

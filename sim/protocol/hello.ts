@@ -1,26 +1,26 @@
 // Validates an adapter's answer to `hello`, and turns it into the `Implementation` that the checks read.
 
 import {
-  ADDABLE,
+  ADDABLE_CAPABILITIES,
   type Capability,
-  designIn,
+  designFromContract,
   type FaultModel,
-  harmless,
+  sanitizedLine,
   HELLO_DEFAULTS,
   type Implementation,
   NEWEST_EDITION,
-  REPORTS,
+  ADAPTER_REPORTS,
   SETTING_MAX,
   waiverProblem,
 } from '../index.ts';
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
 import { contradictionInReports } from './reports.ts';
-import { serverIn, wholeServerOf } from './server/hello.ts';
-import { stepsPerTickOf, USUAL_TIMEOUT } from './steps.ts';
+import { serverDeclarationsOf, wholeServerOf } from './server/hello.ts';
+import { stepsPerTickOf, USUAL_ELECTION_TIMEOUT_TICKS } from './steps.ts';
 
 /** Events of the built-in Raft that cannot be derived from a library's status, messages and writes. */
-const UNREPORTED = [
+const UNREPORTED_EVENTS = [
   'attach-refused',
   'attached',
   'checksum-mismatch',
@@ -51,15 +51,15 @@ export function implementationOf(hello: HelloAnswer): Implementation {
   const { name, version, options, operations = [], added = [] } = hello;
   const contract = contractOf(hello);
   const { configuration } = contract;
-  const design = designIn(contract, hello.fixed?.noOp === true ? 'no-op' : 'command');
+  const design = designFromContract(contract, hello.fixed?.noOp === true ? 'no-op' : 'command');
   const fixed = fixedOptions(hello);
-  const server = serverIn(hello);
+  const server = serverDeclarationsOf(hello);
   return {
     name,
     version,
     can: capabilitiesOf(hello, contract, fixed),
     unreported: new Set([
-      ...UNREPORTED,
+      ...UNREPORTED_EVENTS,
       ...(configuration === 'append' ? [] : ['configuration-rolled-back']),
       ...(hello.can.includes('aborted-transfers') ? [] : ['transfer-aborted']),
     ]),
@@ -76,7 +76,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     design,
     settings: hello.settings ?? [],
     writeOrder: hello.writeOrder ?? HELLO_DEFAULTS.writeOrder,
-    reports: new Set(hello.reports ?? REPORTS),
+    reports: new Set(hello.reports ?? ADAPTER_REPORTS),
     failOn: hello.failOn ?? (hello.protocol < 3 ? 'convention' : 'act'),
     waivers: [
       ...(hello.waivers ?? []),
@@ -90,7 +90,7 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     model: modelOf(hello),
     ...(hello.wantsChoices === true && { hasChoices: true }),
     ...(stepsPerTickOf(hello) > 1 && { stepsPerTick: stepsPerTickOf(hello) }),
-    ...(hello.unseenSyncs !== undefined && { unseenSyncs: harmless(hello.unseenSyncs) }),
+    ...(hello.unseenSyncs !== undefined && { unseenSyncs: sanitizedLine(hello.unseenSyncs) }),
     ...(server && { server: wholeServerOf(server) }),
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
@@ -104,7 +104,9 @@ export function implementationOf(hello: HelloAnswer): Implementation {
  */
 function modelOf(hello: HelloAnswer): FaultModel {
   const { unseenSyncs } = hello;
-  const inTicks = stepsPerTickOf(hello) > 1 && { electionTimeoutTicksMin: USUAL_TIMEOUT };
+  const inTicks = stepsPerTickOf(hello) > 1 && {
+    electionTimeoutTicksMin: USUAL_ELECTION_TIMEOUT_TICKS,
+  };
   const model = { ...hello.model, ...inTicks };
   if (unseenSyncs === undefined) return model;
   return { ...model, excludes: [...(model.excludes ?? []), 'disk-faults'] };
@@ -115,7 +117,7 @@ function fixedOptions(hello: HelloAnswer): Implementation['fixed'] {
   const { noOp, jointConsensus, ...defaults } = HELLO_DEFAULTS.fixed;
   const all = {
     noOp,
-    leaseReads: serverIn(hello)?.reads === 'lease',
+    leaseReads: serverDeclarationsOf(hello)?.reads === 'lease',
     ...defaults,
     // Protocol 1 cannot say whether a change of one voter is joint.
     ...(protocol === 1 ? {} : { jointConsensus }),
@@ -142,7 +144,8 @@ function capabilitiesOf(
   if (fixed.noOp !== false) all.add('no-op');
   if (contract.configuration === 'append') all.add('members-on-append');
   if (contract.terms !== 'mapped') all.add('plain-terms');
-  const takesLogs = serverIn(hello)?.functions.includes('save') ?? reports?.includes('writes');
+  const takesLogs =
+    serverDeclarationsOf(hello)?.functions.includes('save') ?? reports?.includes('writes');
   if (contract.firstEntry !== 'members' && takesLogs !== false) all.add('given-logs');
   if (contract.firstLeader !== 'founder') all.add('first-election');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
@@ -153,7 +156,7 @@ function capabilitiesOf(
 }
 
 /** Contract values that require a capability, as [field, value, capability]. */
-const ABOUT = [
+const CAPABILITIES_REQUIRED_BY_CONTRACT = [
   ['snapshots', 'library', 'snapshots'],
   ['removedNodes', 'told', 'changes'],
   ['removedLeader', 'steps-down-later', 'changes'],
@@ -177,7 +180,7 @@ function contradictionIn(hello: HelloAnswer): string | undefined {
   if (can.includes('explicit-joint') && !can.includes('joint-consensus')) {
     return 'has `explicit-joint` in `can`, but not `joint-consensus`: add the second, or remove the first';
   }
-  for (const [field, value, capability] of ABOUT) {
+  for (const [field, value, capability] of CAPABILITIES_REQUIRED_BY_CONTRACT) {
     if (contract[field] !== value || can.includes(capability)) continue;
     return `says that \`contract.${field}\` is \`${value}\`, but \`can\` lacks \`${capability}\`: add it there, or leave out \`contract.${field}\``;
   }
@@ -204,19 +207,19 @@ function contradictionInUnseenSyncs(hello: HelloAnswer): string | undefined {
   if (unseenSyncs === undefined) return undefined;
   if (protocol < 5)
     return `has \`unseenSyncs\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
-  if ((reports?.includes('writes') ?? true) && serverIn(hello) === undefined)
+  if ((reports?.includes('writes') ?? true) && serverDeclarationsOf(hello) === undefined)
     return 'has `unseenSyncs`, but its `reports` include `writes`: leave out one of them';
   if (unseenSyncs.trim() !== '') return undefined;
   return 'has an empty `unseenSyncs`: name what makes those syncs, such as "RocksDB", or leave it out';
 }
 
 /** The rules whose time limit an adapter can raise, each with its default limit in minimum election timeouts. */
-const BOUNDS = new Map([
+const DEFAULT_TIMEOUTS_BY_RULE = new Map([
   ['leads-without-quorum', 2],
   ['shutdown-hangs', 3],
 ]);
 
-const ABILITIES_OF_4 = ['late-write-errors', 'snapshot-errors', 'shutdown'];
+const PROTOCOL_4_CAPABILITIES = ['late-write-errors', 'snapshot-errors', 'shutdown'];
 
 function helloFieldOfVersion4(hello: HelloAnswer): string | undefined {
   if (hello.wantsClock) return 'wantsClock';
@@ -229,15 +232,15 @@ function contradictionInVersion4(hello: HelloAnswer): string | undefined {
   const early = helloFieldOfVersion4(hello);
   if (protocol < 4 && early !== undefined)
     return `has \`${early}\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
-  const ability = hello.can.find((capability) => ABILITIES_OF_4.includes(capability));
+  const ability = hello.can.find((capability) => PROTOCOL_4_CAPABILITIES.includes(capability));
   if (protocol < 4 && ability !== undefined)
     return `has \`${ability}\` in \`can\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 4\``;
   if (hello.can.includes('late-write-errors') && !hello.can.includes('write-errors'))
     return 'has `late-write-errors` in `can`, but not `write-errors`: add the second, or remove the first';
   for (const { rule, timeouts, reason } of bounds) {
-    const usual = BOUNDS.get(rule);
+    const usual = DEFAULT_TIMEOUTS_BY_RULE.get(rule);
     if (usual === undefined)
-      return `has a bound for \`${rule}\`, but only \`${[...BOUNDS.keys()].join('`, `')}\` can have one: remove it from \`bounds\``;
+      return `has a bound for \`${rule}\`, but only \`${[...DEFAULT_TIMEOUTS_BY_RULE.keys()].join('`, `')}\` can have one: remove it from \`bounds\``;
     if (timeouts <= usual)
       return `gives \`${rule}\` ${timeouts} of the ${usual} timeouts that it allows anyway: remove it from \`bounds\``;
     if ([...waivers, ...bounds].filter((other) => other.rule === rule).length > 1)
@@ -288,12 +291,12 @@ function contradictionInAdditions(hello: HelloAnswer): string | undefined {
     return `has \`added\`, which version ${protocol} of the protocol lacks: answer with \`"protocol": 5\``;
   const declared = new Set<string>(can);
   const names = [
-    ...ADDABLE.filter((one) => declared.has(one)),
+    ...ADDABLE_CAPABILITIES.filter((one) => declared.has(one)),
     ...settings.map(({ name }) => name),
   ];
   for (const { name, edition } of added) {
     if (!names.includes(name))
-      return `has ${JSON.stringify(name)} in \`added\`: name one of its \`settings\`, or one of these in its \`can\`: ${ADDABLE.join(', ')}`;
+      return `has ${JSON.stringify(name)} in \`added\`: name one of its \`settings\`, or one of these in its \`can\`: ${ADDABLE_CAPABILITIES.join(', ')}`;
     if (!/^\d+\.\d+$/.test(edition))
       return `says that \`${name}\` was added in edition ${JSON.stringify(edition)}: name one such as "${NEWEST_EDITION}"`;
   }

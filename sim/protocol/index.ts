@@ -13,13 +13,13 @@ export {
   PROTOCOL,
   type TickAnswer,
 } from './messages.ts';
-export { NOTHING } from './past.ts';
+export { EMPTY_OUTPUT } from './past.ts';
 export {
   type ConformanceResult,
   type Exchange,
-  Abilities,
+  ObservedAbilities,
   checkConformance,
   transcript,
-  VIEW_PREFIX,
+  VIEW_CHECK_NAME_PREFIX,
   votersFor,
 } from './conformance/index.ts';

@@ -10,7 +10,7 @@ export const LATE_ENTRIES_ADVICE =
 export const IMPLIED_TERM_ADVICE =
   'give every write the `term` and `vote` that the library had saved last when it asked for that write; `host.saveState` or `save_state`, with `host.append`, does that in the JavaScript and asyncio kits';
 
-interface Ballot {
+interface StoredTermAndVote {
   readonly term: number;
   readonly vote: number;
 }
@@ -19,10 +19,10 @@ interface Ballot {
  * Whether the `next` write reverts a term or vote that `write` left out, and that was thus `stored` from the
  * status.
  */
-export function takesBack(
+export function revertsImpliedTermOrVote(
   write: NonNullable<AdapterOutput['write']>,
-  stored: Ballot,
-  next: Ballot,
+  stored: StoredTermAndVote,
+  next: StoredTermAndVote,
 ): boolean {
   if (next.term < stored.term) return write.term === undefined;
   const isChanged = next.term === stored.term && next.vote !== stored.vote;

@@ -13,16 +13,17 @@ export function changeRefusalOf(node: Node, target: Members, why: string) {
   const { log, commitIndex, currentTerm, configurationIndex: index } = node;
   const refusal = refusalOf(node, why);
   if (refusal.reason === 'not-leader') return refusal;
-  if (target.joint === 'leave' && !isChanging(node))
+  if (target.joint === 'leave' && !isMembershipChanging(node))
     return { ok: false, reason: 'no-change' } as const;
-  if (isChanging(node)) return { ok: false, reason: 'change-in-progress', index } as const;
+  if (isMembershipChanging(node))
+    return { ok: false, reason: 'change-in-progress', index } as const;
   if (target.voters.length === 0) return { ok: false, reason: 'no-voters' } as const;
   if (refusal.reason !== 'refused' || log.termAt(commitIndex) === currentTerm) return refusal;
   return { ok: false, reason: 'no-commit-in-term' } as const;
 }
 
 /** Whether the configuration is joint, or the log has a configuration entry that is not applied yet. */
-export function isChanging({ configuration, log, handedOutIndex }: Node): boolean {
+export function isMembershipChanging({ configuration, log, handedOutIndex }: Node): boolean {
   if (isJoint(configuration)) return true;
   return log.entriesFrom(handedOutIndex + 1).some(({ kind }) => kind === 'configuration');
 }

@@ -4,41 +4,41 @@
 import type { NodeId, RequestId } from '../../core/index.ts';
 import { isSameRequest } from '../index.ts';
 import type { Adapter } from './adapter.ts';
-import { Agenda, type Turn } from './agenda.ts';
+import { PredictedEvents, type CallTrigger } from './agenda.ts';
 import type { Connection } from './connection.ts';
 import type { AdapterOutput } from './messages.ts';
 import {
-  addressed,
-  type Asked,
+  withNodeHandle,
+  type NodeInput,
   callsBetween,
-  leadsTo,
+  isHistoryPrefix,
   type NodeCall,
-  NOTHING,
-  type Past,
-  UNBORN,
-  WRITTEN,
+  EMPTY_OUTPUT,
+  type CallHistory,
+  EMPTY_CALL_HISTORY,
+  WRITTEN_CALL,
 } from './past.ts';
-import type { WriteHabit } from './write-habits.ts';
+import type { WriteStatistics } from './write-habits.ts';
 
 /** The most calls that one guess adds to a call history: the call itself, and the confirmations of its writes. */
 const CALLS_PER_GUESS = 6;
 
 /** A call that the look-ahead has made early, with its answer. It counts only if its event really comes next. */
-interface Guess {
-  readonly turn: Turn;
-  readonly past: Past;
+interface SpeculativeCall {
+  readonly turn: CallTrigger;
+  readonly past: CallHistory;
   readonly output: AdapterOutput;
-  readonly habit: WriteHabit | null;
-  next: Guess | null;
+  readonly habit: WriteStatistics | null;
+  next: SpeculativeCall | null;
 }
 
 /**
  * A node in the adapter's process, and the calls that it has had. Copies of a `RemoteNode` share it, and the
  * first that needs it becomes its owner.
  */
-interface Instance {
+interface NodeInAdapter {
   readonly number: number;
-  past: Past;
+  past: CallHistory;
   owner: RemoteNode | null;
 }
 
@@ -46,7 +46,7 @@ interface Instance {
  * The name of a read, if the input is one. A guess may have the wrong name, because a read gets a new one if
  * its previous attempt has ended meanwhile.
  */
-function readNameOf(asked: Asked | undefined): string | undefined {
+function readNameOf(asked: NodeInput | undefined): string | undefined {
   return typeof asked === 'object' && asked.call === 'read' ? asked.request : undefined;
 }
 
@@ -68,7 +68,7 @@ export class RemoteNode {
    * predicted.
    */
   reads = new Map<string, { readonly request: RequestId; readonly hasBegun: boolean }>();
-  readonly agenda = new Agenda();
+  readonly agenda = new PredictedEvents();
   /** Whether the node was started with `verbose`, and so reports its log lines. */
   isVerbose = false;
   private readonly adapter: Adapter;
@@ -79,22 +79,22 @@ export class RemoteNode {
   /** The answers that are not yet written into the mirror and the world's output. */
   private outputs: AdapterOutput[] = [];
   /** The head of the linked list of calls that were made ahead of time. */
-  private firstGuess: Guess | null = null;
-  private lastGuess: Guess | null = null;
+  private firstGuess: SpeculativeCall | null = null;
+  private lastGuess: SpeculativeCall | null = null;
   /** The replays that the budget has reserved in case one of this node's guesses is wrong. */
   private staked = 0;
   /** The statistics in which to record how many writes follow the last call. */
-  private habit: WriteHabit | null = null;
+  private habit: WriteStatistics | null = null;
   private writesInRow = 0;
   /** The calls that have really happened, without the guesses. */
-  private past: Past;
+  private past: CallHistory;
   /**
    * The node in the adapter's process. It may be gone, be behind this history, or have diverged; `wake`
    * repairs that.
    */
-  private instance: Instance = { number: 0, past: UNBORN, owner: null };
+  private instance: NodeInAdapter = { number: 0, past: EMPTY_CALL_HISTORY, owner: null };
 
-  constructor(adapter: Adapter, name: string, past: Past) {
+  constructor(adapter: Adapter, name: string, past: CallHistory) {
     this.adapter = adapter;
     this.name = name;
     this.past = past;
@@ -149,11 +149,11 @@ export class RemoteNode {
   /** Makes a call, or finds its answer in the cache. The answer is returned, and also queued for `take`. */
   ask(call: NodeCall): AdapterOutput {
     this.endGuesses();
-    if (call !== WRITTEN) this.habit = null;
+    if (call !== WRITTEN_CALL) this.habit = null;
     const known = this.past.find(call);
     if (known !== undefined) return this.advance(known, known.answer);
     const output = this.adapter.ask((connection) =>
-      connection.call(addressed(this.wake(connection), call)),
+      connection.call(withNodeHandle(this.wake(connection), call)),
     );
     this.adapter.budget.earn();
     this.instance.past = this.past.add(call, output);
@@ -169,14 +169,19 @@ export class RemoteNode {
   }
 
   /** Records the answer to a call that was made ahead of time. */
-  guess(turn: Turn, asked: Asked, output: AdapterOutput, habit: WriteHabit | null = null): void {
+  guess(
+    turn: CallTrigger,
+    asked: NodeInput,
+    output: AdapterOutput,
+    habit: WriteStatistics | null = null,
+  ): void {
     if (turn !== 'tick') this.adapter.budget.earn();
     this.instance.past = this.expected.add(asked, output);
     this.addGuess({ turn, past: this.instance.past, output, habit, next: null });
   }
 
   /** Like `guess`, but takes the answer from the cache. Returns false if it is not cached. */
-  recall(turn: Turn, asked: Asked, habit: WriteHabit | null): boolean {
+  recall(turn: CallTrigger, asked: NodeInput, habit: WriteStatistics | null): boolean {
     const past = this.expected.find(asked);
     if (past !== undefined) this.addGuess({ turn, past, output: past.answer, habit, next: null });
     return past !== undefined;
@@ -200,7 +205,7 @@ export class RemoteNode {
    * Called when an event really happens. If it is the next guess, returns that answer. Otherwise discards all
    * guesses.
    */
-  reach(turn: Turn | undefined, call?: NodeCall): AdapterOutput | undefined {
+  reach(turn: CallTrigger | undefined, call?: NodeCall): AdapterOutput | undefined {
     this.agenda.reach(turn);
     const guess = this.firstGuess;
     if (
@@ -240,10 +245,10 @@ export class RemoteNode {
     const { adapter, expected } = this;
     const { number: node, past, owner } = this.instance;
     let hasGoneWrong = false;
-    if (!adapter.nodes.has(node) || !leadsTo(past, expected)) {
+    if (!adapter.nodes.has(node) || !isHistoryPrefix(past, expected)) {
       hasGoneWrong = owner === this && adapter.nodes.delete(node);
       if (hasGoneWrong) connection.repeat([{ call: 'stop', node }]);
-      this.instance = { number: adapter.addNode(), past: UNBORN, owner: this };
+      this.instance = { number: adapter.addNode(), past: EMPTY_CALL_HISTORY, owner: this };
     }
     const { instance } = this;
     if (instance.past !== expected) {
@@ -257,11 +262,11 @@ export class RemoteNode {
   }
 
   /** The call history including all open guesses. */
-  private get expected(): Past {
+  private get expected(): CallHistory {
     return this.lastGuess?.past ?? this.past;
   }
 
-  private addGuess(guess: Guess): void {
+  private addGuess(guess: SpeculativeCall): void {
     if (this.lastGuess === null) this.firstGuess = guess;
     else this.lastGuess.next = guess;
     this.lastGuess = guess;
@@ -275,11 +280,11 @@ export class RemoteNode {
     this.lastGuess = null;
   }
 
-  private advance(past: Past, output: AdapterOutput): AdapterOutput {
+  private advance(past: CallHistory, output: AdapterOutput): AdapterOutput {
     this.past = past;
     if (output.write !== undefined && this.habit !== null)
       this.habit.most = Math.max(this.habit.most, ++this.writesInRow);
-    if (output !== NOTHING) this.outputs.push(output);
+    if (output !== EMPTY_OUTPUT) this.outputs.push(output);
     return output;
   }
 }

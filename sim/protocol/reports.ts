@@ -1,9 +1,15 @@
 // Whether an adapter reports what its `reports` declare, no more and no less. If not, the checks would
 // blame the library for what the adapter leaves out.
 
-import { type Implementation, isReported, type Report, reportFor, REPORTS } from '../index.ts';
+import {
+  type Implementation,
+  isReported,
+  type AdapterReport,
+  reportRequiredFor,
+  ADAPTER_REPORTS,
+} from '../index.ts';
 import type { AdapterOutput, HelloAnswer } from './messages.ts';
-import { serverIn } from './server/hello.ts';
+import { serverDeclarationsOf } from './server/hello.ts';
 
 const VERSION_3_FIELDS = ['applied', 'restored', 'adapterError'] as const;
 const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot', 'memory', 'storedMembers'] as const;
@@ -13,14 +19,14 @@ const LOG_FIELDS = ['committed', 'progress', 'wantsSnapshot', 'memory', 'storedM
  * undefined if it does not.
  */
 export function contradictionInReports({
-  reports = [...REPORTS],
+  reports = [...ADAPTER_REPORTS],
   can,
   contract,
 }: HelloAnswer): string | undefined {
   if (reports.length > 0 && !reports.includes('status'))
     return `has \`${reports[0]}\` in \`reports\`, but not \`status\`: report the status first`;
   for (const capability of can) {
-    const needed = reportFor(capability);
+    const needed = reportRequiredFor(capability);
     if (needed === undefined || reports.includes(needed)) continue;
     return `has \`${capability}\` in \`can\`, which needs \`${needed}\` in \`reports\`: remove it from \`can\` until the adapter reports its ${needed}`;
   }
@@ -43,24 +49,28 @@ export function undeclaredIn(
   const newest = protocol < 5 ? fieldOfVersion5(output) : undefined;
   if (newest !== undefined)
     return `has a field \`${newest}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 5\``;
-  if (has(output.raised) && !can.includes('start-errors'))
+  if (isFieldSet(output.raised) && !can.includes('start-errors'))
     return 'has a field `raised`, but `can` in `hello` lacks `start-errors`: add it there, or leave out `raised`';
   if (applied !== undefined || restored !== undefined || adapterError !== undefined) {
     const field = VERSION_3_FIELDS.find((name) => output[name] !== undefined);
     if (protocol < 3 && field !== undefined)
       return `has a field \`${field}\`, which version ${protocol} of the protocol does not have: answer \`hello\` with \`"protocol": 3\``;
-    if (isReported(about, 'writes') && (has(applied) || restored !== undefined))
-      return `has \`${has(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
+    if (isReported(about, 'writes') && (isFieldSet(applied) || restored !== undefined))
+      return `has \`${isFieldSet(applied) ? 'applied' : 'restored'}\`, but its \`reports\` include \`writes\`: report entries in \`committed\` and snapshots in \`write\`, or leave \`writes\` out of \`reports\``;
   }
-  if (isReported(about, 'writes') && output.write?.partialState !== undefined && !serverIn(hello))
+  if (
+    isReported(about, 'writes') &&
+    output.write?.partialState !== undefined &&
+    !serverDeclarationsOf(hello)
+  )
     return 'has `write.partialState`, but its `reports` include `writes`: declare `writeOrder` instead, or leave `writes` out of `reports`';
   if (!isReported(about, 'status') && (output.status ?? output.statusAfterWrite) !== undefined)
-    return undeclared('a `status`', 'status', 'leave the status out');
+    return undeclaredReportText('a `status`', 'status', 'leave the status out');
   if (!isReported(about, 'messages')) {
     const all = [...(output.messages ?? []), ...(output.messagesAfterWrite ?? [])];
     const kind = all.find((message) => message.kind !== 'other')?.kind;
     if (kind !== undefined)
-      return undeclared(
+      return undeclaredReportText(
         `a message of the kind \`${kind}\``,
         'messages',
         'give every message the kind `other`',
@@ -70,35 +80,35 @@ export function undeclaredIn(
 }
 
 function fieldOfVersion4(output: AdapterOutput): string | undefined {
-  if (has(output.stacks)) return 'stacks';
+  if (isFieldSet(output.stacks)) return 'stacks';
   if (output.diagnosis !== undefined) return 'diagnosis';
-  if (has(output.memory)) return 'memory';
+  if (isFieldSet(output.memory)) return 'memory';
   if (output.storedMembers !== undefined) return 'storedMembers';
   return output.write?.diskOnly === true ? 'write.diskOnly' : undefined;
 }
 
 function fieldOfVersion5(output: AdapterOutput): string | undefined {
-  if (has(output.own)) return 'own';
-  if (has(output.confirmed)) return 'confirmed';
-  if (has(output.returned)) return 'returned';
+  if (isFieldSet(output.own)) return 'own';
+  if (isFieldSet(output.confirmed)) return 'confirmed';
+  if (isFieldSet(output.returned)) return 'returned';
   if (output.write?.partialState !== undefined) return 'write.partialState';
-  return has(output.violations) ? 'violations' : undefined;
+  return isFieldSet(output.violations) ? 'violations' : undefined;
 }
 
 function undeclaredLogIn(output: AdapterOutput): string | undefined {
-  const field = LOG_FIELDS.find((name) => has(output[name]));
+  const field = LOG_FIELDS.find((name) => isFieldSet(output[name]));
   if (field !== undefined)
-    return undeclared(
+    return undeclaredReportText(
       `\`${field}\``,
       'writes',
       field === 'committed' ? 'report the commands in `applied`' : 'leave the field out',
     );
   const [part] =
     Object.entries(output.write ?? {}).find(
-      ([name, value]) => name !== 'state' && name !== 'partialState' && has(value),
+      ([name, value]) => name !== 'state' && name !== 'partialState' && isFieldSet(value),
     ) ?? [];
   if (part !== undefined)
-    return undeclared(`\`write.${part}\``, 'writes', 'store everything in `write.state`');
+    return undeclaredReportText(`\`write.${part}\``, 'writes', 'store everything in `write.state`');
   if (output.applied?.includes('') === true)
     return 'has an empty text in `applied`: report only the `data` of proposed commands, and leave out the library’s own entries';
   return undefined;
@@ -108,10 +118,10 @@ function undeclaredLogIn(output: AdapterOutput): string | undefined {
  * Whether a field is set. An empty list and `false` count as absent, because some JSON libraries cannot omit
  * them.
  */
-function has(value: unknown): boolean {
+function isFieldSet(value: unknown): boolean {
   return Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false;
 }
 
-function undeclared(what: string, report: Report, otherwise: string): string {
+function undeclaredReportText(what: string, report: AdapterReport, otherwise: string): string {
   return `has ${what}, but \`reports\` in \`hello\` lacks \`${report}\`: add it there, or ${otherwise}`;
 }

@@ -1,24 +1,30 @@
 // Batches the calls that the look-ahead predicts into one round trip to the adapter.
 
 import type { Adapter } from './adapter.ts';
-import type { Turn } from './agenda.ts';
+import type { CallTrigger } from './agenda.ts';
 import { AdapterFailure, type Connection } from './connection.ts';
 import type { AdapterOutput, Call, TickAnswer } from './messages.ts';
-import { addressed, type Asked, type NodeCall, NOTHING, WRITTEN } from './past.ts';
+import {
+  withNodeHandle,
+  type NodeInput,
+  type NodeCall,
+  EMPTY_OUTPUT,
+  WRITTEN_CALL,
+} from './past.ts';
 import type { RemoteNode } from './remote-node.ts';
-import type { WriteHabit } from './write-habits.ts';
+import type { WriteStatistics } from './write-habits.ts';
 
 /**
  * While a test can intervene between events, guesses fail so often that they pay only for nodes with at most
  * this many calls to replay.
  */
-const RESTLESS_AGE_MAX = 100;
+const RISKY_GUESS_HISTORY_MAX = 100;
 
-interface Question {
+interface BatchedCall {
   readonly remote: RemoteNode;
-  readonly turn: Turn;
+  readonly turn: CallTrigger;
   readonly asked: NodeCall;
-  readonly habit: WriteHabit | null;
+  readonly habit: WriteStatistics | null;
   /** Whether this is a speculative `written`, which is discarded unless the previous answer has a write. */
   readonly needsWrite: boolean;
 }
@@ -43,8 +49,8 @@ export function askTicks(adapter: Adapter, remote: RemoteNode, count: number): v
     const nodes = [remote.wake(connection)];
     const answer = connection.call({ call: 'tick', nodes, count });
     checkTicks(answer, nodes, count);
-    for (let tick = 1; tick < answer.ticks; tick++) remote.guess('tick', 1, NOTHING);
-    remote.guess('tick', 1, answer.outputs?.at(0) ?? NOTHING);
+    for (let tick = 1; tick < answer.ticks; tick++) remote.guess('tick', 1, EMPTY_OUTPUT);
+    remote.guess('tick', 1, answer.outputs?.at(0) ?? EMPTY_OUTPUT);
   });
 }
 
@@ -56,7 +62,7 @@ export class RoundTrip {
   private readonly adapter: Adapter;
   /** Whether no test can intervene, so that the first predicted call of each node is certain. */
   private readonly isCalm: boolean;
-  private readonly batch: Question[] = [];
+  private readonly batch: BatchedCall[] = [];
   private readonly ticking: RemoteNode[] = [];
   /** How many calls of the batch come before its `tick` call; -1 if it has none. */
   private tickOffset = -1;
@@ -76,11 +82,12 @@ export class RoundTrip {
    * Whether one more call may be guessed for a node. Any call after its first depends on an answer that is
    * not known yet, and so reserves credit in the budget.
    */
-  mayGuess(remote: RemoteNode, turn: Turn, isInDoubt = false): boolean {
+  mayGuess(remote: RemoteNode, turn: CallTrigger, isInDoubt = false): boolean {
     if (!this.adapter.budget.allowsGuesses || this.closed.includes(remote)) return false;
     const isFirst = !this.guessed.includes(remote);
     const isCertain = isFirst && this.isCalm && !isInDoubt && !this.adapter.budget.isInDebt;
-    const isWorthIt = this.isCalm || (isFirst && turn === 'tick') || remote.age <= RESTLESS_AGE_MAX;
+    const isWorthIt =
+      this.isCalm || (isFirst && turn === 'tick') || remote.age <= RISKY_GUESS_HISTORY_MAX;
     const isTaken = isWorthIt && !(isFirst && remote.isAhead) && (isCertain || remote.stake());
     if (!isTaken) this.closed.push(remote);
     else if (isFirst) this.guessed.push(remote);
@@ -95,7 +102,12 @@ export class RoundTrip {
    * Adds a predicted call to the batch, unless its answer is cached. `habit` will record how many writes
    * follow it.
    */
-  add(remote: RemoteNode, turn: Turn, asked: NodeCall, habit: WriteHabit | null = null): void {
+  add(
+    remote: RemoteNode,
+    turn: CallTrigger,
+    asked: NodeCall,
+    habit: WriteStatistics | null = null,
+  ): void {
     if (!this.takeFromCache(remote, turn, asked, habit))
       this.batch.push({ remote, turn, asked, habit, needsWrite: false });
   }
@@ -104,11 +116,11 @@ export class RoundTrip {
   addWrites(remote: RemoteNode, count: number): void {
     for (let left = count; left > 0; left--) {
       if (!this.uncached.includes(remote) && remote.answerAhead?.write === undefined) return;
-      if (this.takeFromCache(remote, 'written', WRITTEN, null)) continue;
+      if (this.takeFromCache(remote, 'written', WRITTEN_CALL, null)) continue;
       this.batch.push({
         remote,
         turn: 'written',
-        asked: WRITTEN,
+        asked: WRITTEN_CALL,
         habit: null,
         needsWrite: true,
       });
@@ -132,9 +144,9 @@ export class RoundTrip {
   /** Takes a call's answer from the cache. Returns false if the adapter has to be asked. */
   private takeFromCache(
     remote: RemoteNode,
-    turn: Turn,
-    asked: Asked,
-    habit: WriteHabit | null,
+    turn: CallTrigger,
+    asked: NodeInput,
+    habit: WriteStatistics | null,
   ): boolean {
     if (this.uncached.includes(remote)) return false;
     if (remote.recall(turn, asked, habit)) return true;
@@ -152,7 +164,7 @@ export class RoundTrip {
       if (at === tickOffset) calls.push({ call: 'tick', nodes, count: 1 });
       else {
         const { remote, asked } = batch[next++];
-        calls.push(addressed(remote.wake(connection), asked));
+        calls.push(withNodeHandle(remote.wake(connection), asked));
       }
     }
     const answers = connection.callAll(calls);
@@ -166,7 +178,11 @@ export class RoundTrip {
     checkTicks(answer, nodes, 1);
     const { outputs } = answer;
     for (let at = 0; at < nodes.length; at++) {
-      this.ticking[at].guess('tick', 1, outputs?.find(({ node }) => node === nodes[at]) ?? NOTHING);
+      this.ticking[at].guess(
+        'tick',
+        1,
+        outputs?.find(({ node }) => node === nodes[at]) ?? EMPTY_OUTPUT,
+      );
     }
   }
 }
@@ -184,7 +200,7 @@ function checkTicks({ ticks, outputs }: TickAnswer, nodes: readonly number[], co
 }
 
 function takeAnswer(
-  { remote, turn, asked, habit, needsWrite }: Question,
+  { remote, turn, asked, habit, needsWrite }: BatchedCall,
   output: AdapterOutput,
 ): void {
   if (!needsWrite || remote.answerAhead?.write !== undefined)

@@ -9,24 +9,29 @@ import {
 } from '../../core/index.ts';
 import { type Boot, designOf, Unsupported, valueOfSetting } from '../index.ts';
 import type { Adapter } from './adapter.ts';
-import { type Call, type HelloAnswer, SENT_IF_LISTED } from './messages.ts';
-import type { Extent } from './mirror/extent.ts';
+import { type Call, type HelloAnswer, OPTIONS_SENT_IF_LISTED } from './messages.ts';
+import type { ClusterExtent } from './mirror/extent.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
 import { WrittenLog } from './mirror/written-log.ts';
-import { type Past, UNBORN } from './past.ts';
+import { type CallHistory, EMPTY_CALL_HISTORY } from './past.ts';
 import { RemoteNode } from './remote-node.ts';
 import { optionsInSteps, stepsPerTickOf } from './steps.ts';
-import { configurationFrom, entryTo, membersOf, snapshotTo } from './translate.ts';
+import {
+  configurationFrom,
+  toAdapterEntry,
+  toAdapterMembers,
+  toAdapterSnapshot,
+} from './translate.ts';
 
 /**
  * Starts a library's node from its disk, and returns its mirror. `initial` is empty for a node that joins.
  * Errors: throws `Unsupported` if the adapter refuses.
  */
-export function startNode(
+export function startMirroredNode(
   adapter: Adapter,
-  root: Past,
-  extent: Extent,
+  root: CallHistory,
+  extent: ClusterExtent,
   id: NodeId,
   options: Options,
   initial: Configuration,
@@ -40,7 +45,8 @@ export function startNode(
   const { snapshots, joiners } = designOf(adapter.about);
   const isFirstVersion = adapter.hello.protocol === 1;
   // A run with cached answers is part of a search, so it needs no stacks, even if it keeps a trace.
-  const wantsStacks = adapter.hello.protocol >= 4 && remote.isVerbose && root === UNBORN;
+  const wantsStacks =
+    adapter.hello.protocol >= 4 && remote.isVerbose && root === EMPTY_CALL_HISTORY;
   const pauses = [...(boot.pauses ?? [])].map(([place, goroutines]) => ({ place, goroutines }));
   const failing = [...(boot.failing ?? [])];
   const hasClock = adapter.hello.wantsClock === true && boot.edition?.keepsClocks === true;
@@ -60,16 +66,16 @@ export function startNode(
     call: 'start',
     id,
     seed,
-    options: settingsOf(options, adapter),
-    members: membersOf(snapshot?.configuration ?? members),
+    options: adapterOptionsOf(options, adapter),
+    members: toAdapterMembers(snapshot?.configuration ?? members),
     term,
     vote,
     commit: Math.max(commitIndex, covered),
-    ...(snapshot === null ? {} : { snapshot: snapshotTo(snapshot) }),
-    entries: kept.map(entryTo),
+    ...(snapshot === null ? {} : { snapshot: toAdapterSnapshot(snapshot) }),
+    entries: kept.map(toAdapterEntry),
     ...(state === undefined ? {} : { state }),
     ...(appliedMembers && {
-      applied: { index: applied, members: membersOf(appliedMembers.configuration) },
+      applied: { index: applied, members: toAdapterMembers(appliedMembers.configuration) },
     }),
     ...ownSettingsOf(adapter.hello, boot.settings),
     ...(!isFirstVersion && initial.voters.length === 0 ? { joins: true } : {}),
@@ -128,8 +134,8 @@ export function startNode(
   return node;
 }
 
-export function settingsOf(options: Options, { hello }: Adapter): Call<'start'>['options'] {
-  const listed = SENT_IF_LISTED.filter((name) => hello.options.includes(name));
+export function adapterOptionsOf(options: Options, { hello }: Adapter): Call<'start'>['options'] {
+  const listed = OPTIONS_SENT_IF_LISTED.filter((name) => hello.options.includes(name));
   return optionsInSteps(hello, {
     electionTimeoutTicksMin: options.electionTimeoutTicksMin,
     electionTimeoutTicksMax: options.electionTimeoutTicksMax,

@@ -3,12 +3,12 @@
 
 import type { Call, HelloAnswer } from './messages.ts';
 
-export const USUAL_TIMEOUT = 10;
+export const USUAL_ELECTION_TIMEOUT_TICKS = 10;
 
 type Options = Call<'start'>['options'];
 
 export function stepsPerTickOf({ model }: HelloAnswer): number {
-  return Math.ceil((model?.electionTimeoutTicksMin ?? 1) / USUAL_TIMEOUT);
+  return Math.ceil((model?.electionTimeoutTicksMin ?? 1) / USUAL_ELECTION_TIMEOUT_TICKS);
 }
 
 export function optionsInSteps(hello: HelloAnswer, options: Options): Options {

@@ -18,7 +18,7 @@ export function requestText({ client, sequence }: RequestId): string {
 }
 
 /** Parses the request id at the start of what `requestText` or `commandData` wrote. */
-export function readRequest(data: string): RequestId {
+export function parseRequestId(data: string): RequestId {
   const [text] = data.split(' ', 1);
   const dot = text.indexOf('.');
   return { client: Number(text.slice(0, dot)), sequence: Number(text.slice(dot + 1)) };
@@ -29,7 +29,12 @@ export function commandData(request: RequestId, command: string): string {
   return `${requestText(request)} ${command}`;
 }
 
-export function membersOf({ voters, outgoing, learners, staysJoint }: Configuration): Members {
+export function toAdapterMembers({
+  voters,
+  outgoing,
+  learners,
+  staysJoint,
+}: Configuration): Members {
   return {
     voters: [...voters],
     ...(outgoing.length > 0 ? { outgoing: [...outgoing] } : {}),
@@ -59,7 +64,7 @@ export function configurationFrom({
  * entry keeps its configuration only with `onAppend`, which says that configurations take effect when
  * appended.
  */
-export function entryFrom(previous: number, entry: AdapterEntry, onAppend: boolean): Entry {
+export function fromAdapterEntry(previous: number, entry: AdapterEntry, onAppend: boolean): Entry {
   return makeEntry(previous, entry.index, entry.term, contentOf(entry, onAppend));
 }
 
@@ -69,11 +74,11 @@ function contentOf({ kind, data = '', members }: AdapterEntry, onAppend: boolean
     return { kind, command: data, configuration, request: NO_REQUEST };
   }
   const space = data.indexOf(' ');
-  const request = readRequest(data);
+  const request = parseRequestId(data);
   return { kind: 'command', command: data.slice(space + 1), configuration: null, request };
 }
 
-export function entryTo({
+export function toAdapterEntry({
   index,
   term,
   kind,
@@ -87,35 +92,35 @@ export function entryTo({
     term,
     kind,
     ...(command === '' ? {} : { data: command }),
-    ...(configuration === null ? {} : { members: membersOf(configuration) }),
+    ...(configuration === null ? {} : { members: toAdapterMembers(configuration) }),
   };
 }
 
-type WithExtra = Snapshot & Pick<AdapterSnapshot, 'extra'>;
+type SnapshotWithExtra = Snapshot & Pick<AdapterSnapshot, 'extra'>;
 
 /**
  * Converts a snapshot for an adapter. The protocol has no fields for the log's checksum, the configuration's
  * index and the data's checksum, so these become a prefix of `data`.
  */
-export function snapshotTo(snapshot: WithExtra): AdapterSnapshot {
+export function toAdapterSnapshot(snapshot: SnapshotWithExtra): AdapterSnapshot {
   const { index, term, checksum, configuration, configurationIndex, data, extra } = snapshot;
   const facts = [checksum, configurationIndex, snapshot.dataChecksum];
   return {
     index,
     term,
-    members: membersOf(configuration),
+    members: toAdapterMembers(configuration),
     data: `${facts.join(' ')} ${data}`,
     ...(extra === undefined ? {} : { extra }),
   };
 }
 
-export function snapshotFrom({
+export function fromAdapterSnapshot({
   index,
   term,
   members,
   data: all,
   extra,
-}: AdapterSnapshot): WithExtra {
+}: AdapterSnapshot): SnapshotWithExtra {
   const facts = all.split(' ', 3);
   const [checksum, configurationIndex, dataChecksum] = facts;
   const data = all.slice(facts.join(' ').length + 1);

@@ -5,22 +5,22 @@ import type { Node } from '../../core/index.ts';
 import type { AheadPacket } from '../index.ts';
 
 /** Statistics on the writes that a library makes after one kind of packet, on a disk without latency. */
-export interface WriteHabit {
+export interface WriteStatistics {
   /** How many packets of this kind were observed. */
   seen: number;
   /** The most consecutive writes that have followed one such packet. */
   most: number;
 }
 
-export class WriteHabits {
-  private readonly byKind = new Map<string, WriteHabit[]>();
+export class WriteStatisticsByPacket {
+  private readonly byKind = new Map<string, WriteStatistics[]>();
 
   /** The write statistics for a packet that a node is about to get. */
-  of(node: Node, packet: AheadPacket): WriteHabit {
+  of(node: Node, packet: AheadPacket): WriteStatistics {
     const kind = packet.kind === 'client-request' ? packet.ask.kind : packet.kind;
     let habits = this.byKind.get(kind);
     if (habits === undefined) this.byKind.set(kind, (habits = []));
-    return (habits[situationOf(node, packet)] ??= { seen: 0, most: 0 });
+    return (habits[packetClassOf(node, packet)] ??= { seen: 0, most: 0 });
   }
 }
 
@@ -28,7 +28,7 @@ export class WriteHabits {
  * Classifies a packet by what decides most libraries' writes: a higher term, the node's role, and new or
  * overlapping entries.
  */
-function situationOf({ role, currentTerm, log }: Node, packet: AheadPacket): number {
+function packetClassOf({ role, currentTerm, log }: Node, packet: AheadPacket): number {
   if (packet.kind !== 'client-request' && 'term' in packet && packet.term > currentTerm) return 0;
   if (packet.kind !== 'append-request') return role.kind === 'leader' ? 1 : 2;
   if (packet.entries.length === 0) return role.kind === 'follower' ? 3 : 4;

@@ -13,7 +13,7 @@ import {
 } from '../common/findings/finding.ts';
 import type { PropertyId } from '../common/findings/properties.ts';
 import type { RunOutcome } from './grouped.ts';
-import { isSpecific, matchesFinding } from './same-finding.ts';
+import { isRecognizableInAnyTest, matchesFinding } from './same-finding.ts';
 
 /** A test, with the absolute path of its file. */
 export interface TestName {
@@ -21,7 +21,7 @@ export interface TestName {
   readonly test: string;
 }
 
-export interface TestPlace extends TestName {
+export interface TestBeingMatched extends TestName {
   /** The test's name in the suite, in the form that `alsoIn` uses. Undefined for a user's own test. */
   readonly suiteName: string | undefined;
   /**
@@ -48,30 +48,30 @@ export interface KnownPattern extends FindingPattern, TestName {
 /**
  * A known bug that shows in at least this many tests of the suite is taken not to depend on any test's setup.
  */
-const EVERYWHERE = 20;
+const WIDESPREAD_BUG_TESTS = 20;
 /** The name prefix of the suite's tests that are random runs. */
 const RANDOM_TOPIC = 'random/';
 
 /** The result of matching a run against a list of known bugs. */
-export interface Match {
+export interface KnownBugMatch {
   /** The indexes of the known bugs that the run showed, each once. The bug of an accepted failure comes last. */
   readonly entries: readonly number[];
   /** Whether the run failed, and the list accepts that failure as a known bug. */
   readonly isAccepted: boolean;
-  readonly inexact?: Inexact;
+  readonly inexact?: InexactPanicMatch;
 }
 
 /** A panic that a known bug accepted without an exact match: the index of the bug, and the actual message. */
-export interface Inexact {
+export interface InexactPanicMatch {
   readonly entry: number;
   readonly message: string;
 }
 
 /** The most characters that are quoted from a panic. */
-const LENGTH_MAX = 500;
+const QUOTED_PANIC_LENGTH_MAX = 500;
 
 /** Once one of these properties is violated, nodes disagree about their leader or their log, and Raft promises no timing. */
-const CORRUPTING: readonly string[] = [
+const CORRUPTING_PROPERTIES: readonly string[] = [
   'election-safety',
   'elected-by-quorum',
   'leader-completeness',
@@ -80,7 +80,7 @@ const CORRUPTING: readonly string[] = [
 ] satisfies PropertyId[];
 
 /** The properties whose rules at the level `expectation` are timing bounds. */
-const TIMED: readonly PropertyId[] = [
+const TIMING_PROPERTIES: readonly PropertyId[] = [
   'commit-progress',
   'responsiveness',
   'convergence',
@@ -91,23 +91,29 @@ const TIMED: readonly PropertyId[] = [
  * The patterns that the simulator matches during a run. Leaves out failed statements, which the test runner
  * matches, and patterns without a rule, which are matched after the run.
  */
-export function rulesAmong(patterns: readonly KnownPattern[]): KnownPattern[] {
+export function patternsWithRules(patterns: readonly KnownPattern[]): KnownPattern[] {
   return patterns.filter(({ property, rule }) => property !== 'statement' && rule !== '');
 }
 
 /** The patterns of known bugs that apply in the test `place`, which is undefined for a random run. */
-export function patternsIn(patterns: readonly KnownPattern[], place?: TestPlace): KnownPattern[] {
+export function patternsApplyingIn(
+  patterns: readonly KnownPattern[],
+  place?: TestBeingMatched,
+): KnownPattern[] {
   const name = place?.suiteName;
   const needsName = name !== undefined || place?.needs === 'name';
   return patterns.filter(
-    (one) => namesTest(one, place) || (isSpecific(one) && (!needsName || countsIn(one, name))),
+    (one) =>
+      namesTest(one, place) ||
+      (isRecognizableInAnyTest(one) && (!needsName || isAcceptedInTest(one, name))),
   );
 }
 
 /** Whether a known bug names this test, as its reproducing scenario or in `alsoAt`. */
-export function namesTest(one: KnownPattern, place?: TestPlace): boolean {
+export function namesTest(one: KnownPattern, place?: TestBeingMatched): boolean {
   return (
-    isAt(one, place) || (one.alsoAt?.some((also) => isAt(also, place)) === true && isSpecific(one))
+    isSameTest(one, place) ||
+    (one.alsoAt?.some((also) => isSameTest(also, place)) === true && isRecognizableInAnyTest(one))
   );
 }
 
@@ -117,18 +123,21 @@ export function namesTest(one: KnownPattern, place?: TestPlace): boolean {
  * timing decides which test meets the bug, and any refactoring changes that. A list with rates accepts those
  * too, and relies on the rate to reveal a new bug with the same signature.
  */
-function countsIn({ version, alsoIn = [], isRated = false }: KnownPattern, name = ''): boolean {
+function isAcceptedInTest(
+  { version, alsoIn = [], isRated = false }: KnownPattern,
+  name = '',
+): boolean {
   if (version === undefined || alsoIn.includes(name)) return true;
-  return isRated && (alsoIn.length >= EVERYWHERE || name.startsWith(RANDOM_TOPIC));
+  return isRated && (alsoIn.length >= WIDESPREAD_BUG_TESTS || name.startsWith(RANDOM_TOPIC));
 }
 
 /** Matches a run's findings against the known bugs. `place` is the test, and is undefined for a random run. */
-export function matchOf(
+export function matchKnownBugs(
   patterns: readonly KnownPattern[],
   result: RunOutcome,
-  place?: TestPlace,
-): Match {
-  const acceptors = acceptorsOf(patternsIn(patterns, place), findingsOf(result));
+  place?: TestBeingMatched,
+): KnownBugMatch {
+  const acceptors = acceptingPatternsOf(patternsApplyingIn(patterns, place), findingsOf(result));
   // If several known bugs match, prefer one that names this test, and then the one that explains the most
   // findings.
   const weightOf = (one: KnownPattern): number =>
@@ -150,7 +159,7 @@ export function matchOf(
   };
 }
 
-function isAt({ path, test }: TestName, place?: TestPlace): boolean {
+function isSameTest({ path, test }: TestName, place?: TestBeingMatched): boolean {
   return path === place?.path && test.normalize() === place.test.normalize();
 }
 
@@ -158,7 +167,7 @@ function isAt({ path, test }: TestName, place?: TestPlace): boolean {
  * For each finding of a run, in order, the patterns that accept it. A missed timing bound that no pattern
  * matches is blamed on any earlier known bug that made the nodes disagree about their leader or their log.
  */
-export function acceptorsOf<Pattern extends FindingPattern>(
+export function acceptingPatternsOf<Pattern extends FindingPattern>(
   patterns: readonly Pattern[],
   findings: readonly Finding[],
 ): Pattern[][] {
@@ -181,13 +190,13 @@ export function acceptorsOf<Pattern extends FindingPattern>(
 }
 
 function isTimingBound({ property, rule }: Finding): boolean {
-  const id = TIMED.find((one) => one === property);
+  const id = TIMING_PROPERTIES.find((one) => one === property);
   return id !== undefined && levelOf(id, rule) === 'expectation';
 }
 
 /** Whether a case stands for a violation after which the nodes disagree about their leader or their log. */
 export function isCorrupting({ version, property }: FindingPattern): boolean {
-  return version !== undefined && CORRUPTING.includes(property);
+  return version !== undefined && CORRUPTING_PROPERTIES.includes(property);
 }
 
 /**
@@ -202,6 +211,6 @@ export function inexactMessage(
   const { facts, site } = failure.finding;
   const same = cases.filter((one) => one.facts.includes(facts[0]));
   if (same.some((one) => site === undefined || (one.site ?? site) === site)) return undefined;
-  const [line] = failure.message.slice(0, LENGTH_MAX).split('\n', 1);
+  const [line] = failure.message.slice(0, QUOTED_PANIC_LENGTH_MAX).split('\n', 1);
   return same.length === 0 ? line : `${line}, in ${site ?? ''}`;
 }

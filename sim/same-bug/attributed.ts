@@ -2,14 +2,19 @@
 // varied run can meet any bug, and one finding can match several entries of the list.
 
 import {
-  AMBIGUOUS,
-  detailedName,
+  AMBIGUOUS_CAUSE_DETAIL,
+  findingNameWithDetails,
   type Finding,
   findingsOf,
   isPanic,
   type RunFindings,
 } from '../common/findings/finding.ts';
-import { acceptorsOf, isCorrupting, type KnownPattern, matchOf } from './accepted.ts';
+import {
+  acceptingPatternsOf,
+  isCorrupting,
+  type KnownPattern,
+  matchKnownBugs,
+} from './accepted.ts';
 import { bugKeyOf, type RunOutcome } from './grouped.ts';
 import { matchesFinding } from './same-finding.ts';
 
@@ -17,7 +22,7 @@ import { matchesFinding } from './same-finding.ts';
  * Whether a run shows a given bug, nothing, or another bug. `doubt` describes a failure that may or may not be
  * the bug.
  */
-export type Bearing = 'shows' | 'silent' | 'other-bug' | { readonly doubt: string };
+export type BugReproduction = 'shows' | 'silent' | 'other-bug' | { readonly doubt: string };
 
 /** How a run differs from the bug's scenario: by one more fault, by edits, or by random faults. */
 export type Variation = 'faults' | 'edits' | 'related';
@@ -29,25 +34,28 @@ interface Attribution {
 }
 
 /** The properties whose violation changes no node's state, and so cannot cause a later finding. */
-const ONLY_READS: readonly string[] = ['confirmed-reads'];
+const READ_ONLY_PROPERTIES: readonly string[] = ['confirmed-reads'];
 
 /**
  * Whether a varied run shows the known bug at index `entry`. A run with one more fault stays close to the bug's
  * scenario, so any failure is suspect unless another known bug explains it. Other variations also meet unlisted
  * bugs, so their failure is suspect only if it resembles this bug more than any other.
  */
-export function bearingOn(
+export function reproductionOfKnownBug(
   entry: number,
   patterns: readonly KnownPattern[],
   result: RunFindings,
   variation: Variation,
-): Bearing {
+): BugReproduction {
   const isNear = variation === 'faults';
   const all = attributionsIn(patterns, result);
   const fitting = all.filter(({ entries }) => entries.includes(entry));
-  if (fitting.some(({ finding }) => finding.details?.includes(AMBIGUOUS))) return 'other-bug';
+  if (fitting.some(({ finding }) => finding.details?.includes(AMBIGUOUS_CAUSE_DETAIL)))
+    return 'other-bug';
   const isOtherRead = (one: Attribution): boolean =>
-    one.entries.length > 0 && !fitting.includes(one) && ONLY_READS.includes(one.finding.property);
+    one.entries.length > 0 &&
+    !fitting.includes(one) &&
+    READ_ONLY_PROPERTIES.includes(one.finding.property);
   // In an edited or random run, a finding may be a mere consequence of an earlier one, so the first finding
   // decides.
   const decisive = isNear
@@ -59,17 +67,17 @@ export function bearingOn(
   const own = patterns.filter((one) => one.entry === entry);
   const others = patterns.filter((one) => one.entry !== entry);
   if (entries.length === 0) {
-    if (isNear && !hasSignatureOf(others, finding)) return doubtAbout(finding);
+    if (isNear && !hasSignatureOf(others, finding)) return uncertainReproduction(finding);
     if (!isNear && leastDistance(own, finding) < leastDistance(others, finding))
-      return doubtAbout(finding, 'which is unlisted and most like this bug');
+      return uncertainReproduction(finding, 'which is unlisted and most like this bug');
   }
   if (!entries.includes(entry)) return 'other-bug';
   if (entries.length > 1)
     return variation === 'edits' && areListedAlike(own, others, finding)
-      ? doubtAbout(finding, 'which another entry lists too')
+      ? uncertainReproduction(finding, 'which another entry lists too')
       : 'other-bug';
   return !isNear && sharesStall(others, finding)
-    ? doubtAbout(finding, 'and another entry lists a similar stall')
+    ? uncertainReproduction(finding, 'and another entry lists a similar stall')
     : 'shows';
 }
 
@@ -77,21 +85,25 @@ export function bearingOn(
  * Whether a run with one more fault shows a saved failure, which is identified by its bug key instead of
  * patterns.
  */
-export function bearingOnSaved(
+export function reproductionOfSavedFailure(
   isOwnKey: (key: string) => boolean,
   otherKeys: readonly string[],
   patterns: readonly KnownPattern[],
   result: RunOutcome,
-): Bearing {
+): BugReproduction {
   if (findingsOf(result).map(bugKeyOf).some(isOwnKey)) return 'shows';
   const { finding } = result.failure ?? {};
   if (finding === undefined) return 'silent';
-  const isExplained = matchOf(patterns, result).isAccepted || otherKeys.includes(bugKeyOf(finding));
-  return isExplained ? 'other-bug' : doubtAbout(finding);
+  const isExplained =
+    matchKnownBugs(patterns, result).isAccepted || otherKeys.includes(bugKeyOf(finding));
+  return isExplained ? 'other-bug' : uncertainReproduction(finding);
 }
 
-function doubtAbout(finding: Finding, clause = 'which no other bug explains'): Bearing {
-  return { doubt: `it fails by ${detailedName(finding)}, ${clause}` };
+function uncertainReproduction(
+  finding: Finding,
+  clause = 'which no other bug explains',
+): BugReproduction {
+  return { doubt: `it fails by ${findingNameWithDetails(finding)}, ${clause}` };
 }
 
 /**
@@ -103,7 +115,7 @@ export function attributionsIn(
   result: RunFindings,
 ): Attribution[] {
   const findings = findingsOf(result);
-  const acceptors = acceptorsOf(patterns, findings);
+  const acceptors = acceptingPatternsOf(patterns, findings);
   const corrupting = acceptors.findIndex((some) => some.some(isCorrupting));
   return acceptors.slice(0, corrupting < 0 ? Infinity : corrupting + 1).map((some, at) => {
     const best = some.filter((one) => !some.some((other) => isNarrower(other, one)));

@@ -1,4 +1,4 @@
-// Groups failures by bug: two failures belong together if `idOf` gives the same id for their symptoms.
+// Groups failures by bug: two failures belong together if `bugIdOfSymptom` gives the same id for their symptoms.
 
 import {
   type Finding,
@@ -6,19 +6,19 @@ import {
   type Level,
   type RunFindings,
 } from '../common/findings/finding.ts';
-import { templateOf } from '../common/findings/panic-message.ts';
+import { panicTemplateOf } from '../common/findings/panic-message.ts';
 import { findProperty } from '../common/findings/properties.ts';
 import type { EvidenceKind } from '../common/findings/strictness.ts';
 import { inFormerWords } from './former-words.ts';
-import { isSpecific } from './same-finding.ts';
+import { isRecognizableInAnyTest } from './same-finding.ts';
 
 /** The parts of a test's result that say which bug the test shows. */
 export interface RunOutcome extends RunFindings {
   readonly verdict: string;
-  readonly failure?: Failed | undefined;
+  readonly failure?: FailureSummary | undefined;
 }
 
-interface Failed extends Pick<Symptom, 'level' | 'evidence' | 'finding'> {
+interface FailureSummary extends Pick<Symptom, 'level' | 'evidence' | 'finding'> {
   readonly message: string;
   readonly property?: { readonly name: string } | undefined;
 }
@@ -34,7 +34,7 @@ export interface Symptom {
 }
 
 /** The runs that show one bug. */
-export interface Group<Run> {
+export interface RunsOfOneBug<Run> {
   readonly runs: number;
   /** The run with the lowest index. */
   readonly first: Run;
@@ -48,24 +48,27 @@ export interface Group<Run> {
 export function symptomOf(result: RunOutcome, session: { readonly known?: string } = {}): Symptom {
   const { verdict, failure } = result;
   const { level, evidence, finding, message = verdict } = failure ?? {};
-  const isCase = session.known !== undefined && finding !== undefined && isSpecific(finding);
-  const signature = isCase ? findingName(finding) : signatureOf(brokenBy(result), message);
+  const isCase =
+    session.known !== undefined && finding !== undefined && isRecognizableInAnyTest(finding);
+  const signature = isCase
+    ? findingName(finding)
+    : signatureOf(violatedPropertyOrVerdict(result), message);
   return { verdict, level, evidence, finding, signature };
 }
 
 /** The id of the property that the run violated, or else the run's verdict. */
-export function brokenBy({ failure, verdict }: RunOutcome): string {
+export function violatedPropertyOrVerdict({ failure, verdict }: RunOutcome): string {
   const property = failure?.property;
   return property === undefined ? verdict : (findProperty(property.name)?.id ?? 'assertion');
 }
 
 /** The id that all failures of one bug share, and no other failure has. */
-export function idOf({ finding, signature }: Symptom): string {
+export function bugIdOfSymptom({ finding, signature }: Symptom): string {
   return finding === undefined ? signature : bugIdOf(finding);
 }
 
-/** The name of a bug in files and reports. Unlike with `idOf`, all panics in one function share a key. */
-export function keyOf({ finding, signature }: Symptom): string {
+/** The name of a bug in files and reports. Unlike with `bugIdOfSymptom`, all panics in one function share a key. */
+export function bugKeyOfSymptom({ finding, signature }: Symptom): string {
   return finding === undefined ? signature : bugKeyOf(finding);
 }
 
@@ -82,7 +85,7 @@ export function bugKeyOf(finding: Finding): string {
 export function bugIdOf(finding: Finding): string {
   const { site, line, facts } = finding;
   if (site === undefined) return bugKeyOf(finding);
-  return `${bugKeyOf(finding)}: ${line ?? templateOf(facts.join())}`;
+  return `${bugKeyOf(finding)}: ${line ?? panicTemplateOf(facts.join())}`;
 }
 
 /** A failure's message without its nodes, clients, values and numbers. Sessions before edition 0.8 are grouped by this text. */
@@ -101,7 +104,7 @@ export function signatureOf(property: string, message: string): string {
  * Merges the groups with the same name, and sorts them by their first run. The order of the input does not
  * matter, so the result is the same with any number of threads.
  */
-export function joinedGroups<One extends Group<{ readonly index: number }>>(
+export function mergeGroupsByName<One extends RunsOfOneBug<{ readonly index: number }>>(
   groups: readonly One[],
   nameOf: (group: One) => string,
   sizeOf: (run: One['smallest']) => number,

@@ -4,8 +4,8 @@ import { levelOf } from '../checks/catalogue.ts';
 import { type Finding, type FindingPattern, isPanic } from '../common/findings/finding.ts';
 import {
   differInFewWords,
-  haveOneTemplate,
-  isCommonplace,
+  haveSamePanicTemplate,
+  isGenericPanicMessage,
   shareHalfTheirWords,
 } from '../common/findings/panic-message.ts';
 import { PROPERTIES } from '../common/findings/properties.ts';
@@ -21,7 +21,9 @@ export function matchesFinding(pattern: FindingPattern, finding: Finding): boole
     other.facts.every((fact) => facts.includes(fact) || pattern.ignoring?.includes(fact));
   const hasFacts = covers(pattern, finding) && covers(finding, pattern);
   return (
-    (hasFacts ? !isPanicElsewhere(pattern, finding) : hasOtherValues(pattern, finding)) &&
+    (hasFacts
+      ? !isPanicElsewhere(pattern, finding)
+      : isSamePanicWithOtherValues(pattern, finding)) &&
     (pattern.details ?? []).every((detail) => finding.details?.includes(detail)) &&
     pattern.after.every((name) => finding.after.includes(name))
   );
@@ -33,35 +35,43 @@ export function matchesFinding(pattern: FindingPattern, finding: Finding): boole
  */
 function isPanicElsewhere(one: Finding, other: Finding): boolean {
   if (!isPanic(one) || one.facts[0] !== other.facts[0]) return false;
-  return differ(one.site, other.site) ? isCommonplace(one.facts[0]) : differ(one.line, other.line);
+  return areKnownAndDifferent(one.site, other.site)
+    ? isGenericPanicMessage(one.facts[0])
+    : areKnownAndDifferent(one.line, other.line);
 }
 
 /** Whether two panics with different messages come from one assertion. */
-function hasOtherValues(one: Finding, other: Finding): boolean {
+function isSamePanicWithOtherValues(one: Finding, other: Finding): boolean {
   if (!isPanic(one) || !isPanic(other)) return false;
-  if (differ(one.site, other.site) || differ(one.line, other.line)) return false;
+  if (areKnownAndDifferent(one.site, other.site) || areKnownAndDifferent(one.line, other.line))
+    return false;
   const [ours] = one.facts;
   const [theirs] = other.facts;
   const isOneLine = one.line !== undefined && one.line === other.line;
-  return haveOneTemplate(ours, theirs) || (isOneLine && shareHalfTheirWords(ours, theirs));
+  return haveSamePanicTemplate(ours, theirs) || (isOneLine && shareHalfTheirWords(ours, theirs));
 }
 
 /** Whether the scenario of a listed panic still ends in that panic, although its function may have moved or have another name. */
-export function isOwnPanic(listed: Finding, found: Finding): boolean {
+export function isStillListedPanic(listed: Finding, found: Finding): boolean {
   if (!isPanic(listed) || !isPanic(found)) return false;
   const [ours] = listed.facts;
   const [theirs] = found.facts;
-  if (differ(listed.site, found.site)) return ours === theirs;
-  return haveOneTemplate(ours, theirs) || differInFewWords(ours, theirs);
+  if (areKnownAndDifferent(listed.site, found.site)) return ours === theirs;
+  return haveSamePanicTemplate(ours, theirs) || differInFewWords(ours, theirs);
 }
 
 /** Whether both values are known, and not the same. */
-function differ<Part>(one: Part | undefined, other: Part | undefined): boolean {
+function areKnownAndDifferent<Part>(one: Part | undefined, other: Part | undefined): boolean {
   return one !== undefined && other !== undefined && one !== other;
 }
 
 /** Whether a finding says enough about its cause to be recognised outside its own test. */
-export function isSpecific({ property, rule, facts, ignoring = [] }: FindingPattern): boolean {
+export function isRecognizableInAnyTest({
+  property,
+  rule,
+  facts,
+  ignoring = [],
+}: FindingPattern): boolean {
   const id = PROPERTIES.find((one) => one.id === property)?.id;
   if (id === undefined || rule === '') return false;
   return levelOf(id, rule) !== 'harm' || facts.some((fact) => !ignoring.includes(fact));

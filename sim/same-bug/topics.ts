@@ -2,7 +2,7 @@
 // share a topic.
 
 /** By topic: codes of rules, facts of a stall, or the kinds of failure that only the course's adapter sees. */
-export const TOPIC_CODES: Readonly<Record<string, readonly string[]>> = {
+export const LAB_TOPIC_CODES: Readonly<Record<string, readonly string[]>> = {
   'different-commands': [
     'other-entry-applied',
     'other-entry-committed',
@@ -67,7 +67,7 @@ export const TOPIC_CODES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The topic of the first of these codes that has a topic. */
-export function topicOf(codes: readonly string[]): string | undefined {
-  const topics = Object.keys(TOPIC_CODES);
-  return codes.flatMap((code) => topics.filter((id) => TOPIC_CODES[id].includes(code))).at(0);
+export function labTopicOf(codes: readonly string[]): string | undefined {
+  const topics = Object.keys(LAB_TOPIC_CODES);
+  return codes.flatMap((code) => topics.filter((id) => LAB_TOPIC_CODES[id].includes(code))).at(0);
 }

@@ -32,7 +32,7 @@ export function activeConfigurations(
 }
 
 /** The configurations in which the nodes `ids` do not form a quorum. */
-export function unreached(
+export function configurationsWithoutQuorum(
   configurations: readonly ActiveConfiguration[],
   ids: readonly NodeId[],
 ): readonly ActiveConfiguration[] {
@@ -42,7 +42,7 @@ export function unreached(
 }
 
 /** Whether a node was in some committed configuration, but is not in `members`. */
-export function hasLeft({ checker }: World, members: Configuration, id: NodeId): boolean {
+export function isFormerMember({ checker }: World, members: Configuration, id: NodeId): boolean {
   return (
     !isMember(members, id) &&
     checker.configurations.some(({ configuration }) => isMember(configuration, id))

@@ -1,7 +1,7 @@
 // The behaviour of the operating system under a whole server, such as whether it splits streams. A test can
 // set each choice. Otherwise the seed draws it for each start of each node.
 
-import { type Choice, choiceNamed, type KitChoices } from '../common/declared/choices.ts';
+import { type OsChoice, osChoiceNamed, type KitChoices } from '../common/declared/choices.ts';
 import { valueOfSetting } from '../common/declared/own-settings.ts';
 import { drawChance, saltOf } from '../common/determinism/random.ts';
 import type { Packet } from '../common/packet.ts';
@@ -35,7 +35,7 @@ export function reactionOfDownNode(
  * Records a packet's arrival. Returns true for a duplicate of a packet that the node received before it
  * crashed, which no real connection could deliver.
  */
-export function outlivesConnection(world: World, server: Server, packet: Packet): boolean {
+export function isDuplicateFromBeforeCrash(world: World, server: Server, packet: Packet): boolean {
   if (isClient(packet.from) || !hasChoices(world, server)) return false;
   const first = server.takenBy?.get(packet);
   if (first !== undefined) return server.core === null || first < server.incarnation;
@@ -46,20 +46,20 @@ export function outlivesConnection(world: World, server: Server, packet: Packet)
 /** Whether the choices apply to a server: its kit supports them, and the seed draws them or the test sets one. */
 function hasChoices(world: World, { ownSettings }: Server): boolean {
   if (world.raft.about.hasChoices !== true) return false;
-  return areDrawn(world) || [...ownSettings.keys()].some(choiceNamed);
+  return areChoicesRandom(world) || [...ownSettings.keys()].some(osChoiceNamed);
 }
 
 /**
  * Whether the seed draws the choices. For an adapter with a view it does so in every edition, because older
  * releases had no such adapters, and so no seeds to keep reproducible.
  */
-function areDrawn({ edition, raft }: World): boolean {
+function areChoicesRandom({ edition, raft }: World): boolean {
   return edition.drawsChoices === true || raft.about.server !== undefined;
 }
 
-function isChosen(world: World, server: Server, name: Choice): boolean {
+function isChosen(world: World, server: Server, name: OsChoice): boolean {
   const isDrawn =
-    areDrawn(world) &&
+    areChoicesRandom(world) &&
     drawChance(saltOf(world.seed, `${name}/${server.id}`), server.incarnation, 0, 50);
   return valueOfSetting({ name, min: 0, max: 1, usual: Number(isDrawn) }, server.ownSettings) === 1;
 }

@@ -2,8 +2,8 @@
 // progress.
 
 import type { CoreEvent, Node } from '../../core/index.ts';
-import { withLatest } from '../common/latest.ts';
-import { insideOf } from '../common/node-view.ts';
+import { appendBounded } from '../common/latest.ts';
+import { internalStateOf } from '../common/node-view.ts';
 import type { Server, VoteRefused } from './server.ts';
 
 /** How many of a node's latest campaigns are kept. Each round of pre-votes counts as one. */
@@ -23,7 +23,7 @@ export function rememberEvent(server: Server, event: CoreEvent, now: number): vo
   } else if (kind === 'transfer-aborted') {
     server.transferAborted = { tick: now, target: event.target };
   } else if (kind === 'campaign-started') {
-    server.campaigns = withLatest(server.campaigns, now, CAMPAIGNS_KEPT);
+    server.campaigns = appendBounded(server.campaigns, now, CAMPAIGNS_KEPT);
     server.campaigned = { tick: now, term: event.term, pre: event.pre, isOrdered: false };
   }
 }
@@ -45,7 +45,7 @@ function voteRefusedBy(
     ours: { index: core.log.lastIndex, term: core.log.lastTerm },
     refuser: core.id,
     ownTerm: core.currentTerm,
-    asksAhead: pre && insideOf(core) !== undefined,
+    asksAhead: pre && internalStateOf(core) !== undefined,
     votedFor: core.votedFor,
     leader: core.role.kind === 'leader' ? core.id : core.leaderId,
     leads: core.role.kind === 'leader',

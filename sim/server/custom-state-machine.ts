@@ -52,7 +52,7 @@ export function defineStateMachine<State>(own: OwnStateMachine<State>): MachineD
         state: next,
         answer = '',
         mismatch = false,
-      } = mustBeApplied(own.apply(state as State, command));
+      } = checkApplyResult(own.apply(state as State, command));
       return { state: next, result: { outcome: mismatch ? 'mismatch' : 'done', value: answer } };
     },
     read: (state, query) => own.read?.(state as State, query) ?? '',
@@ -60,28 +60,28 @@ export function defineStateMachine<State>(own: OwnStateMachine<State>): MachineD
 }
 
 /** The state of a user-defined state machine. `text` is its JSON, for hashes and snapshots. */
-export interface OwnState {
+export interface CustomMachineState {
   readonly definition: MachineDefinition;
   readonly state: unknown;
   readonly text: string;
 }
 
 /** The state before the first command. */
-export function initialState(definition: MachineDefinition): OwnState {
+export function initialState(definition: MachineDefinition): CustomMachineState {
   return { definition, state: definition.initial, text: stateText(definition.initial) };
 }
 
 /** Parses a state from the JSON in a snapshot. */
-export function restoredState(definition: MachineDefinition, text: string): OwnState {
+export function restoredState(definition: MachineDefinition, text: string): CustomMachineState {
   return { definition, state: JSON.parse(text) as unknown, text };
 }
 
 /** Applies a command. Errors: throws `OwnCodeFailure` when the functions throw, or change what they were given. */
 export function appliedState(
-  { definition, state, text }: OwnState,
+  { definition, state, text }: CustomMachineState,
   command: string,
-): { readonly after: OwnState; readonly result: Applied } {
-  const applied = calling(`apply ${JSON.stringify(command)}`, () =>
+): { readonly after: CustomMachineState; readonly result: Applied } {
+  const applied = callUserCode(`apply ${JSON.stringify(command)}`, () =>
     definition.apply(state, command),
   );
   if (stateText(state) !== text) {
@@ -96,13 +96,13 @@ export function appliedState(
 }
 
 /** Answers a read. Errors: throws `OwnCodeFailure` when the function throws. */
-export function readState({ definition, state }: OwnState, query: string): string {
-  const answer = calling(`read ${JSON.stringify(query)}`, () => definition.read(state, query));
+export function readState({ definition, state }: CustomMachineState, query: string): string {
+  const answer = callUserCode(`read ${JSON.stringify(query)}`, () => definition.read(state, query));
   mustBeText(answer, 'read', query);
   return answer;
 }
 
-function calling<Result>(what: string, call: () => Result): Result {
+function callUserCode<Result>(what: string, call: () => Result): Result {
   try {
     return call();
   } catch (error) {
@@ -116,14 +116,14 @@ function stateText(state: unknown): string {
   try {
     text = JSON.stringify(state);
   } catch (error) {
-    throw notPlain(firstLineOf(error));
+    throw notPlainDataError(firstLineOf(error));
   }
   if (typeof text === 'string') return text;
-  throw notPlain(`it is ${kindOf(state)}`);
+  throw notPlainDataError(`it is ${kindOf(state)}`);
 }
 
 /** Checks that `apply` returned an object with a `state`, because untyped code may return anything. */
-function mustBeApplied<Result extends object>(applied: Result): Result {
+function checkApplyResult<Result extends object>(applied: Result): Result {
   const returned: unknown = applied;
   if (typeof returned === 'object' && returned !== null && 'state' in returned) return applied;
   throw new TypeError(`it must return { state, answer } at once, and returned ${kindOf(returned)}`);
@@ -139,17 +139,17 @@ function mustBeText(answer: unknown, what: string, about: string): void {
 
 /** Throws if a state would not survive a round trip through JSON. A `Map`, for example, would come back empty. */
 function mustBePlain(state: unknown): void {
-  const problem = lostIn(state, '');
-  if (problem !== undefined) throw notPlain(problem);
+  const problem = jsonProblemIn(state, '');
+  if (problem !== undefined) throw notPlainDataError(problem);
 }
 
 /** Describes the first part of a value that JSON cannot hold; undefined if there is none. */
-function lostIn(value: unknown, path: string): string | undefined {
+function jsonProblemIn(value: unknown, path: string): string | undefined {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return undefined;
   if (typeof value === 'number' && Number.isFinite(value)) return undefined;
   if (Array.isArray(value)) {
     // `Array.from` visits the holes of a sparse array, which `map` skips.
-    return firstLost(
+    return firstJsonProblem(
       Array.from(value as unknown[], (item, offset) => [`${path}[${offset}]`, item]),
     );
   }
@@ -157,12 +157,12 @@ function lostIn(value: unknown, path: string): string | undefined {
     return `${path === '' ? 'it' : path.replace(/^\./, '')} is ${kindOf(value)}`;
   }
   const entries = Object.entries(value).filter(([, inner]) => inner !== undefined);
-  return firstLost(entries.map(([key, inner]) => [`${path}.${key}`, inner]));
+  return firstJsonProblem(entries.map(([key, inner]) => [`${path}.${key}`, inner]));
 }
 
-function firstLost(parts: readonly (readonly [string, unknown])[]): string | undefined {
+function firstJsonProblem(parts: readonly (readonly [string, unknown])[]): string | undefined {
   for (const [path, value] of parts) {
-    const problem = lostIn(value, path);
+    const problem = jsonProblemIn(value, path);
     if (problem !== undefined) return problem;
   }
   return undefined;
@@ -182,7 +182,7 @@ function kindOf(value: unknown): string {
   return typeof name === 'string' && name !== 'Object' ? `a ${name}` : 'an object';
 }
 
-function notPlain(problem: string): OwnCodeFailure {
+function notPlainDataError(problem: string): OwnCodeFailure {
   return new OwnCodeFailure(
     `the state of a state machine must be plain data, which JSON can hold: ${problem}`,
   );

@@ -23,9 +23,9 @@ import type { Range } from '../common/latency.ts';
 import type { Stored } from '../common/library.ts';
 import type { Packet } from '../common/packet.ts';
 import { Damage } from './damage.ts';
-import type { AppliedEnd, StoredMachine } from './durable-machine.ts';
+import type { LastAppliedEntry, StoredMachine } from './durable-machine.ts';
 import type { StorageAccess } from '../common/library.ts';
-import { counting, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
+import { withErrorCounted, ERROR_FLAGS, NO_ERRORS } from './injected-errors.ts';
 
 /** A write that is not durable yet. */
 export interface PendingWrite extends WritePosition {
@@ -73,7 +73,7 @@ export class Disk {
   /** The commitIndex of the node when it began the last write that is durable. */
   commitIndex: LogIndex = 0;
   /** The last entry that a durable state machine had applied when its node last crashed. */
-  applied: AppliedEnd | null = null;
+  applied: LastAppliedEntry | null = null;
   /** @internal */
   storedMachine: StoredMachine | null = null;
   /**
@@ -356,7 +356,7 @@ export class Disk {
   /** @internal Records that the host has hit an injected error: clears its flag, and counts it. */
   raise(access: StorageAccess): void {
     this[ERROR_FLAGS[access]] = false;
-    this.errors = counting(this.errors, access);
+    this.errors = withErrorCounted(this.errors, access);
   }
 
   /** Loses everything. */

@@ -8,7 +8,7 @@ import type { Server } from './server.ts';
 import { StateMachine } from './state-machine.ts';
 
 /** The last entry that a durable state machine has applied, and the configuration at that entry. */
-export interface AppliedEnd {
+export interface LastAppliedEntry {
   readonly index: LogIndex;
   readonly checksum: number;
   readonly members: ConfigurationAt;
@@ -16,7 +16,7 @@ export interface AppliedEnd {
 }
 
 /** At a crash, records on the disk the last applied entry that the durable log has too. */
-export function keepApplied({ disk, machine, generation }: Server, core: Node): void {
+export function recordLastApplied({ disk, machine, generation }: Server, core: Node): void {
   for (
     let index = Math.min(machine.lastApplied, disk.lastIndex);
     index > disk.base.index;
@@ -35,10 +35,10 @@ export function keepApplied({ disk, machine, generation }: Server, core: Node): 
  * The recorded last applied entry, if it is after the snapshot and still in the log that the node starts
  * with.
  */
-export function appliedIn(
+export function lastAppliedIn(
   { disk, generation }: Server,
   durable: DurableState,
-): AppliedEnd | undefined {
+): LastAppliedEntry | undefined {
   const { applied } = disk;
   if (applied?.generation !== generation || applied.index <= (durable.snapshot?.index ?? 0))
     return undefined;
@@ -47,7 +47,7 @@ export function appliedIn(
 }
 
 /** Whether a durable state machine has a store of its own, which may be ahead of the log or behind it. */
-export function isStoredApart({ setup, edition, raft }: World): boolean {
+export function hasSeparateMachineStore({ setup, edition, raft }: World): boolean {
   return (
     setup.hasDurableMachines === true &&
     edition.storesMachinesApart === true &&

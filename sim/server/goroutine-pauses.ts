@@ -1,14 +1,14 @@
 // The places at which a scenario pauses the goroutines of a node, and how many wait there.
 
 import type { Node } from '../../core/index.ts';
-import type { Goroutines, PausedGoroutine } from '../common/declared/places.ts';
+import type { GoroutinePauseMode, PausedGoroutine } from '../common/declared/places.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
 
 /** The goroutine pauses of one node. Replaced, never changed. */
 export interface GoroutinePauses {
   /** Which goroutines to pause, by place in the code. A pause survives a crash, so it can catch start-up code. */
-  readonly wanted: ReadonlyMap<string, Exclude<Goroutines, 'none'>>;
+  readonly wanted: ReadonlyMap<string, Exclude<GoroutinePauseMode, 'none'>>;
   /**
    * The places whose pause has changed, and that the adapter has not been told yet, as while the node is
    * paused.
@@ -23,7 +23,7 @@ export interface GoroutinePauses {
 export const NO_PAUSES: GoroutinePauses = { wanted: new Map(), untold: [], waiting: 0 };
 
 /** Sends the adapter of a running node the pauses that have changed. */
-export function tellPauses(world: World, server: Server): void {
+export function sendGoroutinePauses(world: World, server: Server): void {
   const { library } = world.raft;
   const { untold, wanted } = server.goroutines;
   server.goroutines = { ...server.goroutines, untold: [] };

@@ -8,7 +8,7 @@ import {
   type Node,
   type NodeId,
 } from '../../core/index.ts';
-import { checkGap } from '../common/findings/gaps.ts';
+import { notCheckedGap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { World } from '../world.ts';
 import { crashNode } from './server-lifecycle.ts';
@@ -19,16 +19,16 @@ import { isSnapshotWanted, snapshotByPolicy, snapshotNow } from './snapshot-poli
  * After this many stops of a leader for the same removal, the host itself is keeping the cluster from
  * recovering.
  */
-const STOPS_OF_A_CIRCLE = 3;
+const RESTART_LOOP_STOPS = 3;
 
 /** Stops a removed leader before its write is confirmed, because the library may crash on that confirmation. */
-export function beforeConfirming(world: World, server: Server, core: Node): void {
+export function dutiesBeforeWriteConfirmation(world: World, server: Server, core: Node): void {
   const isDue = !world.raft.about.removedLeaderStepsDown && world.edition.stopsRemovedLeadersAtOnce;
   if (isDue && !world.halted) restartRemovedLeader(world, server, core);
 }
 
 /** After a call's output is carried out: takes any snapshot that is due, and stops a removed leader. */
-export function afterOutput(world: World, server: Server, core: Node): void {
+export function dutiesAfterOutput(world: World, server: Server, core: Node): void {
   const { about } = world.raft;
   if (world.halted) return;
   if (isSnapshotWanted(world, server, core)) snapshotNow(world, server, core);
@@ -50,14 +50,14 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
   const isCircle =
     world.edition.sparesRemovedLeaders === true &&
     server.removalStops.at(-1) === core.configurationIndex &&
-    stopsOf(server) >= STOPS_OF_A_CIRCLE;
-  if (isCircle && isStoppedInCircles(world, server)) return;
-  world.noteGap(checkGap('removed-leader', 'left-to-host'));
+    removalStopCount(server) >= RESTART_LOOP_STOPS;
+  if (isCircle && isInRemovalRestartLoop(world, server)) return;
+  world.noteGap(notCheckedGap('removed-leader', 'left-to-host'));
   const help = 'stops it, because it leads although it was removed';
-  noteHelp(world, server, help, isCircle ? '' : ', and restarts it one tick later');
+  noteHostHelp(world, server, help, isCircle ? '' : ', and restarts it one tick later');
   crashNode(world, server, 'it led, and applied its own removal');
   server.removalStops = [...server.removalStops, core.configurationIndex];
-  if (world.edition.storesCommitOnRemoval || stopsOf(server) >= STOPS_OF_A_CIRCLE)
+  if (world.edition.storesCommitOnRemoval || removalStopCount(server) >= RESTART_LOOP_STOPS)
     storeCommitIndex(server, core);
   if (isCircle) return;
   server.restartAt = world.now + 1;
@@ -67,14 +67,14 @@ function restartRemovedLeader(world: World, server: Server, core: Node): void {
 }
 
 /** How often its host has stopped a node for its latest removal. */
-export function stopsOf({ removalStops }: Server): number {
+export function removalStopCount({ removalStops }: Server): number {
   return removalStops.filter((index) => index === removalStops.at(-1)).length;
 }
 
 /** Whether a host has stopped a removed leader again and again before its successors learnt that the removal is committed. */
-export function isStoppedInCircles(world: World, server: Server): boolean {
+export function isInRemovalRestartLoop(world: World, server: Server): boolean {
   const index = server.removalStops.at(-1);
-  if (index === undefined || stopsOf(server) < STOPS_OF_A_CIRCLE) return false;
+  if (index === undefined || removalStopCount(server) < RESTART_LOOP_STOPS) return false;
   const { committedConfiguration: committed } = world.checker;
   const knows = (id: NodeId): boolean => (world.nodes.at(id)?.core?.lastApplied ?? 0) >= index;
   return committed.index === index && !hasMajority(committed.configuration, knows);
@@ -102,14 +102,14 @@ function snapshotForNewcomers(world: World, server: Server, core: Node): void {
   if (hasAll || lastApplied < configurationIndex || world.settings.hostsHelp === false) return;
   snapshotNow(world, server, core);
   if (core.snapshot !== snapshot)
-    noteHelp(world, server, 'takes a snapshot that has the new members');
+    noteHostHelp(world, server, 'takes a snapshot that has the new members');
 }
 
 /**
  * Records the host's action in the trace and the report. Only the report gets `more`, because `show` prints
  * the trace, and its output must not change.
  */
-function noteHelp(world: World, { name }: Server, help: string, more = ''): void {
+function noteHostHelp(world: World, { name }: Server, help: string, more = ''): void {
   const text = `the host of ${name} ${help}`;
   world.remark('note', text);
   world.note(
@@ -123,7 +123,7 @@ function noteHelp(world: World, { name }: Server, help: string, more = ''): void
  * A real node would come back under a new id. A simulated node keeps its id, so it must not campaign until it
  * knows that it was added again.
  */
-export function isInFormerName(node: Node, { kind }: Pick<Message, 'kind'>): boolean {
+export function isVoteRequestOfOldIdentity(node: Node, { kind }: Pick<Message, 'kind'>): boolean {
   return (kind === 'vote-request' || kind === 'pre-vote-request') && awaitsAddition(node);
 }
 

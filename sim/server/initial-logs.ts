@@ -27,13 +27,13 @@ export function logsProblem(logs: readonly LogShape[]): string | undefined {
       }
     }
   }
-  return clashingLogs(logs);
+  return logMatchingProblem(logs);
 }
 
-function clashingLogs(logs: readonly LogShape[]): string | undefined {
+function logMatchingProblem(logs: readonly LogShape[]): string | undefined {
   for (let one = 0; one < logs.length; one++) {
     for (let other = one + 1; other < logs.length; other++) {
-      const index = clashingIndex(logs[one], logs[other]);
+      const index = indexBreakingLogMatching(logs[one], logs[other]);
       if (index > 0) {
         return `n${one} and n${other} both have ${index}@${logs[one][index - 1]} but differ before it; log matching forbids that`;
       }
@@ -43,7 +43,7 @@ function clashingLogs(logs: readonly LogShape[]): string | undefined {
 }
 
 /** The first index with equal terms after a difference; 0 when there is none. */
-function clashingIndex(one: LogShape, other: LogShape): number {
+function indexBreakingLogMatching(one: LogShape, other: LogShape): number {
   let differs = false;
   for (let offset = 0; offset < Math.min(one.length, other.length); offset++) {
     if (one[offset] !== other[offset]) differs = true;
@@ -53,7 +53,7 @@ function clashingIndex(one: LogShape, other: LogShape): number {
 }
 
 /** Writes the given logs onto fresh disks. Equal prefixes share their entries. */
-export function formatDisks(
+export function writeInitialLogs(
   nodes: readonly Server[],
   logs: readonly LogShape[],
   design: Design,

@@ -41,7 +41,7 @@ export function afterInjection(
   failing: FailingAccess,
   isTold: boolean,
 ): InjectedErrors {
-  const { due, told } = without(errors, failing.access);
+  const { due, told } = withoutErrorFor(errors, failing.access);
   return { ...errors, due: [...due, failing], told: isTold ? [...told, failing.access] : told };
 }
 
@@ -51,31 +51,31 @@ export function afterBoot(errors: InjectedErrors, due: readonly FailingAccess[])
   return { ...errors, due, told: due.map(({ access }) => access), hasRaised: false };
 }
 
-export function counting(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
+export function withErrorCounted(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
   return { ...errors, raised: { ...errors.raised, [access]: errors.raised[access] + 1 } };
 }
 
 /** The state after the library has hit the error for `access`. */
-export function afterRaising(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
-  return { ...counting(without(errors, access), access), hasRaised: true };
+export function afterErrorHit(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
+  return { ...withErrorCounted(withoutErrorFor(errors, access), access), hasRaised: true };
 }
 
 /**
  * The state after a library has stopped on a storage error. A panic can keep the adapter from reporting which
  * error was hit. The pending errors are used up anyway, or the node could never start again.
  */
-export function afterGivingUp(errors: InjectedErrors): InjectedErrors {
+export function afterStopOnError(errors: InjectedErrors): InjectedErrors {
   if (errors.hasRaised) return errors;
-  if (errors.told.length === 1) return afterRaising(errors, errors.told[0]);
+  if (errors.told.length === 1) return afterErrorHit(errors, errors.told[0]);
   return { ...errors, due: [], told: [], unclearStops: errors.unclearStops + 1 };
 }
 
 /** Withdraws the error for `access` from later starts. A running library will still hit it. */
 export function afterRepair(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
-  return { ...without(errors, access), told: errors.told };
+  return { ...withoutErrorFor(errors, access), told: errors.told };
 }
 
-function without(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
+function withoutErrorFor(errors: InjectedErrors, access: StorageAccess): InjectedErrors {
   const due = errors.due.filter((other) => other.access !== access);
   return { ...errors, due, told: errors.told.filter((other) => other !== access) };
 }

@@ -12,7 +12,7 @@ import type { Server } from './server.ts';
  * Whether the simulator delivers messages for a wiped node's old identity, which the node must then ignore
  * itself.
  */
-function isUnshielded({ edition, raft }: World): boolean {
+function deliversToOldIdentity({ edition, raft }: World): boolean {
   return edition.exposesReusedIds === true && raft.library === undefined;
 }
 
@@ -20,8 +20,9 @@ function isUnshielded({ edition, raft }: World): boolean {
  * The options that a node starts with. A node that must recognize messages for its old identity also gets the
  * term of the entry at `memberAfterIndex`, which a real operator would read from the leader.
  */
-export function optionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
-  if (options.memberAfterIndex === 0 || !isUnshielded(world)) return completeOptions(options);
+export function startOptionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
+  if (options.memberAfterIndex === 0 || !deliversToOldIdentity(world))
+    return completeOptions(options);
   const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;
   return completeOptions({ ...options, memberAfterTerm });
 }
@@ -30,7 +31,7 @@ export function optionsOf(world: World, { options }: Pick<Server, 'options'>): O
  * Notes in the report that the simulator dropped a message for a wiped node of the built-in Raft, as no real
  * host could.
  */
-export function noteShield(world: World, { name }: Server, { from }: Packet): void {
+export function noteDropForOldIdentity(world: World, { name }: Server, { from }: Packet): void {
   if (world.raft.library !== undefined) return;
   world.note(
     'the simulator shields a reused id',
@@ -42,8 +43,8 @@ export function noteShield(world: World, { name }: Server, { from }: Packet): vo
  * Whether a packet is meant for a wiped node's old identity, because its sender had not learnt of the new
  * one.
  */
-export function isForFormer(world: World, server: Server, packet: Packet): boolean {
-  if (isUnshielded(world)) return false;
+export function isForOldIdentity(world: World, server: Server, packet: Packet): boolean {
+  if (deliversToOldIdentity(world)) return false;
   // A response must be for the new identity, because the old identity's requests were dropped.
   if (packet.kind === 'fetch-request' || packet.kind.endsWith('-response')) return false;
   const sender = world.nodes[packet.from];
@@ -56,7 +57,7 @@ export function isForFormer(world: World, server: Server, packet: Packet): boole
  * has the old one. Called when `to` hears from that node or is asked to add it, because some libraries add a
  * node only after it has answered and caught up.
  */
-export function introduce(world: World, id: NodeId, to: Server): void {
+export function learnNewIdentity(world: World, id: NodeId, to: Server): void {
   const server = world.nodes.at(id);
   if (server === undefined || server.options.memberAfterIndex === 0) return;
   if (world.raft.library === undefined || server.knownTo.has(to.id)) return;
@@ -71,7 +72,7 @@ export function introduce(world: World, id: NodeId, to: Server): void {
  * had. Such a node leads without a tick or a message, so no host can prevent it. If the cluster
  * never had that configuration, the rules judge the node. Errors: throws `CannotContinue`.
  */
-export function endAtFormerLeader(
+export function abortIfOldIdentityLeads(
   { checker }: World,
   { id, configuration, configurationIndex }: Node,
 ): void {

@@ -2,25 +2,30 @@
 // and storage errors. They are handled before the checks see what the call changed.
 
 import type { AppendResponse, Bag, Message, Node } from '../../core/index.ts';
-import { isBeingRemoved, whyMayStop } from './stops.ts';
-import type { Library, Stopped } from '../common/library.ts';
+import { isBeingRemoved, selfStopExemption } from './stops.ts';
+import type { Library, StoppedNotice } from '../common/library.ts';
 import type { World } from '../world.ts';
 import { notePaused } from './goroutine-pauses.ts';
-import { afterGivingUp, afterRaising } from './injected-errors.ts';
-import { endAtFormerLeader } from './new-identity.ts';
+import { afterStopOnError, afterErrorHit } from './injected-errors.ts';
+import { abortIfOldIdentityLeads } from './new-identity.ts';
 import { endOperation } from './own-operations.ts';
 import { restoreCommands } from './own-snapshots.ts';
-import { refuseLate } from './request-handler.ts';
+import { handleLateRejection } from './request-handler.ts';
 import { crashNode, STOPPED_AT_REMOVAL } from './server-lifecycle.ts';
 import type { Server } from './server.ts';
 
-const NO_STORE = {
+const STORE_NOT_CHECKED = {
   kind: 'unchecked',
   code: 'server/no-store',
   text: 'the values on followers and in snapshots: add `store` to the adapter’s view',
 } as const;
 
-export function takeNotices(world: World, server: Server, core: Node, library: Library): void {
+export function handleLibraryNotices(
+  world: World,
+  server: Server,
+  core: Node,
+  library: Library,
+): void {
   for (const notice of library.takeNotices(core)) {
     switch (notice.kind) {
       case 'log':
@@ -35,7 +40,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         notePaused(world, server, notice.goroutine);
         break;
       case 'failed':
-        refuseLate(world, server, core, notice);
+        handleLateRejection(world, server, core, notice);
         break;
       case 'confirmed':
         world.checks.confirmations.confirmed(server, notice.write);
@@ -68,7 +73,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         world.checks.rules.exempt('commit-falls/outside-log');
         break;
       case 'former-leader':
-        endAtFormerLeader(world, core);
+        abortIfOldIdentityLeads(world, core);
         break;
       case 'restored':
         for (const entry of notice.entries) world.checks.confirmations.applied(entry);
@@ -90,7 +95,7 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         break;
       case 'raised':
         server.hasStorageError = true;
-        server.disk.errors = afterRaising(server.disk.errors, notice.access);
+        server.disk.errors = afterErrorHit(server.disk.errors, notice.access);
         world.checks.errorRaised(server);
         break;
       case 'adapter-sign':
@@ -103,27 +108,27 @@ export function takeNotices(world: World, server: Server, core: Node, library: L
         world.checks.rules.viewFaulted(server, notice.fault);
         break;
       case 'no-store':
-        world.noteGap(NO_STORE);
+        world.noteGap(STORE_NOT_CHECKED);
         break;
       case 'exempt':
         world.checks.rules.exempt(notice.name);
         break;
       case 'stopped':
-        return stop(world, server, notice);
+        return handleSelfStop(world, server, notice);
       case 'violation':
         world.reportViolation({ ...notice.violation, node: server.id });
     }
   }
-  readLogEnds(world, world.out.messages);
-  readLogEnds(world, world.out.messagesAfterWrite);
+  resolveLogEndResponses(world, world.out.messages);
+  resolveLogEndResponses(world, world.out.messagesAfterWrite);
 }
 
-function stop(world: World, server: Server, stopped: Stopped): void {
+function handleSelfStop(world: World, server: Server, stopped: StoppedNotice): void {
   const { why } = stopped;
-  const exemption = whyMayStop(world, server, stopped);
+  const exemption = selfStopExemption(world, server, stopped);
   if (exemption !== undefined) world.checks.rules.exempt(`crash/${exemption}`);
   if (exemption === 'storage-error') {
-    server.disk.errors = afterGivingUp(server.disk.errors);
+    server.disk.errors = afterStopOnError(server.disk.errors);
     crashNode(world, server, `it gives up after an error of its storage: ${why}`);
     server.restartAt = world.now + 1;
   } else if (exemption !== undefined) crashNode(world, server, STOPPED_AT_REMOVAL);
@@ -148,7 +153,7 @@ function stop(world: World, server: Server, stopped: Stopped): void {
  * other is rewritten as a rejection, because a node also sends them to followers while it looks for the
  * leader.
  */
-function readLogEnds({ nodes, checker }: World, { items, count }: Bag<Message>): void {
+function resolveLogEndResponses({ nodes, checker }: World, { items, count }: Bag<Message>): void {
   for (let offset = 0; offset < count; offset++) {
     const response = items[offset] as AppendResponse & { readonly endTerm?: number };
     const { endTerm, matchIndex: index } = response;

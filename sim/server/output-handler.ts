@@ -13,16 +13,16 @@ import {
   type WritePosition,
 } from '../../core/index.ts';
 import { drawBetween } from '../common/determinism/random.ts';
-import { extendTick } from '../bounds.ts';
+import { raiseEventLimit } from '../bounds.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
 import type { PendingWrite } from './disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
-import { afterOutput, beforeConfirming } from './host-duties.ts';
+import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
 import { countEvent, noteTruncation } from './node-events.ts';
-import { takeNotices } from './notices.ts';
+import { handleLibraryNotices } from './notices.ts';
 import {
   answerApplied,
   answerInstalled,
@@ -36,7 +36,7 @@ import type { Server } from './server.ts';
 import { isSnapshotWanted } from './snapshot-policy.ts';
 
 /** The tag, plus the node's id, under which a change of a node's state enters the run's hash. */
-const HASH_STEP = 102;
+const STATE_CHANGE_HASH_TAG = 102;
 
 /** The number under which a role enters the run's hash. These numbers must never change. */
 function roleCode(kind: RoleKind): number {
@@ -60,10 +60,10 @@ function roleCode(kind: RoleKind): number {
  */
 export function afterCall(world: World, server: Server, core: Node, peer: NodeId): void {
   const { before, out, on } = world;
-  if (world.eventOrdinal > world.eventsMax) extendTick(world);
+  if (world.eventOrdinal > world.eventsMax) raiseEventLimit(world);
   const { library } = world.raft;
   if (library !== undefined) {
-    takeNotices(world, server, core, library);
+    handleLibraryNotices(world, server, core, library);
     if (server.core !== core) return out.clear();
   }
   if (out.install !== null && server.disk.failsNextLoad) return failLoad(world, server);
@@ -78,7 +78,7 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     out.write.movesBase
   )
     replaceLog(world, server, core, out.write.snapshot);
-  const changedFrom = firstChange(before, core, reportedChange(core, out));
+  const changedFrom = firstChange(before, core, reportedChangedIndex(core, out));
   noteTruncation(world, server, changedFrom);
   const hasAdvanced =
     core.currentTerm !== before.term ||
@@ -93,12 +93,12 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     hashState(world, server, core);
     for (const listener of on.advanced) listener.advanced(server, core, before);
   }
-  if (isOfNote(before, core, changedFrom, peer)) {
+  if (mayAffectRules(before, core, changedFrom, peer)) {
     for (let offset = 0; offset < on.changed.length; offset++) {
       on.changed[offset].changed(server, core, before, changedFrom, peer);
     }
   }
-  if (!out.isEmpty) return carryOut(world, server, core);
+  if (!out.isEmpty) return carryOutOutput(world, server, core);
   // A library may have changed its log only in memory.
   if (library !== undefined) {
     out.clear();
@@ -106,14 +106,19 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     keepWritesFailing(world, server);
     if (server.core !== core) return;
   }
-  if (isSnapshotWanted(world, server, core)) afterOutput(world, server, core);
+  if (isSnapshotWanted(world, server, core)) dutiesAfterOutput(world, server, core);
 }
 
 /**
  * Whether a call may have changed something that a rule depends on, such as a candidate's votes or a leader's
  * progress.
  */
-export function isOfNote(before: Before, core: Node, changedFrom: LogIndex, peer: NodeId): boolean {
+export function mayAffectRules(
+  before: Before,
+  core: Node,
+  changedFrom: LogIndex,
+  peer: NodeId,
+): boolean {
   return (
     changedFrom > 0 ||
     peer >= 0 ||
@@ -159,14 +164,19 @@ function replaceLog(world: World, server: Server, core: Node, snapshot: Snapshot
  * The first log index that a call says it changed; 0 for none. Entries that a snapshot replaced in the same
  * call do not count.
  */
-function reportedChange({ log }: Node, { install, write: { fromIndex } }: Output): LogIndex {
+function reportedChangedIndex({ log }: Node, { install, write: { fromIndex } }: Output): LogIndex {
   if (install === null || fromIndex === 0 || fromIndex > log.baseIndex) return fromIndex;
   return log.lastIndex > log.baseIndex ? log.baseIndex + 1 : 0;
 }
 
 /** Adds a node's term, vote, commitIndex and role to the hash of the run. */
 export function hashState({ hash }: World, server: Server, core: Node): void {
-  hash.addFour(HASH_STEP + server.id, core.currentTerm, core.votedFor, core.commitIndex);
+  hash.addFour(
+    STATE_CHANGE_HASH_TAG + server.id,
+    core.currentTerm,
+    core.votedFor,
+    core.commitIndex,
+  );
   hash.add(roleCode(core.role.kind));
 }
 
@@ -188,7 +198,7 @@ export function firstChange(before: Before, core: Node, reported: LogIndex): Log
  * Carries out a node's output (write, send, apply, answer reads), and clears it. If the write is durable at
  * once, this calls the node again to confirm it.
  */
-export function carryOut(world: World, server: Server, core: Node): void {
+export function carryOutOutput(world: World, server: Server, core: Node): void {
   const { out } = world;
   const { disk } = server;
   let syncedAtOnce = false;
@@ -219,14 +229,14 @@ export function carryOut(world: World, server: Server, core: Node): void {
   }
   out.clear();
   if (disk.failingSince >= 0) keepWritesFailing(world, server);
-  beforeConfirming(world, server, core);
+  dutiesBeforeWriteConfirmation(world, server, core);
   if (world.halted || server.core !== core) return;
   if (syncedAtOnce && server.crashesBeforeSync && world.raft.about.unseenSyncs !== undefined)
     return crashNode(world, server, 'after a write, because its syncs are not seen');
   if (syncedAtOnce) confirmAtOnce(world, server, core);
   else if (last !== undefined) completeDueWrites(world, server, world.now);
   if (server.core !== core) return;
-  afterOutput(world, server, core);
+  dutiesAfterOutput(world, server, core);
 }
 
 /** Applies the entries that a call has committed, and answers the reads that waited for them. */
@@ -265,22 +275,22 @@ export function syncsAtOnce(world: World, server: Server): boolean {
   // If the kit cannot see a server's syncs, it cannot hold back the messages that depend on a write.
   if (world.raft.about.unseenSyncs !== undefined) return true;
   const { max } = server.disk.latency ?? world.settings.diskLatency;
-  return max === 0 && isIdle(server) && !needsATick(world, server);
+  return max === 0 && isDiskIdle(server) && !writeNeedsATick(world, server);
 }
 
 /** Whether a write that starts now takes a tick even on a disk without latency. */
-function needsATick(world: World, server: Server): boolean {
+function writeNeedsATick(world: World, server: Server): boolean {
   if (failsSlowly(world, server)) return true;
   return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
 }
 
 /** Whether a write that starts now is durable by `tick`. */
 export function isDurableBy(world: World, server: Server, tick: number): boolean {
-  return isIdle(server) && world.now + drawWriteTicks(world, server) <= tick;
+  return isDiskIdle(server) && world.now + drawWriteTicks(world, server) <= tick;
 }
 
 /** Whether a disk has no pending write, and no fault that would block or fail the next one. */
-function isIdle({ disk, crashesBeforeSync }: Server): boolean {
+function isDiskIdle({ disk, crashesBeforeSync }: Server): boolean {
   const { pending, fullSince, failsNextSync } = disk;
   return pending.length === 0 && fullSince < 0 && !failsNextSync && !crashesBeforeSync;
 }
@@ -290,7 +300,7 @@ function drawWriteTicks(world: World, server: Server): number {
   const { disk, diskSalt } = server;
   const { min, max } = disk.latency ?? world.settings.diskLatency;
   const ticks = drawBetween(diskSalt, world.now, disk.pending.length, min, max);
-  return ticks === 0 && needsATick(world, server) ? 1 : ticks;
+  return ticks === 0 && writeNeedsATick(world, server) ? 1 : ticks;
 }
 
 function syncNow(world: World, server: Server, core: Node): void {
@@ -334,7 +344,7 @@ export function completeDueWrites(
     }
     const failsAll = disk.failingSince >= 0 && world.raft.library === undefined;
     if (disk.failsNextSync || failsAll) {
-      if (disk.storesFailingWrite) storeWrite(world, server, server.core);
+      if (disk.storesFailingWrite) storeUnconfirmedWrite(world, server, server.core);
       for (const listener of world.on.writeFailed) listener.writeFailed(server);
       disk.raise('write');
       crashNode(world, server, 'a write failed, and nothing can be said of what is on the disk');
@@ -350,7 +360,7 @@ export function completeDueWrites(
  * Stores the oldest write although it fails. The node gets no confirmation, and its waiting messages are not
  * sent.
  */
-function storeWrite(world: World, server: Server, core: Node): void {
+function storeUnconfirmedWrite(world: World, server: Server, core: Node): void {
   server.disk.storesFailingWrite = false;
   const write = server.disk.completeWrite();
   if (write === undefined) return;
@@ -376,7 +386,7 @@ export function positionOf(core: Node): WritePosition {
 }
 
 /** For each node inside `confirmAtOnce`: the queue of writes that the loop confirms. */
-const rows = new WeakMap<Node, WritePosition[]>();
+const confirmationQueues = new WeakMap<Node, WritePosition[]>();
 
 /**
  * Confirms a write that was durable at once. Each confirmation may cause another write, and with
@@ -386,14 +396,14 @@ const rows = new WeakMap<Node, WritePosition[]>();
 function confirmAtOnce(world: World, server: Server, core: Node): void {
   if (world.raft.about.unseenSyncs === undefined)
     return confirmWrite(world, server, core, positionOf(core));
-  const row = rows.get(core) ?? [];
+  const row = confirmationQueues.get(core) ?? [];
   if (row.push(positionOf(core)) > 1) return;
-  rows.set(core, row);
+  confirmationQueues.set(core, row);
   try {
     for (const position of row)
       if (server.core === core && !world.halted) confirmWrite(world, server, core, position);
   } finally {
-    rows.delete(core);
+    confirmationQueues.delete(core);
   }
 }
 
@@ -409,7 +419,7 @@ function fitsChecksum({ log }: Node, entry: Entry): boolean {
   return previous === undefined || entry.checksum === checksumAfter(previous, entry);
 }
 
-function retireOver(world: World, server: Server, { index }: Entry): void {
+function retireForCorruptEntry(world: World, server: Server, { index }: Entry): void {
   crashNode(world, server, `it read entry ${index} to apply it`);
   const reason = `its entry ${index} does not fit its checksum`;
   retire(world, server, { condition: 'corrupt', during: 'apply', reason });
@@ -417,7 +427,7 @@ function retireOver(world: World, server: Server, { index }: Entry): void {
 
 function apply(world: World, server: Server, core: Node, entry: Entry): void {
   if (server.disk.hasSeenDamage && !fitsChecksum(core, entry)) {
-    return retireOver(world, server, entry);
+    return retireForCorruptEntry(world, server, entry);
   }
   const { hash, on } = world;
   for (let at = 0; at < on.applying.length; at++) on.applying[at].applying(server, core, entry);

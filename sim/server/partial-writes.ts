@@ -14,7 +14,7 @@ export interface WriteParts {
 }
 
 /** The parts that the oldest pending write changes. Undefined if there is no write, or it cannot be split. */
-export function partsOf(disk: Disk): WriteParts | undefined {
+export function pendingWriteParts(disk: Disk): WriteParts | undefined {
   const write = disk.pending.at(0);
   if (write?.snapshot !== null || write.base !== null) return undefined;
   const term = write.term !== disk.term;
@@ -31,7 +31,7 @@ export function partsOf(disk: Disk): WriteParts | undefined {
  * Whether the write order allows a crash to leave only the parts `kept` of a write with the parts `all`.
  * Parts that the write does not change are ignored.
  */
-export function canLeave(order: WriteOrder, all: WriteParts, kept: WriteParts): boolean {
+export function canCrashLeaveParts(order: WriteOrder, all: WriteParts, kept: WriteParts): boolean {
   const names = (['term', 'vote', 'commit'] as const).filter((name) => all[name]);
   const hasVoteAndTerm = names.every((name) => name === 'commit' || kept[name]);
   const hasNoState = names.every((name) => !kept[name]);

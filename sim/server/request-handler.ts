@@ -23,11 +23,11 @@ import { leasesAllReads } from '../common/declared/implementation.ts';
 import { isReported, readsThroughLog } from '../common/declared/model.ts';
 import { type ClientRequest, isSameRequest, type Packet } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
-import { byHost } from '../common/stand-ins.ts';
+import { markRejectedByHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
-import { hasLeft } from './active-configurations.ts';
-import { introduce } from './new-identity.ts';
-import { askServer } from './server-answers.ts';
+import { isFormerMember } from './active-configurations.ts';
+import { learnNewIdentity } from './new-identity.ts';
+import { forwardToWholeServer } from './server-answers.ts';
 import type { PendingProposal, PendingRead, Server } from './server.ts';
 import type { ApplyResult } from './state-machine.ts';
 import type { World } from '../world.ts';
@@ -39,7 +39,8 @@ export function serveRequest(
   core: Node,
   packet: ClientRequest,
 ): void {
-  if (world.raft.about.server !== undefined && askServer(world, server, core, packet)) return;
+  if (world.raft.about.server !== undefined && forwardToWholeServer(world, server, core, packet))
+    return;
   const { ask } = packet;
   switch (ask.kind) {
     case 'command':
@@ -88,11 +89,16 @@ function serveRead(
   const isLeased = leasesAllReads(world.raft.about, core.options);
   const read: PendingRead = { packet, query, manner: isLeased ? 'lease' : manner, readIndex: -1 };
   server.reads.push(read);
-  askForIndex(world, server, core, read);
+  requestReadIndex(world, server, core, read);
 }
 
 /** Requests a ReadIndex from the node, and passes a rejection on to the client. A read may be requested again. */
-export function askForIndex(world: World, server: Server, core: Node, read: PendingRead): void {
+export function requestReadIndex(
+  world: World,
+  server: Server,
+  core: Node,
+  read: PendingRead,
+): void {
   const { packet, manner } = read;
   if (manner === 'lease') for (const listener of world.on.leaseUsed) listener.leaseUsed(server);
   const start = world.raft.readIndex(core, packet.request, manner, world.out);
@@ -110,7 +116,7 @@ function serveChange(
 ): void {
   // In a joint configuration, the change builds on the incoming voters. The built-in Raft rejects it anyway.
   const members = membersAfter(core.configuration, change);
-  const hasReturned = (id: number): boolean => hasLeft(world, core.configuration, id);
+  const hasReturned = (id: number): boolean => isFormerMember(world, core.configuration, id);
   const reusesId =
     !world.raft.about.can.has('reused-ids') &&
     core.role.kind === 'leader' &&
@@ -121,14 +127,15 @@ function serveChange(
       world,
       server,
       packet,
-      byHost({ ok: false, reason: 'refused', why }, `the adapter declares that ${why}`),
+      markRejectedByHost({ ok: false, reason: 'refused', why }, `the adapter declares that ${why}`),
     );
     return;
   }
   // Tell the leader the new identities of wiped nodes. That must wait if the library notifies removed nodes,
   // because the leader may still be talking to an old identity.
   const introduceAll = (): void => {
-    for (const id of [...members.voters, ...(members.learners ?? [])]) introduce(world, id, server);
+    for (const id of [...members.voters, ...(members.learners ?? [])])
+      learnNewIdentity(world, id, server);
   };
   if (core.role.kind === 'leader' && !world.raft.about.can.has('telling-removed')) introduceAll();
   // If the requested joint configuration is already committed, the host answers without calling the node.
@@ -140,7 +147,7 @@ function serveChange(
     isDone(core.configuration, change);
   const from = server.applier.isSlow ? core.commitIndex + 1 : 0;
   const outcome = isThere
-    ? byHost({ ok: false, reason: 'no-change' }, 'that joint configuration is in force')
+    ? markRejectedByHost({ ok: false, reason: 'no-change' }, 'that joint configuration is in force')
     : world.raft.changeConfiguration(core, members, packet.request, world.out);
   let { configurationIndex: index } = core;
   if (outcome.ok) {
@@ -152,7 +159,7 @@ function serveChange(
       world.checks.rules.leaveAppended(server, core, index);
   } else if (outcome.reason !== 'no-change') {
     return answer(world, server, packet, outcome);
-  } else if (!isUnderWay(core.configuration, change)) {
+  } else if (!isPromotionPending(core.configuration, change)) {
     return answerNoChange(world, server, core, packet, outcome);
   }
   server.changes.push({ packet, change, from });
@@ -183,7 +190,7 @@ function answerNoChange(
   world.raft.readIndex(core, packet.request, 'index', world.out);
 }
 
-function answerConfirmed(world: World, server: Server, { request, ok }: ReadOutcome): void {
+function answerConfirmedNoChange(world: World, server: Server, { request, ok }: ReadOutcome): void {
   const change = server.unconfirmed.find(({ packet }) => isSameRequest(packet.request, request));
   if (change === undefined) return;
   server.unconfirmed = server.unconfirmed.filter((other) => other !== change);
@@ -193,7 +200,7 @@ function answerConfirmed(world: World, server: Server, { request, ok }: ReadOutc
 }
 
 /** Whether an `add-then-promote` is half done: its node is already a learner that the leader will promote. */
-function isUnderWay({ staged }: Configuration, change: MemberChange): boolean {
+function isPromotionPending({ staged }: Configuration, change: MemberChange): boolean {
   return change.kind === 'add-then-promote' && staged.includes(change.node);
 }
 
@@ -203,7 +210,7 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
   const offset = server.reads.findIndex(
     ({ packet, readIndex }) => readIndex < 0 && isSameRequest(packet.request, outcome.request),
   );
-  if (offset < 0) return answerConfirmed(world, server, outcome);
+  if (offset < 0) return answerConfirmedNoChange(world, server, outcome);
   const read = server.reads[offset];
   if (outcome.ok) {
     read.readIndex = outcome.readIndex;
@@ -213,14 +220,19 @@ export function takeReadOutcome(world: World, server: Server, outcome: ReadOutco
   }
   server.reads.splice(offset, 1);
   const leader = server.core?.leaderId ?? -1;
-  // A library's own rejections go through `refuseLate`.
+  // A library's own rejections go through `handleLateRejection`.
   const because = 'the host ends the pending reads of a node whose leader changes';
   const refusal = { ok: false, reason: outcome.reason, leader } as const;
-  answer(world, server, read.packet, world.raft.library ? byHost(refusal, because) : refusal);
+  answer(
+    world,
+    server,
+    read.packet,
+    world.raft.library ? markRejectedByHost(refusal, because) : refusal,
+  );
 }
 
 /** Handles a library's rejection of a request that it had accepted in an earlier call. */
-export function refuseLate(
+export function handleLateRejection(
   world: World,
   server: Server,
   { role, leaderId: leader, currentTerm, configuration }: Node,
@@ -286,13 +298,14 @@ export function answerApplied(
   entry: Entry,
   result: ApplyResult,
 ): void {
-  if (server.unplaced.length > 0 && world.raft.about.server === undefined) place(server, entry);
+  if (server.unplaced.length > 0 && world.raft.about.server === undefined)
+    assignProposalIndex(server, entry);
   if (server.proposals.length > 0) answerDecided(world, server, entry, result);
   if (entry.kind === 'configuration') answerConfiguration(world, server, entry);
 }
 
 function answerDecided(world: World, server: Server, entry: Entry, result: ApplyResult): void {
-  for (const proposal of takeDecided(server, entry))
+  for (const proposal of takeDecidedProposals(server, entry))
     answerProposal(world, server, proposal, entry, result);
 }
 
@@ -313,7 +326,10 @@ function expectEntry(
 }
 
 /** Gives a proposal whose index was unknown the index and term of the entry that carries its request id. */
-function place({ unplaced, proposals }: Server, { index, term, request }: Entry): void {
+function assignProposalIndex(
+  { unplaced, proposals }: Server,
+  { index, term, request }: Entry,
+): void {
   const at = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
   if (at >= 0) proposals.unshift({ ...unplaced.splice(at, 1)[0], index, term });
 }
@@ -322,7 +338,7 @@ function place({ unplaced, proposals }: Server, { index, term, request }: Entry)
  * Removes the proposals whose outcome is known once a position is committed: those up to its index,
  * and those of earlier terms, which can no longer follow it.
  */
-function takeDecided(
+function takeDecidedProposals(
   server: Server,
   { index, term }: Entry | Snapshot,
 ): readonly PendingProposal[] {
@@ -341,7 +357,7 @@ function takeDecided(
 /** Answers the proposals that an installed snapshot decides. Its client sessions show which were applied. */
 export function answerInstalled(world: World, server: Server, snapshot: Snapshot): void {
   const { index, term, configuration, configurationIndex } = snapshot;
-  for (const { packet } of takeDecided(server, snapshot)) {
+  for (const { packet } of takeDecidedProposals(server, snapshot)) {
     if (packet.ask.kind === 'read') redirectRead(world, server, packet);
     if (packet.ask.kind !== 'command') continue;
     const result = server.machine.resultFor(packet.request);

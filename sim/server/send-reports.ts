@@ -40,7 +40,7 @@ function isLibraryRunning({ raft, nodes }: World, id: NodeId): boolean {
 }
 
 /** Tells a node which of its messages were lost since its last tick. */
-export function tellLosses(world: World, server: Server, core: Node): void {
+export function deliverLossReports(world: World, server: Server, core: Node): void {
   const { lostBodies, refusedBodies } = server;
   server.lostBodies = server.refusedBodies = [];
   for (const body of lostBodies) {

@@ -7,14 +7,14 @@ import type { ServerAnswer } from '../common/declared/whole-server.ts';
 import { requestName } from '../common/endpoint.ts';
 import { type ClientRequest, isSameRequest } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
-import { namedByHost } from '../common/stand-ins.ts';
+import { markErrorInferredByHost } from '../common/stand-ins.ts';
 import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import { noteRefusal } from './last-refusal.ts';
 import type { Server } from './server.ts';
 
 /** Gives a write or a read to the server. Returns false for any other request. */
-export function askServer(
+export function forwardToWholeServer(
   world: World,
   server: Server,
   core: Node,
@@ -49,7 +49,7 @@ function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
   if (offset < 0 || core === null) return;
   const [{ packet, term: ledTerm }] = unplaced.splice(offset, 1);
   const { ask } = packet;
-  if (error !== undefined) return passError(world, core, packet, error);
+  if (error !== undefined) return handleServerError(world, core, packet, error);
   if (ask.kind !== 'read') {
     const result = { outcome: 'done', value: '' } as const;
     return respond(world, packet, { ok: true, kind: 'applied', result, index, term });
@@ -72,7 +72,7 @@ function takeAnswer(world: World, server: Server, served: ServerAnswer): void {
  * an error. A client that follows redirects gets the error and retries. Any other writer would take it for a
  * definite rejection, so it gets no answer, and times out with an unknown outcome.
  */
-function passError(
+function handleServerError(
   world: World,
   { id, role, leaderId }: Node,
   packet: ClientRequest,
@@ -82,7 +82,11 @@ function passError(
   const refusal = { ok: false, reason: 'refused', why } as const;
   if (packet.ask.kind === 'read' || outstanding?.operation.redirects === true) {
     const redirect = { ok: false, reason: 'not-leader', leader: leaderId } as const;
-    return respond(world, packet, role.kind === 'leader' ? refusal : namedByHost(redirect, why));
+    return respond(
+      world,
+      packet,
+      role.kind === 'leader' ? refusal : markErrorInferredByHost(redirect, why),
+    );
   }
   if (role.kind === 'leader') noteRefusal(world, id, packet.request, refusal);
   world.trace?.note(id, 'note', `does not confirm ${requestName(packet.request)}: ${why}`);

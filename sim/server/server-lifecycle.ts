@@ -12,20 +12,20 @@ import {
 import { HELLO_DEFAULTS } from '../common/declared/contract.ts';
 import { type Boot, CORE } from '../common/raft.ts';
 import { saltOf } from '../common/determinism/random.ts';
-import { passOver } from '../guard.ts';
+import { noteFailedAssertion } from '../guard.ts';
 import type { World } from '../world.ts';
 import { kitChoicesOf } from './choices.ts';
 import {
-  appliedIn,
-  isStoredApart,
-  keepApplied,
+  lastAppliedIn,
+  hasSeparateMachineStore,
+  recordLastApplied,
   type StoredMachine,
   storedMachineOf,
   storeMachine,
 } from './durable-machine.ts';
 import { errorsAtStart } from './failing-disk.ts';
 import { afterBoot } from './injected-errors.ts';
-import { optionsOf } from './new-identity.ts';
+import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
 import { reportDiscarded } from './send-reports.ts';
 import { NEVER_HELD_UP, type Server } from './server.ts';
@@ -35,7 +35,7 @@ import { StateMachine } from './state-machine.ts';
 export function startNode(world: World, server: Server): void {
   server.restartAt = 0;
   server.incarnation += 1;
-  forgetAskers(server);
+  dropPendingRequests(server);
   world.hash.add(server.id);
   world.hash.add(server.incarnation);
   if (server.condition === 'fenced') {
@@ -78,19 +78,19 @@ function failStart(world: World, server: Server, access: 'read' | 'load'): void 
 
 function run(world: World, server: Server, durable: DurableState): void {
   const applied = world.raft.about.can.has('durable-state-machine')
-    ? appliedIn(server, durable)
+    ? lastAppliedIn(server, durable)
     : undefined;
-  const stored = isStoredApart(world) ? storedMachineOf(world, server) : undefined;
+  const stored = hasSeparateMachineStore(world) ? storedMachineOf(world, server) : undefined;
   // A restart takes at least one tick of the node's clock, so that two incarnations never see the same time.
   server.downTicks += Math.max(world.now - server.since, server.incarnation > 1 ? 1 : 0);
   server.choices = kitChoicesOf(world, server);
   const failing = errorsAtStart(world, server);
   const core = world.raft.restoreNode(
     server.id,
-    optionsOf(world, server),
+    startOptionsOf(world, server),
     server.initialConfiguration,
     withApplied(durable, applied?.index, stored),
-    { ...bootOf(world, server), appliedMembers: applied?.members, failing },
+    { ...bootParametersOf(world, server), appliedMembers: applied?.members, failing },
   );
   server.core = core;
   server.condition = 'up';
@@ -110,7 +110,7 @@ function run(world: World, server: Server, durable: DurableState): void {
   if (afterStart !== null && !world.halted)
     world.call(server, core, (out) => afterStart(core, out));
   if (server.applier.isSlow && server.core === core && !world.halted)
-    tellLimit(world, server, core);
+    sendApplyLimit(world, server, core);
 }
 
 function withApplied(
@@ -157,7 +157,7 @@ function resumeMachine(
 }
 
 /** Tells a library with the capability `slow-apply` the last index that it may apply. */
-export function tellLimit(world: World, server: Server, core: Node): void {
+export function sendApplyLimit(world: World, server: Server, core: Node): void {
   const { library, about } = world.raft;
   if (library === undefined || !about.can.has('slow-apply')) return;
   const limit = server.applier.isSlow ? server.applier.limit : -1;
@@ -170,7 +170,7 @@ export function restoreMachine(world: World, server: Server, snapshot: Snapshot)
   if (!world.halted) server.machine = StateMachine.ofText(snapshot.data, world.setup.machine);
 }
 
-function bootOf(world: World, server: Server): Boot {
+function bootParametersOf(world: World, server: Server): Boot {
   return {
     members: world.initialConfiguration,
     commitIndex: server.disk.commitIndex,
@@ -207,7 +207,7 @@ function readDisk(world: World, server: Server): DurableState | undefined {
     }
     return verdict.state;
   }
-  if (isOurFault(world, server, verdict)) return disk.damage.applyTo(disk.read());
+  if (isCorruptWithoutFault(world, server, verdict)) return disk.damage.applyTo(disk.read());
   retire(world, server, { condition: 'corrupt', during: 'start', reason: damageText(verdict) });
   return undefined;
 }
@@ -229,7 +229,7 @@ function damageText(verdict: Extract<DiskVerdict, { ok: false }>): string {
  * Whether a disk fails verification although no fault has damaged it, which means that a bug wrote it so.
  * Errors: throws `AssertionFailure` in that case, unless the world is lenient.
  */
-function isOurFault(
+function isCorruptWithoutFault(
   world: World,
   server: Server,
   verdict: Extract<DiskVerdict, { ok: false }>,
@@ -238,12 +238,12 @@ function isOurFault(
   const sentence = 'what was written is what is read';
   const observed = damageText(verdict);
   if (world.setup.lenient !== true) throw new AssertionFailure(sentence, observed);
-  passOver(world, sentence, observed);
+  noteFailedAssertion(world, sentence, observed);
   return true;
 }
 
 /** Drops the pending client requests, which do not survive a crash or a start. */
-function forgetAskers(server: Server): void {
+function dropPendingRequests(server: Server): void {
   server.proposals = [];
   server.unplaced = [];
   server.changes = [];
@@ -262,7 +262,7 @@ export function fence(world: World, server: Server): void {
 }
 
 /** Why a node is out of service, and during which activity that was decided. */
-interface Retirement {
+interface OutOfServiceReason {
   readonly condition: 'wiped' | 'corrupt' | 'fenced';
   readonly during: 'start' | 'apply' | 'recovery';
   readonly reason: string;
@@ -272,7 +272,7 @@ interface Retirement {
 export function retire(
   world: World,
   server: Server,
-  { condition, during, reason }: Retirement,
+  { condition, during, reason }: OutOfServiceReason,
 ): void {
   server.condition = condition;
   server.reason = reason;
@@ -294,9 +294,9 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   world.noteFault(server.id, 'crash', reason === SHUT_DOWN ? 'has shut down' : text);
   for (const listener of world.on.crashing) listener.crashing(server);
   countEvent(world, server, 'node-crashed');
-  if (server.core !== null && isStoredApart(world)) storeMachine(server, server.core);
+  if (server.core !== null && hasSeparateMachineStore(world)) storeMachine(server, server.core);
   else if (server.core !== null && world.setup.hasDurableMachines === true)
-    keepApplied(server, server.core);
+    recordLastApplied(server, server.core);
   if (server.core !== null) world.raft.stopNode(server.core);
   server.termAtCrash = server.core?.currentTerm ?? server.termAtCrash;
   server.core = null;
@@ -323,6 +323,6 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   const isAtomic = world.edition.keepsEntriesWithState === true && writeOrder === 'atomic';
   // For a whole server, only its files tear, because it recovers its log from them.
   server.disk.losePending(isTorn && world.raft.about.server === undefined, isAtomic);
-  forgetAskers(server);
+  dropPendingRequests(server);
   server.machine = new StateMachine(world.setup.sessionsMax, world.setup.machine);
 }

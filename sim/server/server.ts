@@ -109,7 +109,7 @@ export interface Campaigned {
 }
 
 /** When a host stopped a removed leader, the index of the removal, and the node's next incarnation. */
-interface Revival {
+interface RemovedLeaderRestart {
   readonly tick: number;
   readonly index: LogIndex;
   readonly incarnation: number;
@@ -154,7 +154,7 @@ export interface HoldUpPeriod {
 export const NEVER_HELD_UP: HoldUpPeriod = { reasons: 0, after: 0, from: 0, earlier: null };
 
 const NO_SETTINGS: SettingValues = new Map();
-const NONE_OPEN: readonly OpenOperation[] = [];
+const NO_OPEN_OPERATIONS: readonly OpenOperation[] = [];
 const KNOWN_TO_NOBODY: ReadonlyMap<NodeId, number> = new Map();
 
 /**
@@ -197,7 +197,7 @@ export class Server {
    * @internal The node's latest stop as a removed leader after which its disk did not show the removal as
    * committed. For diagnosis.
    */
-  revival: Revival | null = null;
+  revival: RemovedLeaderRestart | null = null;
   /** The tick of the node's scheduled restart; 0 for none. */
   restartAt = 0;
   /** The tick in which the node was paused; -1 if it is not. Packets for a paused node wait in `backlog`. */
@@ -247,7 +247,7 @@ export class Server {
    * @internal The adapter-defined operations that have not returned yet, oldest first. Replaced, never
    * changed.
    */
-  operations: readonly OpenOperation[] = NONE_OPEN;
+  operations: readonly OpenOperation[] = NO_OPEN_OPERATIONS;
   /** @internal How many adapter-defined operations the node has begun since it started. */
   operationCount = 0;
 

@@ -5,7 +5,7 @@
 import type { Applied } from '../../core/client/index.ts';
 import { type Entry, type RequestId, SessionTable } from '../../core/index.ts';
 import {
-  appended,
+  appendToList,
   commandText,
   decodeCommand,
   isPlainValue,
@@ -17,7 +17,7 @@ import {
   appliedState,
   initialState,
   type MachineDefinition,
-  type OwnState,
+  type CustomMachineState,
   readState,
   restoredState,
 } from './custom-state-machine.ts';
@@ -61,7 +61,7 @@ export class StateMachine {
   private lastClient = -1;
   private lastDigest = 0;
   /** The user-defined state machine that replaces `keys`; null for the built-in one. */
-  private own: OwnState | null = null;
+  private own: CustomMachineState | null = null;
 
   constructor(sessionsMax = SESSIONS_DEFAULT, definition: MachineDefinition | null = null) {
     this.sessions = new SessionTable(sessionsMax);
@@ -145,13 +145,13 @@ export class StateMachine {
   }
 
   /** Replaces the state of the user-defined machine, and updates the digest. */
-  private takeOwn(own: OwnState): void {
+  private takeOwn(own: CustomMachineState): void {
     if (this.own !== null) this.digest ^= foldText(4, this.own.text);
     this.own = own;
     this.digest ^= foldText(4, own.text);
   }
 
-  private executeOwn(own: OwnState, { command, request }: Entry): Applied {
+  private executeOwn(own: CustomMachineState, { command, request }: Entry): Applied {
     // A write of the checks' own client only tests for progress, so the user's machine never sees it.
     if (isProbe(request.client)) return DONE;
     const { after, result } = appliedState(own, commandText(command));
@@ -195,7 +195,7 @@ export class StateMachine {
       case 'write':
         return this.store(command.key, command.value);
       case 'append':
-        return this.store(command.key, appended(this.keys.get(command.key), command.value));
+        return this.store(command.key, appendToList(this.keys.get(command.key), command.value));
       case 'delete': {
         const before = this.keys.get(command.key);
         if (before !== undefined) this.digest ^= keyDigest(command.key, before);
@@ -250,12 +250,12 @@ function resultOf(response: string): Applied {
 }
 
 /** Caches the digest of the last value, because all nodes apply the same value one after the other. */
-const lastStored = { value: '', digest: foldText(1, '') };
+const valueDigestCache = { value: '', digest: foldText(1, '') };
 
 function valueDigest(value: string): number {
-  if (value !== lastStored.value) {
-    lastStored.value = value;
-    lastStored.digest = foldText(1, value);
+  if (value !== valueDigestCache.value) {
+    valueDigestCache.value = value;
+    valueDigestCache.digest = foldText(1, value);
   }
-  return lastStored.digest;
+  return valueDigestCache.digest;
 }

@@ -1,11 +1,11 @@
 // When a library may shut its own node down.
 
-import type { Stopped } from '../common/library.ts';
+import type { StoppedNotice } from '../common/library.ts';
 import { isMember } from '../common/majority.ts';
 import {
   type ActiveConfiguration,
   activeConfigurations,
-  hasLeft,
+  isFormerMember,
 } from './active-configurations.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
@@ -17,10 +17,10 @@ import type { World } from '../world.ts';
  * - `removed`: its removal is committed, or is in a log that may have reached the node.
  * - `lost-addition`: its log has an entry that adds it, but another entry was committed at that index.
  */
-export function whyMayStop(
+export function selfStopExemption(
   world: World,
   server: Server,
-  { isUnprovoked = false, offered }: Stopped,
+  { isUnprovoked = false, offered }: StoppedNotice,
 ): 'storage-error' | 'removed' | 'lost-addition' | undefined {
   if (!isUnprovoked) return 'storage-error';
   const { id, configurations } = server;
@@ -28,7 +28,7 @@ export function whyMayStop(
   const includesNode = ({ configuration }: Pick<ActiveConfiguration, 'configuration'>): boolean =>
     isMember(configuration, id);
   const removesNode = ({ configuration }: ActiveConfiguration): boolean =>
-    hasLeft(world, configuration, id);
+    isFormerMember(world, configuration, id);
   const reached = open.filter(
     ({ holder, index }) => holder === id || (holder === offered?.by && index <= offered.index),
   );
@@ -43,7 +43,7 @@ export function whyMayStop(
 /** Whether some log removes a node that is still a committed member. */
 export function isBeingRemoved(world: World, { id }: Server): boolean {
   const [hasGone, ...willGo] = activeConfigurations(world, world.nodes).map(({ configuration }) =>
-    hasLeft(world, configuration, id),
+    isFormerMember(world, configuration, id),
   );
   return !hasGone && willGo.includes(true);
 }

@@ -3,12 +3,12 @@
 import { type Node, UNDRAWN } from '../../core/index.ts';
 import { drawBetween } from '../common/determinism/random.ts';
 import { afterCall } from './output-handler.ts';
-import { tellLosses } from './send-reports.ts';
+import { deliverLossReports } from './send-reports.ts';
 import type { Server } from './server.ts';
 import type { World } from '../world.ts';
 
 /** The tag under which a timeout that changed a node's role enters the run's hash. */
-const HASH_TIMER = 101;
+const TIMEOUT_HASH_TAG = 101;
 
 /** By how many ticks a node's clock moves in this tick of the world. */
 export function ticksDue({ now }: World, { isLive, clock }: Server): number {
@@ -17,23 +17,23 @@ export function ticksDue({ now }: World, { isLive, clock }: Server): number {
 }
 
 /** Gives a node one tick of its own clock. */
-export function tickCore(world: World, server: Server, core: Node): void {
+export function tickNodeClock(world: World, server: Server, core: Node): void {
   for (const listener of world.on.timerDue) listener.timerDue(server);
-  stepCore(world, server, core);
+  stepNodeClock(world, server, core);
 }
 
 /** Moves a node's clock by one step, which is a whole tick unless its adapter sets `stepsPerTick`. */
-export function stepCore(world: World, server: Server, core: Node): void {
+export function stepNodeClock(world: World, server: Server, core: Node): void {
   world.before.capture(core, -1);
   world.raft.tick(core, nextElectionTimeout(server, core), world.out);
   afterTimer(world, server, core);
-  if (server.lostBodies.length > 0) tellLosses(world, server, core);
+  if (server.lostBodies.length > 0) deliverLossReports(world, server, core);
 }
 
 /** Handles the result of a node's tick: records a change of role as a timeout, and carries out the output. */
 export function afterTimer(world: World, server: Server, core: Node): void {
   if (core.role.kind !== world.before.role) {
-    world.hash.add(HASH_TIMER);
+    world.hash.add(TIMEOUT_HASH_TAG);
     world.hash.add(server.id);
     for (const listener of world.on.timedOut) listener.timedOut(server);
   }

@@ -8,7 +8,7 @@ import type { TraceKind } from './trace.ts';
 /** The maximum number of stacks that a failure reports. */
 const STACKS_MAX = 2;
 
-const OCCASIONS: Partial<Record<TraceKind, NodeStack['at']>> = {
+const STACK_OCCASION_BY_EVENT: Partial<Record<TraceKind, NodeStack['at']>> = {
   send: 'send',
   write: 'store',
   sync: 'store',
@@ -16,18 +16,18 @@ const OCCASIONS: Partial<Record<TraceKind, NodeStack['at']>> = {
 };
 
 /** The stacks that a node has reported since its last input. */
-interface Handling {
+interface StacksOfCall {
   readonly tick: number;
   readonly stacks: NodeStack[];
 }
 
 export class CallStacks {
-  private byNode: (Handling | undefined)[] = [];
+  private byNode: (StacksOfCall | undefined)[] = [];
   /** The stacks that led to each unfinished disk write, keyed by the trace event that began the write. */
   private byWrite = new Map<number, readonly NodeStack[]>();
   /** The first violation. Its node may add stacks until its call ends. */
   private firstViolation:
-    { node: NodeId; handling: Handling; at: NodeStack['at'] | undefined } | undefined;
+    { node: NodeId; handling: StacksOfCall; at: NodeStack['at'] | undefined } | undefined;
 
   /** Discards a node's stacks, because it starts to handle a new message, tick or fault. */
   begin(node: NodeId): void {
@@ -60,7 +60,7 @@ export class CallStacks {
     this.firstViolation ??= {
       node,
       handling: this.handlingOf(node, tick),
-      at: after && OCCASIONS[after],
+      at: after && STACK_OCCASION_BY_EVENT[after],
     };
   }
 
@@ -77,7 +77,7 @@ export class CallStacks {
     return [...distinct.values()].slice(-STACKS_MAX);
   }
 
-  private handlingOf(node: NodeId, tick: number): Handling {
+  private handlingOf(node: NodeId, tick: number): StacksOfCall {
     const known = this.byNode[node];
     return known?.tick === tick ? known : (this.byNode[node] = { tick, stacks: [] });
   }

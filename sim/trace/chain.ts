@@ -7,9 +7,9 @@ import { grouped } from '../common/text/grouped.ts';
 import { isSameRequest } from '../common/packet.ts';
 import type { Subjects } from '../common/findings/violation.ts';
 import { isHeartbeat } from './describe.ts';
-import { concernsEntry, concernsTerm, faultVerb, partiesOf } from './find-event.ts';
-import { inputSteps, inputText } from './inputs.ts';
-import { deedOf, sentenceOf } from './sentence.ts';
+import { concernsEntry, concernsTerm, faultVerb, participantsOf } from './find-event.ts';
+import { contextStepsOfCall, inputText } from './inputs.ts';
+import { actionPhraseOf, sentenceOf } from './sentence.ts';
 import type { TraceEvent, TraceKind } from './trace.ts';
 
 /** One line in the timeline of a failure report: an event, or a series of repeated events. */
@@ -36,7 +36,7 @@ export interface Ending {
 }
 
 /** What the search for a failure's cause has found out, used to rank the events for the timeline. */
-export interface Contrast {
+export interface CauseHints {
   /** The events of a similar run that passes. */
   readonly passing?: readonly TraceEvent[] | undefined;
   /** The numbers of the scenario lines that cause the failure. */
@@ -47,7 +47,7 @@ export interface Contrast {
   readonly from?: number | undefined;
 }
 
-const STEPS_MAX = 5;
+const TIMELINE_STEPS_MAX = 5;
 
 /**
  * The timeline of a failure, in at most five steps.
@@ -57,30 +57,30 @@ const STEPS_MAX = 5;
  * one step. For a violation, the call that broke the rule and its inputs are always shown; the best scores fill
  * the rest.
  */
-export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[] {
+export function stepsTo(ending: Ending, contrast: CauseHints = {}): readonly Step[] {
   const events = ending.events.filter(({ said }) => said === undefined);
   const { passing = [], lines = [], from = 0 } = contrast;
-  const last = lastEventOf({ ...ending, events });
+  const last = failingEventOf({ ...ending, events });
   const isViolation = last?.kind === 'violation';
-  const past = new Set(last === undefined ? events : pastOf(last, events));
+  const past = new Set(last === undefined ? events : causalPastOf(last, events));
   const usual = new Set(passing.map((event) => sentenceOf(event)));
   const scoreOf = (event: TraceEvent): number => {
     if (event.change?.kind === 'fault' && lines.includes(event.line)) return 20;
-    const weight = weightOf(event);
+    const weight = explanatoryWeightOf(event);
     if (weight === 0) return 0;
     if (event.i === contrast.divergence && weight > 2 && last === undefined) return 15;
     const sentence = sentenceOf(event);
-    const mentions = mentionsIn(event, ending);
+    const mentions = countSharedSubjects(event, ending);
     return weight + Math.min(mentions, 3) + (usual.has(sentence) ? 0 : 3);
   };
-  const final = isViolation ? reactionBefore(last, events) : [];
+  const final = isViolation ? eventsOfCallBefore(last, events) : [];
   const until = final[0]?.i ?? (last?.i ?? Infinity) + 1;
-  const inputs = inputSteps(final, events, ending.about?.requests);
+  const inputs = contextStepsOfCall(final, events, ending.about?.requests);
   const series = new Map<string, { readonly events: TraceEvent[]; score: number }>();
   for (const event of events) {
     const score = event.i < from || event.i >= until ? 0 : scoreOf(event);
     if (score === 0 || inputs.some((step) => step.event === event.i)) continue;
-    const keys = seriesKeys(event);
+    const keys = repetitionKeysOf(event);
     const known = keys.map((key) => series.get(key)).find(Boolean) ?? { events: [], score };
     // An event outside the failure's causal past cannot start a step, but it counts as a repetition.
     if (known.events.length === 0 && !past.has(event)) continue;
@@ -99,16 +99,16 @@ export function stepsTo(ending: Ending, contrast: Contrast = {}): readonly Step[
     each.score -= before * (kind === 'lose' || kind === 'refuse' || each.score >= 20 ? 4 : 2);
     seen.set(kind, before + 1);
   }
-  const end = final.length === 0 ? [] : [reactionStep(final, events)];
+  const end = final.length === 0 ? [] : [stepForCall(final, events)];
   const chosen = ranked
     .sort((one, other) => other.score - one.score)
-    .slice(0, STEPS_MAX - end.length - inputs.length)
-    .map((each) => seriesStep(each.events));
+    .slice(0, TIMELINE_STEPS_MAX - end.length - inputs.length)
+    .map((each) => stepForRepeatedEvents(each.events));
   return [...[...chosen, ...inputs].sort((one, other) => one.event - other.event), ...end];
 }
 
 /** The event in which things went wrong; undefined if the failure is that something did not happen. */
-function lastEventOf({ events, request }: Ending): TraceEvent | undefined {
+function failingEventOf({ events, request }: Ending): TraceEvent | undefined {
   if (request === undefined) {
     const at = events.findIndex(({ kind }) => kind === 'violation');
     if (at < 1) return undefined;
@@ -128,7 +128,7 @@ function lastEventOf({ events, request }: Ending): TraceEvent | undefined {
  * node never heard of, because not hearing of them is often the problem.
  * Source: L. Lamport, Time, Clocks, and the Ordering of Events, 1978.
  */
-function pastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly TraceEvent[] {
+function causalPastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly TraceEvent[] {
   const nodes = new Set([last.node]);
   const causes = new Set<number>();
   const past: TraceEvent[] = [];
@@ -136,13 +136,13 @@ function pastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly Trace
     if (event.i > last.i) continue;
     if (causes.has(event.i)) nodes.add(event.node);
     if (nodes.has(event.node)) causes.add(event.cause);
-    if (nodes.has(event.node) || weightOf(event) >= 3) past.push(event);
+    if (nodes.has(event.node) || explanatoryWeightOf(event) >= 3) past.push(event);
   }
   return past.reverse();
 }
 
 /** Faults that the timeline omits, because the event of their effect follows and says more. */
-const ORDERS = [
+const FAULTS_SHOWN_BY_EFFECT = [
   'attach',
   'campaign',
   'compact',
@@ -152,7 +152,7 @@ const ORDERS = [
   'step-down',
 ];
 
-const CORE_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
+const NODE_EVENT_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
   'stepped-down': 6,
   'transfer-aborted': 7,
   'configuration-rolled-back': 7,
@@ -163,7 +163,7 @@ const CORE_WEIGHTS: Partial<Record<CoreEvent['kind'], number>> = {
 };
 
 /** How useful an event usually is for explaining a failure. 0 keeps it out of the timeline. */
-function weightOf(event: TraceEvent): number {
+function explanatoryWeightOf(event: TraceEvent): number {
   const { kind, node, change, message, line } = event;
   if (message !== null) {
     if (kind === 'lose' || kind === 'hold') return isHeartbeat(message) ? 2 : 3;
@@ -178,7 +178,7 @@ function weightOf(event: TraceEvent): number {
     case 'truncate':
       return 7;
     case 'fault':
-      return line === 0 || ORDERS.includes(faultVerb(event)) ? 0 : 5;
+      return line === 0 || FAULTS_SHOWN_BY_EFFECT.includes(faultVerb(event)) ? 0 : 5;
     case 'start':
       // The first start of a black-box node is traced only to record what its adapter does not report.
       return kind === 'note' && change.unreported !== undefined ? 0 : 5;
@@ -186,7 +186,7 @@ function weightOf(event: TraceEvent): number {
     case 'install':
       return 5;
     case 'core':
-      return CORE_WEIGHTS[change.event.kind] ?? 4;
+      return NODE_EVENT_WEIGHTS[change.event.kind] ?? 4;
     case 'ended':
       return change.status === 'unknown' ? 5 : 0;
     case 'append':
@@ -204,12 +204,12 @@ function weightOf(event: TraceEvent): number {
 }
 
 /** Counts how many of a failure's subjects (nodes, entry, term and request) an event involves. */
-function mentionsIn(event: TraceEvent, { about = {}, request }: Ending): number {
+function countSharedSubjects(event: TraceEvent, { about = {}, request }: Ending): number {
   const { nodes = [], index, term } = about;
   const requests = [...(about.requests ?? []), ...(request === undefined ? [] : [request])];
   const isExchange = event.kind === 'client' || event.message?.kind === 'client-response';
   return [
-    ...partiesOf(event).map((party) => nodes.includes(party)),
+    ...participantsOf(event).map((party) => nodes.includes(party)),
     index !== undefined && concernsEntry(event, index),
     term !== undefined && concernsTerm(event, term),
     isExchange &&
@@ -221,9 +221,9 @@ function mentionsIn(event: TraceEvent, { about = {}, request }: Ending): number 
  * The keys by which events are merged into one step: the same event at several nodes, or repetitions at one
  * node.
  */
-function seriesKeys(event: TraceEvent): readonly string[] {
+function repetitionKeysOf(event: TraceEvent): readonly string[] {
   const { kind, node, text, message, change, line, fate } = event;
-  if (isOrdered(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
+  if (isInjectedByStatement(event)) return [`${line} ${text}`, `${line} ${node} ${event.tick}`];
   if (message !== null && kind !== 'send')
     return [`${message.from} ${message.kind} ${kind} ${fate ?? ''}`];
   const answer = message?.kind === 'client-response' ? message.answer : undefined;
@@ -231,10 +231,10 @@ function seriesKeys(event: TraceEvent): readonly string[] {
   if (attempt === undefined || !('reason' in attempt)) return [text];
   // Rejections of the same peer for the same reason count as repetitions, whatever their term or index.
   const what = 'kind' in attempt ? [attempt.kind, 'pre' in attempt && attempt.pre] : [];
-  return [text, [...partiesOf(event), ...what, attempt.reason].join()];
+  return [text, [...participantsOf(event), ...what, attempt.reason].join()];
 }
 
-function seriesStep(events: readonly TraceEvent[]): Step {
+function stepForRepeatedEvents(events: readonly TraceEvent[]): Step {
   const [first] = events;
   const { tick } = events.at(-1) ?? first;
   const placeOf = ({ message, node }: TraceEvent): number => message?.to ?? node;
@@ -245,7 +245,7 @@ function seriesStep(events: readonly TraceEvent[]): Step {
       ? []
       : `also ${first.message === null ? '' : 'to '}${endpointNames(others)}`,
     events.length > others.length + 1 && (tick > first.tick || first.kind !== 'fault') ? times : [],
-    isOrdered(first) && first.line > 0 ? `line ${first.line}` : [],
+    isInjectedByStatement(first) && first.line > 0 ? `line ${first.line}` : [],
   ].flat();
   // A series is not called heartbeats if one of its messages has entries.
   const sentence = sentenceOf(
@@ -257,7 +257,10 @@ function seriesStep(events: readonly TraceEvent[]): Step {
 }
 
 /** What a node received and did in the call that ended with an event. */
-function reactionBefore(last: TraceEvent, events: readonly TraceEvent[]): readonly TraceEvent[] {
+function eventsOfCallBefore(
+  last: TraceEvent,
+  events: readonly TraceEvent[],
+): readonly TraceEvent[] {
   const reaction: TraceEvent[] = [];
   for (let at = events.findIndex(({ i }) => i === last.i) - 1; at >= 0; at -= 1) {
     const event = events[at];
@@ -274,12 +277,14 @@ function reactionBefore(last: TraceEvent, events: readonly TraceEvent[]): readon
 /**
  * Describes a call by its input and its last two notable effects: `n1 receives …, then votes for n2 in term 3`.
  */
-function reactionStep(
+function stepForCall(
   [first, ...rest]: readonly TraceEvent[],
   events: readonly TraceEvent[] = [],
 ): Step {
-  const effects = rest.filter((event) => weightOf(event) > 0 || event === rest.at(-1)).slice(-2);
-  const then = effects.length === 0 ? '' : `, then ${effects.map(deedOf).join(' and ')}`;
+  const effects = rest
+    .filter((event) => explanatoryWeightOf(event) > 0 || event === rest.at(-1))
+    .slice(-2);
+  const then = effects.length === 0 ? '' : `, then ${effects.map(actionPhraseOf).join(' and ')}`;
   return { event: first.i, tick: first.tick, text: `${inputText(first, events)}${then}` };
 }
 
@@ -306,8 +311,8 @@ export function divergenceOf(
   failingRun: readonly TraceEvent[],
   passingRun: readonly TraceEvent[],
 ): Divergence | null {
-  const ours = failingRun.filter(isEffect);
-  const theirs = passingRun.filter(isEffect);
+  const ours = failingRun.filter(isClusterBehaviour);
+  const theirs = passingRun.filter(isClusterBehaviour);
   let at = 0;
   while (at < ours.length && keyOf(ours[at]) === keyOf(theirs.at(at))) at += 1;
   const next = [ours.at(at) ?? [], theirs.at(at) ?? []].flat();
@@ -327,7 +332,7 @@ export function divergenceOf(
   };
   const failing = callOf(ours);
   const passing = callOf(theirs);
-  const differences = [onlyIn(failing, passing), onlyIn(passing, failing)];
+  const differences = [callDifferenceText(failing, passing), callDifferenceText(passing, failing)];
   const isReordered = differences.every((text) => text === null);
   let start = at - 1;
   while (start > 0 && isSameCall(ours[start - 1], ours[start])) start -= 1;
@@ -335,18 +340,20 @@ export function divergenceOf(
     event: (ours.at(at) ?? failingRun.at(-1))?.i ?? 0,
     tick,
     after: isReaction && ours[start].kind === 'deliver' ? sentenceOf(ours[start]) : null,
-    failing: isReordered ? onlyIn(failing, []) : differences[0],
-    passing: isReordered ? onlyIn(passing, []) : differences[1],
+    failing: isReordered ? callDifferenceText(failing, []) : differences[0],
+    passing: isReordered ? callDifferenceText(passing, []) : differences[1],
   };
 }
 
-function isEffect(event: TraceEvent): boolean {
+function isClusterBehaviour(event: TraceEvent): boolean {
   const { node, kind, said } = event;
-  return node !== WORLD && kind !== 'violation' && said === undefined && !isOrdered(event);
+  return (
+    node !== WORLD && kind !== 'violation' && said === undefined && !isInjectedByStatement(event)
+  );
 }
 
 /** Whether an event is a fault that a statement injected directly, and not the effect of another event. */
-function isOrdered({ change, cause }: TraceEvent): boolean {
+function isInjectedByStatement({ change, cause }: TraceEvent): boolean {
   return change?.kind === 'fault' && cause < 0;
 }
 
@@ -369,9 +376,12 @@ function isSameCall(
 }
 
 /** Describes what happens in `call` but not in `other`: the first such event, and the first important one. */
-function onlyIn(call: readonly TraceEvent[], other: readonly TraceEvent[]): string | null {
+function callDifferenceText(
+  call: readonly TraceEvent[],
+  other: readonly TraceEvent[],
+): string | null {
   const shared = new Set(other.map(keyOf));
   const own = call.filter((event) => !shared.has(keyOf(event)));
-  const main = own.find((event) => weightOf(event) >= 3 && event.kind !== 'lose');
-  return own.length === 0 ? null : reactionStep([...new Set([own[0], main ?? own[0]])]).text;
+  const main = own.find((event) => explanatoryWeightOf(event) >= 3 && event.kind !== 'lose');
+  return own.length === 0 ? null : stepForCall([...new Set([own[0], main ?? own[0]])]).text;
 }

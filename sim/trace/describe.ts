@@ -39,20 +39,22 @@ export function packetBody(packet: Packet): string {
 
 /** Formats a packet's content, without its term. */
 export function packetDetails(packet: Packet): string {
-  return (isForeign(packet) ? foreignDetails(packet) : undefined) ?? fullDetails(packet);
+  return (
+    (isLibraryPacket(packet) ? libraryPacketDetails(packet) : undefined) ?? fullDetails(packet)
+  );
 }
 
 /**
  * Whether a packet comes from an external library. Fields that its adapter does not report are then 0 or empty.
  */
-export function isForeign(packet: Packet): boolean {
+export function isLibraryPacket(packet: Packet): boolean {
   return 'body' in packet;
 }
 
 /**
  * Formats a library's packet without the fields that adapters do not report. Undefined if the usual text fits.
  */
-function foreignDetails(packet: Packet): string | undefined {
+function libraryPacketDetails(packet: Packet): string | undefined {
   switch (packet.kind) {
     case 'append-request':
       return isHeartbeat(packet) && packet.prevLogIndex === 0
@@ -92,7 +94,7 @@ function fullDetails(packet: Packet): string {
         ? `has all up to ${packet.matchIndex}`
         : `refused (${packet.refusal}) at ${packet.rejectedIndex}, may agree at ${positionName(packet.hintIndex, packet.hintTerm)}`;
     case 'snapshot-request':
-      return pieceText(packet);
+      return snapshotChunkText(packet);
     case 'snapshot-response':
       return packet.matchIndex > 0
         ? `has all up to ${packet.matchIndex}`
@@ -122,12 +124,12 @@ function fetchText({
   entries,
   commitIndex,
 }: Extract<Packet, { kind: 'fetch-response' }>): string {
-  if (snapshot !== null) return pieceText(snapshot);
+  if (snapshot !== null) return snapshotChunkText(snapshot);
   const count = entries.length === 1 ? '1 entry' : `${entries.length} entries`;
   return `${count}, commit ${commitIndex}`;
 }
 
-function pieceText({ index, indexTerm, offset, piece, size }: SnapshotPiece): string {
+function snapshotChunkText({ index, indexTerm, offset, piece, size }: SnapshotPiece): string {
   const end = positionName(index, indexTerm);
   return `snapshot up to ${end}, ${offset} to ${offset + piece.length} of ${size}`;
 }
@@ -151,7 +153,7 @@ export function entriesText(entries: readonly Entry[]): string {
 }
 
 /** How a request ended: `done`, `refused, not-leader`. */
-export function endingText({
+export function endedRequestText({
   status,
   reason,
 }: {
@@ -161,7 +163,7 @@ export function endingText({
   return { ok: 'done', error: `refused, ${reason}`, unknown: `outcome unknown, ${reason}` }[status];
 }
 
-const STEP_DOWN: Readonly<Record<StepDownReason, string>> = {
+const STEP_DOWN_TEXTS: Readonly<Record<StepDownReason, string>> = {
   requested: ', as requested',
   'stalled-disk': ': it has neither written nor committed for two election timeouts',
   'lost-quorum': ': no quorum answered for an election timeout',
@@ -178,7 +180,7 @@ export function coreEventText(event: CoreEvent): string {
     case 'checksum-mismatch':
       return `finds that entry ${event.index} from ${endpointName(event.leader)} does not fit its checksum`;
     case 'stepped-down':
-      return `steps down in term ${event.term}${STEP_DOWN[event.reason]}`;
+      return `steps down in term ${event.term}${STEP_DOWN_TEXTS[event.reason]}`;
     case 'leader-forgotten':
       return `forgets that ${endpointName(event.leader)} leads`;
     case 'campaign-started':

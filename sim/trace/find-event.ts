@@ -57,7 +57,7 @@ export function concernsTerm({ change }: TraceEvent, term: Term): boolean {
 }
 
 /** The endpoints that take part in an event. */
-export function partiesOf({ node, message, change }: TraceEvent): readonly Endpoint[] {
+export function participantsOf({ node, message, change }: TraceEvent): readonly Endpoint[] {
   if (message !== null) return [message.from, message.to];
   const data = change?.kind === 'core' ? change.event : change;
   const roles: {

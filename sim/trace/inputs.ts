@@ -4,14 +4,14 @@ import type { RequestId } from '../../core/index.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { isSameRequest } from '../common/packet.ts';
 import type { Step } from './chain.ts';
-import { deedOf, sentenceOf } from './sentence.ts';
+import { actionPhraseOf, sentenceOf } from './sentence.ts';
 import type { TraceEvent } from './trace.ts';
 
 type Events = readonly TraceEvent[];
 
 /** An event as a sentence. For a delivery, adds the tick in which the message was sent. */
 export function inputText(event: TraceEvent, events: Events): string {
-  const sent = sendingOf(event, events);
+  const sent = sendEventOf(event, events);
   return `${sentenceOf(event)}${sent === undefined ? '' : `, sent in tick ${sent.tick}`}`;
 }
 
@@ -20,25 +20,25 @@ export function inputText(event: TraceEvent, events: Events): string {
  * request behind it. `reaction` has the events of that call, and `requests` are those that the failure is
  * about.
  */
-export function inputSteps(
+export function contextStepsOfCall(
   reaction: Events,
   events: Events,
   requests: readonly RequestId[] = [],
 ): Step[] {
   const first = reaction.at(0);
   if (first === undefined) return [];
-  if (first.kind === 'sync') return aroundWrite(first, events);
-  return requests.length === 1 ? aroundRequest(first, events, requests[0]) : [];
+  if (first.kind === 'sync') return stepsAroundWrite(first, events);
+  return requests.length === 1 ? stepsAroundRequest(first, events, requests[0]) : [];
 }
 
 /**
  * The context of a violation at the end of a disk write. A library may act on a message only then, so this
  * shows the message that caused the write, and one that arrived during the write.
  */
-function aroundWrite(end: TraceEvent, events: Events): Step[] {
+function stepsAroundWrite(end: TraceEvent, events: Events): Step[] {
   const write = causeOf(end, events);
   if (write?.kind !== 'write') return [];
-  const origin = deliveryBehind(write, events);
+  const origin = causingDeliveryOf(write, events);
   const during = events.filter(({ i, node }) => node === end.node && i > write.i && i < end.i);
   const arrivals = during.filter(({ kind }) => kind === 'deliver');
   const effectOf = ({ i }: TraceEvent): TraceEvent | undefined =>
@@ -47,11 +47,11 @@ function aroundWrite(end: TraceEvent, events: Events): Step[] {
   const steps = [
     origin === undefined
       ? stepAt(write, sentenceOf(write))
-      : stepAt(origin, `${inputText(origin, events)}, then ${deedOf(write)}`),
+      : stepAt(origin, `${inputText(origin, events)}, then ${actionPhraseOf(write)}`),
   ];
   if (arrival === undefined) return steps;
   const effect = effectOf(arrival);
-  const then = effect === undefined ? '' : `, then ${deedOf(effect)}`;
+  const then = effect === undefined ? '' : `, then ${actionPhraseOf(effect)}`;
   return [...steps, stepAt(arrival, `during that write, ${inputText(arrival, events)}${then}`)];
 }
 
@@ -60,7 +60,7 @@ function aroundWrite(end: TraceEvent, events: Events): Step[] {
  * whose response the node is handling. That order matters, since only an RPC sent after a read began can
  * confirm the read.
  */
-function aroundRequest(input: TraceEvent, events: Events, request: RequestId): Step[] {
+function stepsAroundRequest(input: TraceEvent, events: Events, request: RequestId): Step[] {
   const begun = events.find(
     ({ kind, node, message }) =>
       kind === 'deliver' &&
@@ -70,16 +70,18 @@ function aroundRequest(input: TraceEvent, events: Events, request: RequestId): S
   );
   if (begun === undefined || begun.i >= input.i) return [];
   const steps = [stepAt(begun, inputText(begun, events))];
-  const response = input.message?.kind.endsWith('-response') ? sendingOf(input, events) : undefined;
-  const arrival = response && deliveryBehind(response, events);
-  const asked = arrival && sendingOf(arrival, events);
+  const response = input.message?.kind.endsWith('-response')
+    ? sendEventOf(input, events)
+    : undefined;
+  const arrival = response && causingDeliveryOf(response, events);
+  const asked = arrival && sendEventOf(arrival, events);
   if (response === undefined || asked?.node !== input.node) return steps;
   const answered = `which ${endpointName(response.node)} answers in tick ${response.tick}`;
   return [...steps, stepAt(asked, `${sentenceOf(asked)}, ${answered}`)];
 }
 
 /** The event in which a delivered message was sent. */
-function sendingOf(delivery: TraceEvent, events: Events): TraceEvent | undefined {
+function sendEventOf(delivery: TraceEvent, events: Events): TraceEvent | undefined {
   let event = delivery.kind === 'deliver' ? causeOf(delivery, events) : undefined;
   while (event?.kind === 'hold' || event?.kind === 'duplicate') event = causeOf(event, events);
   const sent = event?.message;
@@ -90,7 +92,7 @@ function sendingOf(delivery: TraceEvent, events: Events): TraceEvent | undefined
 }
 
 /** The delivery at the same node that led to an event, directly or through writes. */
-function deliveryBehind(event: TraceEvent, events: Events): TraceEvent | undefined {
+function causingDeliveryOf(event: TraceEvent, events: Events): TraceEvent | undefined {
   let cause = causeOf(event, events);
   while (cause?.kind === 'sync' || cause?.kind === 'write') cause = causeOf(cause, events);
   return cause?.kind === 'deliver' && cause.node === event.node ? cause : undefined;

@@ -13,9 +13,9 @@ export const LINES_LEFT_OUT =
   '(lines are left out here: print less, or lower the library’s log level)';
 
 /** Characters that control a terminal, change the direction of text, or end a line. */
-const UNSAFE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+const UNSAFE_CHARACTERS = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
-export class LibraryText {
+export class LibraryTextLimiter {
   /** How many of the library's lines have been added to the trace. */
   private count = 0;
   private allowance = LINES_MAX;
@@ -35,7 +35,7 @@ export class LibraryText {
   ): string | undefined {
     if (kind === 'own') {
       this.count += 1;
-      return harmless(text);
+      return sanitizedLine(text);
     }
     const line = kind === 'log' ? this.logLine(text, progress - this.count) : this.view(node, text);
     if (line !== undefined) this.count += 1;
@@ -47,12 +47,12 @@ export class LibraryText {
     this.refilledAt = progress;
     if (this.allowance === 0) return undefined;
     this.allowance -= 1;
-    if (this.allowance > 0) return harmless(text);
+    if (this.allowance > 0) return sanitizedLine(text);
     return LINES_LEFT_OUT;
   }
 
   private view(node: NodeId, text: string): string | undefined {
-    const line = harmless(text, LENGTH_MAX.view);
+    const line = sanitizedLine(text, LENGTH_MAX.view);
     if (this.views[node] === line) return undefined;
     this.views[node] = line;
     return line;
@@ -63,20 +63,20 @@ export class LibraryText {
     this.views[node] = '';
   }
 
-  copy(): LibraryText {
-    return Object.assign(new LibraryText(), this, { views: this.views.slice() });
+  copy(): LibraryTextLimiter {
+    return Object.assign(new LibraryTextLimiter(), this, { views: this.views.slice() });
   }
 }
 
 /** Cuts untrusted text down to one short line, without terminal escapes or commands for a CI system. */
-export function harmless(text: string, most = LENGTH_MAX.log): string {
+export function sanitizedLine(text: string, most = LENGTH_MAX.log): string {
   // Spreading and joining makes a real copy. In V8, a slice would keep the whole text in memory.
   const line = [...text.slice(0, most)]
     .join('')
     // eslint-disable-next-line no-control-regex -- colours begin with an escape
     .replace(/\u001b\[[\d;]*m/g, '')
     .replace(/\s+/g, ' ')
-    .replace(UNSAFE, '·')
+    .replace(UNSAFE_CHARACTERS, '·')
     // CI systems obey `##[…]` anywhere, and `::…` wherever a wrapped line happens to begin.
     .replace(/::/g, '∷')
     .replace(/##(?=\w*\[)/g, '#·')

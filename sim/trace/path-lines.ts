@@ -42,12 +42,12 @@ export function pathSummary(path: RequestPath): readonly string[] {
   const head =
     outcome === ''
       ? `${name} has no outcome so far${tries}`
-      : `${name} is ${outcome} after ${ticks(ended - asked)}${tries}${stages(path)}`;
+      : `${name} is ${outcome} after ${ticks(ended - asked)}${tries}${latencyBreakdownText(path)}`;
   return [head, ...path.places.map((place) => place.standing)];
 }
 
 /** Breaks a request's latency down into its phases. Empty unless the request succeeded at its first attempt. */
-function stages({ attempts, outcome, milestones, places }: RequestPath): string {
+function latencyBreakdownText({ attempts, outcome, milestones, places }: RequestPath): string {
   const { asked, taken, takenBy, proposed, committed, answered, ended } = milestones;
   const isPlain = attempts === 1 && outcome === 'done' && places.length === 1;
   if (!isPlain || proposed !== taken || committed < proposed || answered < committed) return '';

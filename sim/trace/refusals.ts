@@ -2,7 +2,7 @@
 
 import { type AppendRequest, type CoreEvent, NOBODY } from '../../core/index.ts';
 import { endpointName, positionName } from '../common/endpoint.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import type { VoteRefused } from '../server/server.ts';
 
 /** Why a vote was rejected, as the end of a sentence: `: its log is longer, 3@2 over 2@2`. Empty if unknown. */
@@ -17,7 +17,7 @@ function reasonText(refused: VoteRefused): string | undefined {
     case 'stale-term':
       return `its own term, ${ownTerm}, is higher than ${refused.asksAhead ? term - 1 : term}`;
     case 'hears-leader':
-      return hearingText(refused);
+      return leaderContactText(refused);
     case 'unknown':
       return undefined;
     case 'voted':
@@ -29,7 +29,7 @@ function reasonText(refused: VoteRefused): string | undefined {
   }
 }
 
-function hearingText({ leader, leads, unheardTicks, patienceTicks }: VoteRefused): string {
+function leaderContactText({ leader, leads, unheardTicks, patienceTicks }: VoteRefused): string {
   if (leads) return 'it leads itself';
   if (leader === NOBODY) return 'it may have promised a leader with a lease to wait';
   const name = endpointName(leader);
@@ -50,7 +50,7 @@ export function appendRefusalText(
 ): string {
   const { index, reason } = event;
   const leader = endpointName(event.leader);
-  const isShown = insideOf(core) !== undefined;
+  const isShown = internalStateOf(core) !== undefined;
   const plain = `refuses entries of ${leader}`;
   if (request === undefined) return isShown ? `${plain} (${reason}) at index ${index}` : plain;
   const { prevLogIndex, prevLogTerm, term } = request;
@@ -59,7 +59,7 @@ export function appendRefusalText(
       return `${plain}: its own term, ${core.currentTerm}, is higher than ${term}`;
     case 'log-mismatch': {
       const place = positionName(prevLogIndex, prevLogTerm);
-      const misfit = `${plain} after ${place}: ${misfitText(core, prevLogIndex)}`;
+      const misfit = `${plain} after ${place}: ${logMismatchText(core, prevLogIndex)}`;
       if (!isShown) {
         const differs =
           prevLogIndex >= core.log.baseIndex && core.log.termAt(prevLogIndex) !== prevLogTerm;
@@ -75,7 +75,7 @@ export function appendRefusalText(
 }
 
 /** Describes what a follower's log has at the index where the consistency check failed. */
-function misfitText({ log }: NodeView, index: number): string {
+function logMismatchText({ log }: NodeView, index: number): string {
   const { lastIndex, lastTerm } = log;
   if (lastIndex === 0) return 'its log is empty';
   return index > lastIndex

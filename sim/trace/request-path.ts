@@ -3,13 +3,13 @@
 
 import type { RequestId } from '../../core/index.ts';
 import { answerText, askText } from '../common/text/describe-requests.ts';
-import { endingText } from './describe.ts';
-import { fateOf } from './fates.ts';
+import { endedRequestText } from './describe.ts';
+import { fateTextsOf } from './fates.ts';
 import { faultVerb } from './find-event.ts';
 import { outcomeText } from './trace-step.ts';
 import { type Endpoint, endpointName } from '../common/endpoint.ts';
 import { isSameRequest, type Packet } from '../common/packet.ts';
-import { RequestPlace, type Stage } from './request-places.ts';
+import { RequestEntry, type EntryStage } from './request-places.ts';
 import type { TraceChange } from './trace-change.ts';
 import type { TraceEvent } from './trace.ts';
 import { UNREPORTED_TERM } from '../common/declared/model.ts';
@@ -25,7 +25,7 @@ export interface PathStep {
 }
 
 /** The packets that belong to a single client request. */
-type Exchange = Extract<
+type SingleRequestPacket = Extract<
   Packet,
   { kind: 'client-request' | 'client-response' | 'read-request' | 'read-response' }
 >;
@@ -48,7 +48,7 @@ export class RequestPath {
   readonly request: RequestId;
   readonly steps: PathStep[] = [];
   /** The request's log entries, in the order in which they were proposed. Retries can create several. */
-  readonly places: RequestPlace[] = [];
+  readonly places: RequestEntry[] = [];
   attempts = 0;
   /** How the request ended, such as `done`. Empty while it is in progress. */
   outcome = '';
@@ -88,7 +88,12 @@ export class RequestPath {
   }
 
   /** Adds a step when a node's copy of an entry reaches a stage for the first time. */
-  private noteStage(event: TraceEvent, stages: Set<Stage>, stage: Stage, text: string): void {
+  private noteStage(
+    event: TraceEvent,
+    stages: Set<EntryStage>,
+    stage: EntryStage,
+    text: string,
+  ): void {
     if (stages.has(stage)) return;
     stages.add(stage);
     this.note(event, text);
@@ -112,13 +117,13 @@ export class RequestPath {
     }
   }
 
-  private takeExchange(event: TraceEvent, message: Exchange): void {
+  private takeExchange(event: TraceEvent, message: SingleRequestPacket): void {
     const { milestones } = this;
     const to = endpointName(message.to);
     if (event.kind !== 'send' && event.kind !== 'deliver') {
       const what = message.kind.endsWith('request') ? 'request' : 'answer';
       const from = endpointName(message.from);
-      const text = `the ${what} from ${from} to ${to} ${fateOf(event).text}`;
+      const text = `the ${what} from ${from} to ${to} ${fateTextsOf(event).text}`;
       this.note(event, text, 'trouble');
       return;
     }
@@ -161,7 +166,7 @@ export class RequestPath {
   }
 
   /** The entries of this request that an AppendEntries carries. */
-  private placesIn(message: Extract<Packet, { kind: 'append-request' }>): readonly RequestPlace[] {
+  private placesIn(message: Extract<Packet, { kind: 'append-request' }>): readonly RequestEntry[] {
     const { entries } = message;
     if (entries.length === 0 || this.places.length === 0) return [];
     return this.places.filter(({ index, term }) => {
@@ -181,7 +186,11 @@ export class RequestPath {
       } else if (event.kind === 'send') {
         if (!place.holders.has(to)) this.noteSending(event, place, to);
       } else if (!place.holders.has(to) && this.isWorthTelling(place, to)) {
-        this.note(event, `${place.name} to ${endpointName(to)} ${fateOf(event).text}`, 'trouble');
+        this.note(
+          event,
+          `${place.name} to ${endpointName(to)} ${fateTextsOf(event).text}`,
+          'trouble',
+        );
       }
     }
   }
@@ -189,16 +198,16 @@ export class RequestPath {
   /**
    * Whether a send still gets a step. A leader retries an unreachable node for ever, so only the first few do.
    */
-  private isWorthTelling({ sent }: RequestPlace, to: Endpoint): boolean {
+  private isWorthTelling({ sent }: RequestEntry, to: Endpoint): boolean {
     const times = sent.get(to) ?? 0;
-    return times <= 1 || (this.isUnderWay && times <= AGAIN.length);
+    return times <= 1 || (this.isUnderWay && times <= RESEND_SUFFIXES.length);
   }
 
   /** Adds the step for sending an entry. First sends from one node in one tick are merged into one step. */
-  private noteSending(event: TraceEvent, place: RequestPlace, to: Endpoint): void {
+  private noteSending(event: TraceEvent, place: RequestEntry, to: Endpoint): void {
     const { sending } = this;
     const times = place.sent.get(to) ?? 0;
-    const again = AGAIN[times] ?? '';
+    const again = RESEND_SUFFIXES[times] ?? '';
     place.sent.set(to, times + 1);
     if (!this.isWorthTelling(place, to)) return;
     if (
@@ -236,7 +245,7 @@ export class RequestPath {
       } else if ((event.kind === 'lose' || event.kind === 'hold') && !stages.has('counted')) {
         stages.delete('acknowledged');
         const what = `the acknowledgement of ${place.name} to ${leader}`;
-        this.note(event, `${what} ${fateOf(event).text}`, 'trouble');
+        this.note(event, `${what} ${fateTextsOf(event).text}`, 'trouble');
       }
     }
   }
@@ -251,7 +260,7 @@ export class RequestPath {
         return;
       case 'ended':
         if (!this.isOurs(event.request)) return;
-        this.outcome = endingText(change);
+        this.outcome = endedRequestText(change);
         this.milestones.ended = event.tick;
         this.note(event, `ends: ${this.outcome}`, 'outcome');
         return;
@@ -278,7 +287,7 @@ export class RequestPath {
     const { index, term, proposed } = change;
     let place = this.places.find((known) => known.index === index && known.term === term);
     if (place === undefined) {
-      place = new RequestPlace(index, term);
+      place = new RequestEntry(index, term);
       this.places.push(place);
       if (this.milestones.proposed < 0) this.milestones.proposed = event.tick;
     }
@@ -298,7 +307,7 @@ export class RequestPath {
   /**
    * Tracks one of the request's entries at a node through writes, commits, truncations, snapshots and restarts.
    */
-  private takeProgress(event: TraceEvent, change: TraceChange, place: RequestPlace): void {
+  private takeProgress(event: TraceEvent, change: TraceChange, place: RequestEntry): void {
     const stages = place.holders.get(event.node);
     const { name, index } = place;
     if (stages === undefined) {
@@ -354,4 +363,4 @@ export class RequestPath {
 }
 
 /** The suffix for the first, second and third send of an entry to one node. Later sends get no step. */
-const AGAIN: readonly string[] = ['', ' again', ' again and again'];
+const RESEND_SUFFIXES: readonly string[] = ['', ' again', ' again and again'];

@@ -2,7 +2,7 @@
 // text.
 
 import type { CoreEvent, Entry, LogIndex, NodeId, Role, Term } from '../../core/index.ts';
-import type { Report } from '../common/declared/model.ts';
+import type { AdapterReport } from '../common/declared/model.ts';
 import type { PausedGoroutine } from '../common/declared/places.ts';
 
 /** A position in a log. Index 0 is the end of an empty log. */
@@ -74,7 +74,7 @@ export type TraceChange =
        * The reports that the adapter lacks; set only if it lacks `writes`. Fields that depend on them are
        * meaningless.
        */
-      readonly unreported?: readonly Report[];
+      readonly unreported?: readonly AdapterReport[];
     }
   /** A snapshot replaced the log up to `index`. The log now ends at `end`. */
   | {

@@ -1,19 +1,19 @@
 // Traces what a call into a node changed, by comparing the node's state before and after the call.
 
 import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../core/index.ts';
-import { contentText, entryText } from '../common/text/describe-entry.ts';
+import { entryContentText, entryText } from '../common/text/describe-entry.ts';
 import { endpointName, requestName } from '../common/endpoint.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { requestsOf } from '../common/packet.ts';
 import type { Before } from '../server/before.ts';
 import type { Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import type { ApplyOutcome, LogEnd, TraceChange } from './trace-change.ts';
 import type { TraceLog } from './trace.ts';
-import type { Report } from '../common/declared/model.ts';
+import type { AdapterReport } from '../common/declared/model.ts';
 
 /** Records changes of term, vote, role, log and commitIndex. `changedFrom` is 0 when the log is as it was. */
-export function traceStep(
+export function traceStateChanges(
   trace: TraceLog,
   server: Server,
   core: NodeView,
@@ -35,7 +35,7 @@ export function traceStep(
     const whom = candidate === server.id ? 'itself' : endpointName(candidate);
     // Some implementations store the winner in place of their vote.
     const isWinner =
-      insideOf(core) === undefined &&
+      internalStateOf(core) === undefined &&
       trace.arrived?.kind !== 'vote-request' &&
       candidate !== server.id &&
       candidate === core.leaderId;
@@ -46,21 +46,21 @@ export function traceStep(
   }
   if (core.role.kind !== before.role) {
     const { kind: to } = core.role;
-    const text = `becomes ${to} in term ${term}${whyRole(before, core)}`;
+    const text = `becomes ${to} in term ${term}${whyFollowerText(before, core)}`;
     trace.note(server.id, 'role', text, { kind: 'role', from: before.role, to, term });
   }
-  if (changedFrom > 0) traceLog(trace, server, core, before, changedFrom);
+  if (changedFrom > 0) traceLogChange(trace, server, core, before, changedFrom);
   if (core.commitIndex !== before.commitIndex) traceCommit(trace, server, core, before);
 }
 
 /**
  * Why a node became a follower, as the end of a sentence. Empty if its states before and after do not show why.
  */
-function whyRole(before: Before, core: NodeView): string {
+function whyFollowerText(before: Before, core: NodeView): string {
   const { role, currentTerm, leaderId } = core;
   if (role.kind !== 'follower') return '';
   // Some implementations go on naming the leader of an earlier term.
-  const isCurrent = insideOf(core) !== undefined || leaderId !== before.leaderId;
+  const isCurrent = internalStateOf(core) !== undefined || leaderId !== before.leaderId;
   if (leaderId !== NOBODY && isCurrent) return `: ${endpointName(leaderId)} leads it`;
   return currentTerm > before.term ? `: it is higher than ${before.term}` : '';
 }
@@ -96,7 +96,7 @@ export function logEnd({ log }: NodeView): LogEnd {
   return { index: log.lastIndex, term: log.lastTerm };
 }
 
-function traceLog(
+function traceLogChange(
   trace: TraceLog,
   server: Server,
   core: NodeView,
@@ -128,7 +128,7 @@ function traceLog(
         term: entry.term,
         proposed,
         entry: entry.kind,
-        content: contentText(entry),
+        content: entryContentText(entry),
       },
     });
   }
@@ -142,7 +142,7 @@ export function traceStart(
   trace: TraceLog,
   server: Server,
   core: NodeView,
-  unreported: readonly Report[],
+  unreported: readonly AdapterReport[],
 ): void {
   const { role, currentTerm: term, votedFor, commitIndex } = core;
   const end = logEnd(core);

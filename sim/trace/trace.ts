@@ -70,7 +70,7 @@ export interface TraceEvent {
 }
 
 /** The fields of a new trace event that the caller supplies. `TraceLog` adds the index, tick, cause and line. */
-export interface Recorded {
+export interface NewTraceEvent {
   readonly kind: TraceKind;
   readonly node: Endpoint;
   readonly text: string;
@@ -101,7 +101,7 @@ export class TraceLog {
   }
 
   /** Appends an event. Returns its `i`. */
-  record(recorded: Recorded): number {
+  record(recorded: NewTraceEvent): number {
     const i = this.count;
     this.count += 1;
     const { now, cause } = this.world;

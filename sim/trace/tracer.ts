@@ -10,7 +10,7 @@ import {
   requestName,
   WORLD,
 } from '../common/endpoint.ts';
-import { insideOf, type NodeView } from '../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../common/node-view.ts';
 import { type Packet, requestOf, requestsOf } from '../common/packet.ts';
 import { propertyOf } from '../common/findings/properties.ts';
 import type { Violation } from '../common/findings/violation.ts';
@@ -22,9 +22,9 @@ import type { PendingRead, Server } from '../server/server.ts';
 import type { ApplyResult } from '../server/state-machine.ts';
 import { entryText } from '../common/text/describe-entry.ts';
 import { CallStacks } from './call-stacks.ts';
-import { coreEventText, endingText, packetText } from './describe.ts';
-import { FATES, type MessageFate } from './fates.ts';
-import { harmless, LibraryText } from './library-text.ts';
+import { coreEventText, endedRequestText, packetText } from './describe.ts';
+import { MESSAGE_FATE_TEXTS, type MessageFate } from './fates.ts';
+import { sanitizedLine, LibraryTextLimiter } from './library-text.ts';
 import { appendRefusalText, voteRefusalText } from './refusals.ts';
 import {
   logEnd,
@@ -32,14 +32,14 @@ import {
   outcomeText,
   requestsAfter,
   traceStart,
-  traceStep,
+  traceStateChanges,
 } from './trace-step.ts';
-import { type Recorded, TraceLog, type TraceKind } from './trace.ts';
+import { type NewTraceEvent, TraceLog, type TraceKind } from './trace.ts';
 import { isReported, missingReports } from '../common/declared/model.ts';
 
 export class Tracer extends TraceLog implements Listener {
   stacks = new CallStacks();
-  private library = new LibraryText();
+  private library = new LibraryTextLimiter();
 
   said({ id }: Server, said: 'log' | 'view' | 'own', foreign: string): void {
     const text = this.library.admit(id, said, foreign, this.world.now + this.count);
@@ -49,7 +49,7 @@ export class Tracer extends TraceLog implements Listener {
   /** Traces a node's last log lines before a panic. These bypass the rate limit for log lines. */
   saidLast(node: NodeId, lines: readonly string[]): void {
     for (const line of lines)
-      this.record({ kind: 'note', node, text: harmless(line), said: 'log' });
+      this.record({ kind: 'note', node, text: sanitizedLine(line), said: 'log' });
   }
 
   crashing({ id }: Server): void {
@@ -129,12 +129,12 @@ export class Tracer extends TraceLog implements Listener {
   timedOut({ id, core }: Server): void {
     // A library does not say which timer fired. If the node is now a follower, it may not have been the
     // election timer.
-    if (insideOf(core) === undefined && core?.role.kind === 'follower') return;
+    if (internalStateOf(core) === undefined && core?.role.kind === 'follower') return;
     this.note(id, 'timer', 'its election timer runs out');
   }
 
   changed(server: Server, core: NodeView, before: Before, changedFrom: LogIndex): void {
-    traceStep(this, server, core, before, changedFrom);
+    traceStateChanges(this, server, core, before, changedFrom);
   }
 
   coreEvent(server: Server, event: CoreEvent): void {
@@ -240,7 +240,7 @@ export class Tracer extends TraceLog implements Listener {
     this.record({
       kind: 'client',
       node: clientEndpoint(request.client),
-      text: `${requestName(request)} ends: ${endingText({ status, reason })}`,
+      text: `${requestName(request)} ends: ${endedRequestText({ status, reason })}`,
       request,
       change: { kind: 'ended', status, reason, ticks: this.world.now - submittedAt },
     });
@@ -252,9 +252,14 @@ export class Tracer extends TraceLog implements Listener {
     packet: Packet,
     fate?: MessageFate,
   ): number {
-    const what = fate === undefined ? (kind === 'send' ? 'is sent' : 'arrives') : FATES[fate].text;
+    const what =
+      fate === undefined
+        ? kind === 'send'
+          ? 'is sent'
+          : 'arrives'
+        : MESSAGE_FATE_TEXTS[fate].text;
     const carries = packet.kind === 'append-request' || packet.kind === 'fetch-response';
-    const recorded: Recorded = {
+    const recorded: NewTraceEvent = {
       kind,
       node,
       text: `${packetText(packet)} ${what}`,

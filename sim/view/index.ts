@@ -1,53 +1,53 @@
 // Text and diagrams from traces and states. Pure functions from data to lines of text. The caller
 // supplies the colours.
 
-export { type CoverageLook, rateText, renderCoverage } from './text/coverage.ts';
+export { type CoverageRenderOptions, rateText, renderCoverage } from './text/coverage.ts';
 export * from './diagram/index.ts';
 export { EventStream } from './text/events.ts';
 export { renderFacts } from './text/facts.ts';
-export { inFieldTerms } from './text/field-terms.ts';
+export { inStandardRaftTerms } from './text/field-terms.ts';
 export { type ShownStack, stackLines, stacksOf } from './text/frames.ts';
 export { HeartbeatFilter } from './text/heartbeats.ts';
 export {
-  factsOf,
-  type FailureLook,
+  reportFactsOf,
+  type FailureRenderOptions,
   failureSections,
-  LEVELS,
+  SEVERITY_NAMES,
   reasonsOf,
-  stepsOf,
+  reportTimelineOf,
 } from './text/failure.ts';
 export { withoutStack } from './text/stack.ts';
-export { logsBeside, logText } from './text/library-lines.ts';
+export { logLinesPerStep, logText } from './text/library-lines.ts';
 export {
   commandName,
   commandShell,
-  nameCommand,
-  quoteFor,
+  setCommandName,
+  setCommandShell,
   type Shell,
 } from './text/command-name.ts';
-export { quoted, quotedCommand } from './text/quoting.ts';
+export { shellQuoted, quotedCommand } from './text/quoting.ts';
 export {
   checkAdapterLine,
   type Project,
   raftName,
   type Replay,
   nextCommands,
-  replayLine,
+  traceCommandLine,
   replayOf,
-  reproduceLine,
+  reproduceCommandLine,
   STANDARD_INPUT,
-  stepLine,
-  type Tested,
-  testedIn,
+  replCommandLine,
+  type TestTargetOptions,
+  pickTargetOptions,
   testedName,
-  testedOptions,
-  updateLine,
-  withoutImplied,
+  targetFlagsText,
+  updateCommandLine,
+  withoutImpliedOptions,
 } from './text/replay-line.ts';
-export { brokenAt, printable } from './text/printable.ts';
-export { openingOf } from './text/opening.ts';
-export { stackLine } from './text/stack.ts';
-export { type ShortForm, shortFormOf, titleOf } from './text/short-form.ts';
+export { hardWrapped, printable } from './text/printable.ts';
+export { reportOpeningOf } from './text/opening.ts';
+export { crashOutputSummary } from './text/stack.ts';
+export { type ShortFailureSummary, shortFormOf, titleOf } from './text/short-form.ts';
 export { fitDiagnostic, type FittedDiagnostic } from './text/source-frame.ts';
 export { renderRuleCoverage } from './text/rule-coverage.ts';
 export { renderState } from './text/state-table.ts';
@@ -59,11 +59,11 @@ export { type Column, renderTable } from './text/table.ts';
 export {
   counted,
   grouped,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
   shortCount,
   shortened,
-  visible,
+  withoutControlCharacters,
   wrapped,
 } from './text/words.ts';
 export { ruleNotes, type UsedWaiver, usedWaivers, waiverText } from './text/rule-notes.ts';

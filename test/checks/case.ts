@@ -6,7 +6,7 @@ import {
   CORE,
   type Implementation,
   type PropertyId,
-  type Report,
+  type AdapterReport,
   type World,
 } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
@@ -36,7 +36,7 @@ export interface Case {
   /** Set if it needs a whole server with a view. */
   readonly server?: Shape;
   /** Set if its adapter reports only this. */
-  readonly reports?: readonly Report[];
+  readonly reports?: readonly AdapterReport[];
   /** The built-in Raft's own assertions stop the run. Otherwise only the rules can find the bug. */
   readonly isStrict?: boolean;
 }

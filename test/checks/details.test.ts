@@ -10,7 +10,7 @@ import type { NodeView } from '../../sim/common/node-view.ts';
 import type { Packet } from '../../sim/common/packet.ts';
 import { faults, type World } from '../../sim/index.ts';
 import { stallDetails } from '../../sim/liveness/stall-facts.ts';
-import { Traffic } from '../../sim/liveness/traffic.ts';
+import { RecentTraffic } from '../../sim/liveness/traffic.ts';
 import { Before } from '../../sim/server/before.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
@@ -214,7 +214,7 @@ test.each([
   (offsets, details) => {
     const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
     const { index } = world.node(1).core!.snapshot!;
-    const traffic = new Traffic();
+    const traffic = new RecentTraffic();
     for (const offset of offsets) {
       const request = { kind: 'append-request', from: 0, to: 1, prevLogIndex: index + offset };
       traffic.sent({ ...request, entries: [{}] } as unknown as AppendRequest);
@@ -232,7 +232,7 @@ test.each([
   (offset, success, details) => {
     const world = worldAfter(`${LED}client a b\ntick 10\nsnapshot 1\ntick 5\n`);
     const prevLogIndex = world.node(1).core!.snapshot!.index + offset;
-    const traffic = new Traffic();
+    const traffic = new RecentTraffic();
     for (const packet of [
       { kind: 'append-request', from: 0, to: 1, prevLogIndex, entries: [] },
       { kind: 'append-response', from: 1, to: 0, success },
@@ -246,7 +246,7 @@ test('a stall has the detail `snapshot-overlaps-entries` after a snapshot replac
   const world = worldAfter(
     readFileSync('scenarios/snapshots/conflicting-suffix-goes.raft', 'utf8'),
   );
-  expect(stallDetails(world, new Traffic())).toEqual(['snapshot-overlaps-entries']);
+  expect(stallDetails(world, new RecentTraffic())).toEqual(['snapshot-overlaps-entries']);
 });
 
 test.each([
@@ -259,7 +259,7 @@ test.each([
   (ofOthers, own, ticks, details) => {
     const world = worldAtEnd(`cluster of 3 with preVote off, checkQuorum ${ofOthers}
       set 2.checkQuorum to ${own}\nelect 0\nisolate 2\ntick ${ticks}\n`);
-    expect(stallDetails(world, new Traffic())).toEqual(details);
+    expect(stallDetails(world, new RecentTraffic())).toEqual(details);
   },
 );
 

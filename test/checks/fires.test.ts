@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { NO_CONFIGURATION } from '../../core/index.ts';
 import { RULES, type World } from '../../sim/index.ts';
-import { openingOf } from '../../sim/view/index.ts';
+import { reportOpeningOf } from '../../sim/view/index.ts';
 import { LED, takesSnapshotsWith } from './bugs.ts';
 import { type Case, outcomeOf, runCase, UNCHANGED } from './case.ts';
 import { CASES } from './cases/index.ts';
@@ -80,7 +80,7 @@ it.each(Object.entries(OF_THE_CORE))(
 it('a livelock is reported as the library’s violation, not as an internal assertion', () => {
   const result = runCase(CASES['endless-exchange'], 'adapter');
   expect([result.verdict, outcomeOf(result)]).toEqual(['violated', 'endless-exchange']);
-  const { title, facts } = openingOf(result.failure!, { columns: Infinity });
+  const { title, facts } = reportOpeningOf(result.failure!, { columns: Infinity });
   expect(title).toBe('Livelock');
   expect(facts.join()).not.toContain('assertion');
 });

@@ -1,7 +1,7 @@
 // Violations that are found even if an adapter reports no messages, or no log.
 
 import { expect, it } from 'vitest';
-import { type EditionName, REPORTS } from '../../sim/index.ts';
+import { type EditionName, ADAPTER_REPORTS } from '../../sim/index.ts';
 import type { Status } from '../../sim/protocol/messages.ts';
 import { outcomeOf } from './case.ts';
 import { runTrial } from './exemptions/trial.ts';
@@ -76,5 +76,5 @@ it.each([
 it('a write may be confirmed and retried before it is applied, unless logs show that it is not committed', async () => {
   const lines = `${LED}; cut {1 2} -> 0; client 1 sends a to 0; tick 3; crash 0; tick until client 1 is answered`;
   expect(await outcome(server(confirmsAtOnce), lines)).toBe('passed');
-  expect(await outcome(server(confirmsAtOnce, REPORTS), lines)).toBe(LOST);
+  expect(await outcome(server(confirmsAtOnce, ADAPTER_REPORTS), lines)).toBe(LOST);
 });

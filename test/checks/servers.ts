@@ -1,6 +1,6 @@
 // The built-in Raft behind an adapter like that of a whole server, with changed answers.
 
-import type { Report } from '../../sim/index.ts';
+import type { AdapterReport } from '../../sim/index.ts';
 import type {
   AdapterOutput,
   Call,
@@ -14,7 +14,10 @@ import { partialAnswerer } from '../protocol/partial-adapter.ts';
 /** Called at each start of a node. Returns a function that changes that node's answers. */
 export type Habit = (id: number) => (output: AdapterOutput, call: Call) => AdapterOutput;
 
-export function server(habit: Habit, reports: readonly Report[] = ['status']): () => Answerer {
+export function server(
+  habit: Habit,
+  reports: readonly AdapterReport[] = ['status'],
+): () => Answerer {
   return () => {
     const answer = partialAnswerer(reports);
     const nodes = new Map<number, ReturnType<Habit>>();

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { bugLines } from '../../apps/cli/fuzz/reports/bug-text.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { openingOf, PLAIN } from '../../sim/view/index.ts';
+import { reportOpeningOf, PLAIN } from '../../sim/view/index.ts';
 import { withoutThreads } from './fuzz/local-workers.ts';
 import { objectsOf } from './odd-library.ts';
 import { folderWith, whitewater } from './surroundings.ts';
@@ -39,6 +39,6 @@ test('short reports keep the hint about no-ops', () => {
   // After a search for the cause, `run` and `suite` show only the first reasons.
   const cause = { facts: [] } as unknown as NonNullable<typeof failure.cause>;
   const why = ['first', 'second', ...failure.why];
-  const { facts } = openingOf({ ...failure, why, reasons: [], cause }, look);
+  const { facts } = reportOpeningOf({ ...failure, why, reasons: [], cause }, look);
   expect(facts.join()).toContain('fixed.noOp');
 });

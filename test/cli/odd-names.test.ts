@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { collectFiles } from '../../apps/system/files/collect.ts';
-import { quoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../sim/view/index.ts';
 import { folderWith } from './surroundings.ts';
 
 test.each(['.', 'My.Raft', '**/*.raft'])(
@@ -16,5 +16,5 @@ test.each(['.', 'My.Raft', '**/*.raft'])(
 );
 
 test('a word that starts with = is quoted, because zsh would look for a program', () => {
-  expect(['=a.raft', 'a=b.raft'].map(quoted)).toEqual(['"=a.raft"', 'a=b.raft']);
+  expect(['=a.raft', 'a=b.raft'].map(shellQuoted)).toEqual(['"=a.raft"', 'a=b.raft']);
 });

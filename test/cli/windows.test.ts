@@ -12,12 +12,12 @@ import { AdapterProcess } from '../../apps/system/adapter/process.ts';
 import { withSlashes } from '../../apps/system/files/port.ts';
 import { commandIn, shellOf } from '../../apps/system/started.ts';
 import { parseFile } from '../../dsl/index.ts';
-import { quoted, quoteFor } from '../../sim/view/index.ts';
+import { shellQuoted, setCommandShell } from '../../sim/view/index.ts';
 import { IS_WINDOWS } from '../platform.ts';
 import { folderWith, whitewater } from './surroundings.ts';
 
 afterEach(() => {
-  quoteFor('sh');
+  setCommandShell('sh');
   vi.restoreAllMocks();
   vi.unstubAllEnvs();
 });
@@ -38,13 +38,13 @@ test.each([
   ['', `'""'`],
   ['a\nb', String.raw`"a\x0ab"`],
 ])('%j is typed as %s', (word, typed) => {
-  quoteFor('windows');
-  expect(quoted(word)).toBe(typed);
+  setCommandShell('windows');
+  expect(shellQuoted(word)).toBe(typed);
 });
 
 function pretendSystem(platform: NodeJS.Platform = 'win32'): void {
   vi.spyOn(process, 'platform', 'get').mockReturnValue(platform);
-  quoteFor(shellOf(platform, {}));
+  setCommandShell(shellOf(platform, {}));
 }
 
 test('the command of an adapter needs no inner double quote, and no `<`', () => {
@@ -86,7 +86,7 @@ test.each([
 
 test('`init` prints and writes one command a line', async () => {
   const folder = folderWith({});
-  quoteFor('windows');
+  setCommandShell('windows');
   vi.stubEnv('PATH', folder);
   const { out } = await whitewater(folder, ['init', 'ts', 'my raft']);
   expect(out).toContain('\n  cd "my raft"\n  npm install\n  npm run build\n  whitewater ');

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
-import { isSpecific, levelOf } from '../../sim/index.ts';
+import { isRecognizableInAnyTest, levelOf } from '../../sim/index.ts';
 import { createDesign, VARIANTS } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { randomRun } from '../../tools/designs/trial.ts';
@@ -30,7 +30,7 @@ test('compacting beyond the snapshot is classed as a specific invariant violatio
   expect(levelOf('snapshot-integrity', 'compacted-beyond-snapshot')).toBe('rule');
   expect(levelOf('snapshot-integrity')).toBe('harm');
   const finding = { property: 'snapshot-integrity', facts: [], after: [] };
-  expect(isSpecific({ ...finding, rule: 'compacted-beyond-snapshot' })).toBe(true);
+  expect(isRecognizableInAnyTest({ ...finding, rule: 'compacted-beyond-snapshot' })).toBe(true);
 });
 
 test('every group of design variants has at least one planted bug', () => {

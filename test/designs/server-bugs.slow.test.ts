@@ -1,7 +1,7 @@
 // Mistakes that are common in servers, each with the file of the suite that shows it.
 
 import { expect, test } from 'vitest';
-import { REPORTS } from '../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
 import { inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
@@ -72,8 +72,8 @@ function waitsByIndex(comparesEntries: boolean): Habit {
 
 test('the suite catches a re-elected leader that confirms a write whose entry was replaced', () => {
   const file = 'clients/leads-again';
-  expect(findings(server(waitsByIndex(false), REPORTS), file)).toEqual([
+  expect(findings(server(waitsByIndex(false), ADAPTER_REPORTS), file)).toEqual([
     'uncommitted-write-confirmed',
   ]);
-  expect(findings(server(waitsByIndex(true), REPORTS), file)).toEqual([]);
+  expect(findings(server(waitsByIndex(true), ADAPTER_REPORTS), file)).toEqual([]);
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { formatSource, lacksFor, parseFile, TestRun } from '../../dsl/index.ts';
+import { formatSource, missingFeaturesFor, parseFile, TestRun } from '../../dsl/index.ts';
 import { createCluster, runScenario } from '../../index.ts';
 import { sampleOf } from '../setup/sweep.ts';
 import { droppable } from './droppable.ts';
@@ -134,5 +134,7 @@ it('the skip reason suggests `elect` if the library cannot set an election timer
   const [test] = parse(lines('cluster of 3; set 1.leaderTimeout to 0')).tests;
   const { about } = new TestRun(test, {}).scope.world.raft;
   const can = new Set([...about.can].filter((one) => one !== 'timeouts'));
-  expect(lacksFor(test, { ...about, can }, false).next().value?.reason).toContain('`elect 1`');
+  expect(missingFeaturesFor(test, { ...about, can }, false).next().value?.reason).toContain(
+    '`elect 1`',
+  );
 });

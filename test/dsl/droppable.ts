@@ -1,12 +1,13 @@
 // Lists the words that the parser accepts in alternative wordings, but ignores.
 
-import { leavesOfPattern, type Pattern } from '../../dsl/syntax/wordings/pattern.ts';
+import { leavesOfPattern, type WordingPattern } from '../../dsl/syntax/wordings/pattern.ts';
 import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
 
-const isEmpty = (pattern: Pattern): boolean => 'parts' in pattern && pattern.parts.length === 0;
+const isEmpty = (pattern: WordingPattern): boolean =>
+  'parts' in pattern && pattern.parts.length === 0;
 
 /** The words that a line can have or lack. */
-function optionalWords(pattern: Pattern): readonly string[] {
+function optionalWords(pattern: WordingPattern): readonly string[] {
   if (!('parts' in pattern)) return [];
   if (pattern.kind === 'row' || !pattern.parts.some(isEmpty))
     return pattern.parts.flatMap(optionalWords);

@@ -6,7 +6,7 @@ import { parseFile, type TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { checkConformance } from '../../sim/protocol/conformance/index.ts';
-import { canLeave } from '../../sim/index.ts';
+import { canCrashLeaveParts } from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { answerer, coreAdapter } from '../protocol/core-adapter.ts';
 import { slow } from '../setup/tier.ts';
@@ -116,7 +116,9 @@ describe('a crash in a write of a term, a vote, a commit index and two entries',
   ] as const)(
     'with the write order %s, can persist exactly these combinations of parts: %s',
     (order, left) => {
-      expect(every.filter((one) => canLeave(order, all, partsIn(one))).join(' ')).toBe(left);
+      expect(every.filter((one) => canCrashLeaveParts(order, all, partsIn(one))).join(' ')).toBe(
+        left,
+      );
     },
   );
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { commands } from '../../dsl/index.ts';
-import { kinds } from '../../dsl/statements/kinds.ts';
+import { statementKinds } from '../../dsl/statements/kinds.ts';
 import type { Action } from '../../dsl/syntax/ast.ts';
 import { allForms } from '../../dsl/syntax/forms.ts';
 import { parse, problems, RUNNING_LINES } from './helpers.ts';
@@ -226,7 +226,7 @@ describe('the list of commands', () => {
 });
 
 describe('the help of a statement', () => {
-  const explained = [...kinds].filter(([, { options }]) => options !== undefined);
+  const explained = [...statementKinds].filter(([, { options }]) => options !== undefined);
 
   it.each(explained)(
     'documents exactly the options in the syntax of `%s`',

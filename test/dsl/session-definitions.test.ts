@@ -2,7 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { Session } from '../../dsl/index.ts';
-import { below, NOTHING_ABOVE, piecesOf, readBelow } from '../../dsl/session/pieces.ts';
+import {
+  inputThrough,
+  NO_PRECEDING_INPUT,
+  parsedChunksOf,
+  parseContinuation,
+} from '../../dsl/session/pieces.ts';
 
 function type(session: Session, ...texts: string[]): string | undefined {
   for (const text of texts) {
@@ -15,10 +20,10 @@ function type(session: Session, ...texts: string[]): string | undefined {
 
 test('the REPL parses at most four statements for a new line, even after 200 definitions', () => {
   const definitions = Array.from({ length: 200 }, (_, at) => `define d${at}\ntick\nend`);
-  let above = NOTHING_ABOVE;
+  let above = NO_PRECEDING_INPUT;
   const counts = ['cluster of 1', ...definitions, 'define top\nd7\nend', 'top'].map((text) => {
-    const file = readBelow(above, text, { name: 'prompt' });
-    above = below(piecesOf(text, file, above, null)[0]);
+    const file = parseContinuation(above, text, { name: 'prompt' });
+    above = inputThrough(parsedChunksOf(text, file, above, null)[0]);
     return file.statements.length;
   });
   expect(Math.max(...counts)).toBe(4);

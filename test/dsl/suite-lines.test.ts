@@ -2,7 +2,12 @@
 // of check.
 
 import { describe, expect, test } from 'vitest';
-import { isInconclusive, isOnlyOfSuite, type RunOptions, TestRun } from '../../dsl/index.ts';
+import {
+  isInconclusive,
+  dependsOnSuiteLeniency,
+  type RunOptions,
+  TestRun,
+} from '../../dsl/index.ts';
 import type { FindingPattern, World } from '../../sim/index.ts';
 import { breakTimers } from '../sim/broken-timers.ts';
 import { parse } from './helpers.ts';
@@ -39,14 +44,14 @@ describe('in a suite test, a setup line that cannot be carried out', () => {
     expect(result).toMatchObject({ verdict: 'skipped', unreached: { line: 6 } });
     expect(result.warnings).toBeUndefined();
     expect(isInconclusive(result)).toBe(true);
-    expect(isOnlyOfSuite(result)).toBe(true);
+    expect(dependsOnSuiteLeniency(result)).toBe(true);
   });
 
   test('still lets the final check report a stalled cluster', () => {
     const result = run('cluster of 3\ntick until one leader within 5', { prepare: breakTimers });
     expect(result).toMatchObject({ verdict: 'stalled', failure: { evidence: 'outcome' } });
     expect(isInconclusive(result)).toBe(false);
-    expect(isOnlyOfSuite(result)).toBe(true);
+    expect(dependsOnSuiteLeniency(result)).toBe(true);
   });
 
   test('fails the test under `--fail-on convention`, as it does outside the suite', () => {

@@ -2,11 +2,11 @@
 
 import { describe, expect, it } from 'vitest';
 import { parseFile, printStatements, runTest, type TestResult } from '../../dsl/index.ts';
-import { SILENT } from '../../dsl/syntax/diagnostics.ts';
+import { IGNORE_DIAGNOSTICS } from '../../dsl/syntax/diagnostics.ts';
 import { LineReader } from '../../dsl/syntax/forgiving.ts';
 import { DEFAULT_LIMITS } from '../../dsl/syntax/limits.ts';
 import { linesOf } from '../../dsl/syntax/tokens.ts';
-import type { Reading } from '../../dsl/syntax/wordings/matcher.ts';
+import type { PhraseReading } from '../../dsl/syntax/wordings/matcher.ts';
 import { allPhrases } from '../../dsl/syntax/wordings/readings.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { sampleOf } from '../setup/sweep.ts';
@@ -37,7 +37,7 @@ describe('alternative wordings of a statement', () => {
 
 it('every wording pattern of the parser has an example in fixtures/wordings/meanings', () => {
   const used = new Set<string>();
-  const visit = (phrase: string, { notation, parts }: Reading): void => {
+  const visit = (phrase: string, { notation, parts }: PhraseReading): void => {
     if (notation !== undefined) used.add(`${phrase}: ${notation}`);
     for (let part = parts; part !== undefined; part = part.before) visit(part.phrase, part.reading);
   };
@@ -105,12 +105,12 @@ function isRefused(scenario: string, words: string): boolean {
   return true;
 }
 
-function readingsIn(scenario: string, words: string): Reading[] {
+function readingsIn(scenario: string, words: string): PhraseReading[] {
   const { text, line: own } = filled(scenario, words);
   const reader = new LineReader(new Set(), DEFAULT_LIMITS, () => text);
   return [...linesOf(text)]
     .filter(({ line }) => line <= own)
-    .map(({ tokens }) => reader.read(tokens, SILENT))
+    .map(({ tokens }) => reader.read(tokens, IGNORE_DIAGNOSTICS))
     .slice(-1)
     .flatMap(({ reading }) => reading ?? []);
 }

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { CORE, type RaftFactory } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
-import { inFieldTerms, renderState } from '../../sim/view/index.ts';
+import { inStandardRaftTerms, renderState } from '../../sim/view/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { runCase } from '../checks/case.ts';
 import { failed, judge } from './failing-runs.ts';
@@ -86,6 +86,6 @@ test.each([
 ])(
   'reports replace the final check’s internal request ids with plain words: %s',
   (inTrace, inReports) => {
-    expect(inFieldTerms(inTrace)).toBe(inReports);
+    expect(inStandardRaftTerms(inTrace)).toBe(inReports);
   },
 );

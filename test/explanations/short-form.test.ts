@@ -6,8 +6,8 @@ import { type Failure, runTest, type RunOptions, withCause } from '../../dsl/ind
 import { RULES, signatureOf } from '../../sim/index.ts';
 import { Adapter, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
 import { voteRefusalText } from '../../sim/trace/refusals.ts';
-import { reasonsOf, shortFormOf, stepsOf } from '../../sim/view/index.ts';
-import { stackLine } from '../../sim/view/text/stack.ts';
+import { reasonsOf, shortFormOf, reportTimelineOf } from '../../sim/view/index.ts';
+import { crashOutputSummary } from '../../sim/view/text/stack.ts';
 import { loadBug, plantBug } from '../../tools/detection/planting/index.ts';
 import { BUGS, cleanTwin, runText, scenarioOf } from '../bugs/planted.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
@@ -110,7 +110,7 @@ test.each([
   ],
   ['starting\nout of memory\n', 'out of memory (--verbose shows all 2 lines)'],
 ])('a stack trace is summarized in one line: %#', (stack, line) => {
-  expect(stackLine(stack)).toBe(line);
+  expect(crashOutputSummary(stack)).toBe(line);
 });
 
 test('a library’s pre-vote is not assumed to carry the next term', () => {
@@ -179,7 +179,9 @@ long.describe('with a planted bug', () => {
   test('the timeline includes the final check’s read if that read caused the violation', async () => {
     const failure = await planted('read-quorum-off-by-one', 'cluster of 3; elect 0; tick 10');
     expect(failure).toMatchObject({ inFinalCheck: true, finding: { rule: 'read-without-quorum' } });
-    expect(stepsOf(failure).at(-1)?.text).toMatch(/^n0 receives the final check’s read, sent in/);
+    expect(reportTimelineOf(failure).at(-1)?.text).toMatch(
+      /^n0 receives the final check’s read, sent in/,
+    );
   });
 });
 

@@ -7,7 +7,13 @@ import { FailureFolder } from '../../apps/system/failures/folder.ts';
 import { blocksOf, bySeverity } from '../../apps/system/failures/ranking.ts';
 import { remarksIn, withRemarks } from '../../apps/system/failures/remarks.ts';
 import { asReady } from '../../apps/system/failures/triage.ts';
-import { findRule, joinedGroups, keyOf, levelOf, type Symptom } from '../../sim/index.ts';
+import {
+  findRule,
+  mergeGroupsByName,
+  bugKeyOfSymptom,
+  levelOf,
+  type Symptom,
+} from '../../sim/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
 
 function symptom(code: string, facts: string[] = [], site?: string): Symptom {
@@ -18,10 +24,14 @@ function symptom(code: string, facts: string[] = [], site?: string): Symptom {
 }
 
 test('panics are grouped by their function if it is known, and otherwise by their message', () => {
-  const [one, other] = ['red', 'green'].map((word) => keyOf(symptom('crash', [word], 'raft.step')));
+  const [one, other] = ['red', 'green'].map((word) =>
+    bugKeyOfSymptom(symptom('crash', [word], 'raft.step')),
+  );
   expect(one).toBe(other);
-  expect(keyOf(symptom('crash', ['red'], 'raft.tick'))).not.toBe(one);
-  expect(keyOf(symptom('crash', ['red']))).not.toBe(keyOf(symptom('crash', ['green'])));
+  expect(bugKeyOfSymptom(symptom('crash', ['red'], 'raft.tick'))).not.toBe(one);
+  expect(bugKeyOfSymptom(symptom('crash', ['red']))).not.toBe(
+    bugKeyOfSymptom(symptom('crash', ['green'])),
+  );
 });
 
 test('merging groups of failures gives the same result in any order', () => {
@@ -30,7 +40,7 @@ test('merging groups of failures gives the same result in any order', () => {
     return { name: index === 3 ? 'b' : 'a', runs: 1, first: run, smallest: run };
   });
   const join = (some: typeof groups) =>
-    joinedGroups(
+    mergeGroupsByName(
       some,
       ({ name }) => name,
       ({ size }) => size,

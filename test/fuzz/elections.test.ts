@@ -1,11 +1,11 @@
 // Explicit elections: a test that no longer depends on when timers expire, and still fails.
 
 import { describe, expect, it } from 'vitest';
-import { languageOf } from '../../fuzz/scenario/index.ts';
+import { cachingLineParser } from '../../fuzz/scenario/index.ts';
 import { flatten } from '../../fuzz/shrink/flatten.ts';
 import { makeElectionsExplicit } from '../../fuzz/shrink/passes/make-elections-explicit.ts';
 import { Reproducer } from '../../fuzz/shrink/reproducer.ts';
-import { Search, type Steps } from '../../fuzz/shrink/search.ts';
+import { ShrinkSearch, type PausableRuns } from '../../fuzz/shrink/search.ts';
 import { plantBug } from '../../tools/detection/planting/index.ts';
 import { CANARY } from '../../tools/detection/planted-built-in/canary.ts';
 
@@ -15,12 +15,12 @@ const engine = await plantBug(CANARY);
 function withExplicitElections(text: string): readonly string[] | null {
   const [test] = engine.parseFile('test.raft', text).tests;
   if (test === undefined) throw new Error('no test');
-  const language = languageOf(engine.parseFile, '0.5');
+  const language = cachingLineParser(engine.parseFile, '0.5');
   const reproducer = new Reproducer(engine, test, { lenient: true });
   reproducer.isPlan = false;
   const draft = flatten(test, language, '1');
   if (draft === null || !reproducer.learn(draft)) throw new Error('it does not fail');
-  const search = new Search(reproducer, { draft, isFile: true, sample: null }, {});
+  const search = new ShrinkSearch(reproducer, { draft, isFile: true, sample: null }, {});
   const pass = makeElectionsExplicit(search);
   for (let next = pass.next(); next.done !== true;)
     next = pass.next(next.value !== null && finished(search.attempt(next.value)));
@@ -28,7 +28,7 @@ function withExplicitElections(text: string): readonly string[] | null {
   return search.current === draft ? null : search.current.lines.map((line) => line.text);
 }
 
-function finished(steps: Steps<boolean>): boolean {
+function finished(steps: PausableRuns<boolean>): boolean {
   for (;;) {
     const { done, value } = steps.next();
     if (done === true) return value;

@@ -2,17 +2,22 @@
 
 import { expect, test } from 'vitest';
 import { parseFile, TestRun } from '../../dsl/index.ts';
-import { editedScenarios, type Neighbour, relatedRuns, SurveyRun } from '../../fuzz/index.ts';
+import {
+  editedScenarios,
+  type NeighbourScenario,
+  relatedRuns,
+  FaultSurveyRun,
+} from '../../fuzz/index.ts';
 import { CORE } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
 
 const SCENARIO = 'cluster of 3\nelect 0\ncrash 2\nremove 1\ntick 8\nrestart 2\ntick 5\n';
 
 function first(count: number, sequence: typeof editedScenarios, about = CORE.about): string[] {
-  const run = new SurveyRun({ TestRun }, parseFile('a.raft', SCENARIO).tests[0], {});
+  const run = new FaultSurveyRun({ TestRun }, parseFile('a.raft', SCENARIO).tests[0], {});
   while (!run.advance(1_000)) continue;
   const survey = run.survey();
-  const all: Neighbour[] = [];
+  const all: NeighbourScenario[] = [];
   for (const one of sequence(survey.outcome === 'skipped' ? [] : [survey.script], about))
     if (all.push(one) === count) break;
   return all.map(({ text }) => text);

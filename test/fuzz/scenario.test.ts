@@ -2,21 +2,21 @@
 
 import { expect, test } from 'vitest';
 import { parseFile } from '../../dsl/index.ts';
-import { siblingEdits } from '../../fuzz/neighbours/siblings.ts';
+import { similarStatementEdits } from '../../fuzz/neighbours/siblings.ts';
 import {
-  fileOf,
-  languageOf,
+  scenarioFileText,
+  cachingLineParser,
   removeNode,
   renumbered,
   scenarioOf,
-  type Script,
+  type RecordedScript,
   uncheckedLine,
 } from '../../fuzz/scenario/index.ts';
 import { flatten } from '../../fuzz/shrink/flatten.ts';
 import { withLowerIndex } from '../../fuzz/shrink/log-indexes.ts';
 import { CORE } from '../../sim/index.ts';
 
-function scriptOf(...lines: string[]): Script {
+function scriptOf(...lines: string[]): RecordedScript {
   const head = 'edition 0.9\nplan\nseed 7\ncluster of 3 with preVote off';
   return { place: 'a.raft:1', head, staysInModel: true, statements: [{ lines, tick: 0 }] };
 }
@@ -24,7 +24,7 @@ function scriptOf(...lines: string[]): Script {
 test('writing an editable scenario back to a file keeps its lines, even an invalid one', () => {
   const script = scriptOf('elect 0', 'demote -1');
   const scenario = scenarioOf(script, (lines) => lines);
-  expect(fileOf(script, scenario, 'seed 8')).toBe(
+  expect(scenarioFileText(script, scenario, 'seed 8')).toBe(
     'edition 0.9\nplan\nseed 8\ncluster of 3 with preVote off\nelect 0\ndemote -1\n',
   );
 });
@@ -63,7 +63,7 @@ test.each([
   ['tick 2 8 times', []],
   ['client 1 cas x from 6 to 7', []],
 ])('edits scale only durations: `%s` gives %j', (line, expected) => {
-  const edits = siblingEdits(
+  const edits = similarStatementEdits(
     scenarioOf(scriptOf(line), (lines) => lines),
     CORE.about,
   );
@@ -72,6 +72,10 @@ test.each([
 
 test('a variable keeps its unit when a draft takes its value', () => {
   const text = 'define idle $n\n  tick $n timeouts\nend\n\ncluster of 1\nidle 3\n';
-  const draft = flatten(parseFile('a.raft', text).tests[0], languageOf(parseFile, '1.0'), '1');
+  const draft = flatten(
+    parseFile('a.raft', text).tests[0],
+    cachingLineParser(parseFile, '1.0'),
+    '1',
+  );
   expect(draft?.lines.map((line) => line.text)).toEqual(['tick 3 timeouts']);
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
-import { allotWork, Shrinker } from '../../fuzz/index.ts';
+import { allotShrinkBudgets, Shrinker } from '../../fuzz/index.ts';
 import { slow } from '../setup/tier.ts';
 import { stillAdapter } from './still-adapter.ts';
 
@@ -13,8 +13,8 @@ describe('the shrinking budget of a fuzz session', () => {
   const bug = { ticks: 100, statements: 30 };
 
   it('does not grow with the number of bugs, and goes to the first ones', () => {
-    const budgets = allotWork(search, Array<typeof bug>(1_000).fill(bug));
-    expect(sum(budgets)).toBeLessThanOrEqual(allotWork(search, [bug])[0]);
+    const budgets = allotShrinkBudgets(search, Array<typeof bug>(1_000).fill(bug));
+    expect(sum(budgets)).toBeLessThanOrEqual(allotShrinkBudgets(search, [bug])[0]);
     expect(budgets).toEqual(budgets.toSorted((a, b) => b - a));
     expect(budgets[0]).toBeGreaterThan(0);
     expect(budgets[999]).toBe(0);
@@ -22,23 +22,27 @@ describe('the shrinking budget of a fuzz session', () => {
 
   it('grows with the number of runs, above a minimum', () => {
     const [none, short, usual] = [0, 4, 1_000].map(
-      (runs) => allotWork({ runs, failed: 0, ticks: 200 * runs }, [bug])[0],
+      (runs) => allotShrinkBudgets({ runs, failed: 0, ticks: 200 * runs }, [bug])[0],
     );
     expect(none).toBeGreaterThan(0);
     expect(short).toBe(none);
     expect(usual).toBeGreaterThan(short);
-    expect(allotWork(search, [])).toEqual([]);
+    expect(allotShrinkBudgets(search, [])).toEqual([]);
   });
 
   it('is less if most runs fail, because they end early', () => {
-    expect(allotWork({ ...search, failed: 600 }, [bug])[0]).toBeLessThan(
-      allotWork(search, [bug])[0],
+    expect(allotShrinkBudgets({ ...search, failed: 600 }, [bug])[0]).toBeLessThan(
+      allotShrinkBudgets(search, [bug])[0],
     );
   });
 
   it('favours long runs and stalls', () => {
     const stall = { ...bug, finding: { property: 'convergence' } };
-    const [tiny, usual, costly] = allotWork(search, [{ ticks: 0, statements: 3 }, bug, stall]);
+    const [tiny, usual, costly] = allotShrinkBudgets(search, [
+      { ticks: 0, statements: 3 },
+      bug,
+      stall,
+    ]);
     expect(tiny).toBeLessThan(usual);
     expect(usual).toBeLessThan(costly);
   });

@@ -3,7 +3,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import * as dsl from '../../dsl/index.ts';
-import { failedOn, Shrinker, type ShrinkOptions, type Shrunk } from '../../fuzz/index.ts';
+import {
+  libraryNamedInHeader,
+  Shrinker,
+  type ShrinkOptions,
+  type Shrunk,
+} from '../../fuzz/index.ts';
 import { nameOf } from '../../sim/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
@@ -67,7 +72,7 @@ check 0.config is not {2}
         expect([statements, test.statements.length]).toEqual([5, 2]);
         expect(test.statements[0].action).toMatchObject({ value: { text: `v${value}` } });
         expect(test.name).toMatch(/^(Panic|Crash)/);
-        expect(failedOn(text)).toMatch(/^a/);
+        expect(libraryNamedInHeader(text)).toMatch(/^a/);
       });
       fc.assert(property, { numRuns: sweep(500, 40), seed: 50 });
     },
@@ -86,10 +91,12 @@ check 0.config is not {2}
       campaign 0
       "
     `);
-    expect(failedOn(text)).toBe(nameOf(raft.about));
+    expect(libraryNamedInHeader(text)).toBe(nameOf(raft.about));
     expect(failure?.finding?.rule).toBe('crash');
-    expect(failedOn(shrunk('cluster of 1\ncheck 0.term is 9\n').text)).toBe('the built-in Raft');
-    expect(failedOn('cluster of 1\n# Failed on purpose\n')).toBeUndefined();
+    expect(libraryNamedInHeader(shrunk('cluster of 1\ncheck 0.term is 9\n').text)).toBe(
+      'the built-in Raft',
+    );
+    expect(libraryNamedInHeader('cluster of 1\n# Failed on purpose\n')).toBeUndefined();
   });
 });
 

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { parseFile, type RunOptions, runTest, TestRun } from '../../dsl/index.ts';
-import { type Survey, SurveyRun, Variants } from '../../fuzz/index.ts';
+import { type FaultSurvey, FaultSurveyRun, Variants } from '../../fuzz/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { oddLibrary } from '../cli/odd-library.ts';
 import { slow } from '../setup/tier.ts';
@@ -15,8 +15,8 @@ function testOf(text: string) {
   return tests[0];
 }
 
-function surveyed(text: string, options: RunOptions = {}): { survey: Survey; hash: string } {
-  const run = new SurveyRun({ TestRun }, testOf(text), options);
+function surveyed(text: string, options: RunOptions = {}): { survey: FaultSurvey; hash: string } {
+  const run = new FaultSurveyRun({ TestRun }, testOf(text), options);
   while (!run.advance(1_000)) continue;
   return { survey: run.survey(), hash: run.result().hash };
 }

@@ -1,7 +1,7 @@
 // A history passes only if some operation in it succeeded, and only with the initial values that the user allows.
 
 import { describe, expect, test } from 'vitest';
-import { checkFrom, valueFound } from '../../sim/linearizability/index.ts';
+import { checkHistoryFrom, valueFound } from '../../sim/linearizability/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
 import { storeHistory } from './store-histories.ts';
@@ -118,9 +118,10 @@ describe('--any-initial', () => {
       const rest = whole.slice(2).map((one) => ({ ...one, versions: undefined }));
       const all = rest.filter(({ call, outcome }) => outcome !== 'mismatch' || call.kind === 'cas');
       const starts = all.flatMap((one) => prefixesOf(valueFound(one) ?? ''));
-      const { verdict } = checkFrom('open', all, 1e6);
+      const { verdict } = checkHistoryFrom('open', all, 1e6);
       expect(verdict === 'linearizable', `${seed}`).toBe(hasOrder(all, [null, '"?"', ...starts]));
-      if (hasOrder(whole)) expect(checkFrom('open', whole, 1e6).verdict).toBe('linearizable');
+      if (hasOrder(whole))
+        expect(checkHistoryFrom('open', whole, 1e6).verdict).toBe('linearizable');
       return verdict;
     });
     expect(new Set(verdicts).size).toBe(2);

@@ -8,7 +8,7 @@ import {
   windowLines,
   windowSentence,
 } from '../../sim/linearizability/index.ts';
-import { findPlainWindow, isViolatedNear } from '../../sim/linearizability/window.ts';
+import { findWindowWithoutSearch, isViolatedNear } from '../../sim/linearizability/window.ts';
 import { storeHistory } from './store-histories.ts';
 import { hasOrder, operation } from './twin.ts';
 
@@ -110,7 +110,8 @@ export function testSmallHistories(runs: number): void {
           const blamed = all.filter(
             (each) =>
               each.outcome === 'ok' &&
-              (findPlainWindow(all, each, 'nil') ?? isViolatedNear(all, each, { left: 10_000 })),
+              (findWindowWithoutSearch(all, each, 'nil') ??
+                isViolatedNear(all, each, { left: 10_000 })),
           );
           expect(blamed, `seed ${seed}`).toEqual([]);
           continue;

@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { LANGUAGES, type Program } from '../../apps/cli/init/languages.ts';
 import { checksOf, GUIDE } from '../../apps/cli/init/project.ts';
-import { quoted } from '../../sim/view/index.ts';
-import { REPORTS } from '../../sim/index.ts';
+import { shellQuoted } from '../../sim/view/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { oldProjects } from '../kits/old-projects.ts';
 import { checkExpress } from './server.ts';
 import type { Shell } from './shell.ts';
@@ -23,7 +23,7 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
   const checkFirst = async (): Promise<void> => {
     assert.match(await shell.run(next), PASSED);
     await checkFirstTest(project, first);
-    for (const report of REPORTS) takeStep(project, first, report);
+    for (const report of ADAPTER_REPORTS) takeStep(project, first, report);
     await checkAdapter(project, first);
   };
   const checkOthers = async (): Promise<void> => {
@@ -48,8 +48,8 @@ async function checkServer(language: string, shell: Shell): Promise<void> {
 /** Builds every step, and runs the suite and random runs on each, with all rules fatal. */
 export async function checkSteps(language: string, shell: Shell): Promise<void> {
   const { programs, project } = await initIn(shell, language);
-  const options = `--adapter ${quoted(programs[0].adapter)} --fail-on convention`;
-  for (const report of [undefined, ...REPORTS]) {
+  const options = `--adapter ${shellQuoted(programs[0].adapter)} --fail-on convention`;
+  for (const report of [undefined, ...ADAPTER_REPORTS]) {
     if (report !== undefined) takeStep(project, programs[0], report);
     await checkAdapter(project, programs[0]);
     await project.run(`whitewater suite ${options}`);

@@ -3,11 +3,12 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { REPORTS } from '../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 
 const [folder, file, count] = process.argv.slice(2);
 const readme = readFileSync(join(folder, 'README.md'), 'utf8');
 let adapter = readFileSync(join(folder, file), 'utf8');
-for (const report of REPORTS.slice(0, Number(count))) adapter = afterStep(adapter, readme, report);
+for (const report of ADAPTER_REPORTS.slice(0, Number(count)))
+  adapter = afterStep(adapter, readme, report);
 writeFileSync(join(folder, file), adapter);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Program } from '../../apps/cli/init/languages.ts';
-import { quoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../sim/view/index.ts';
 import type { Shell } from './shell.ts';
 
 interface Thrown {
@@ -72,7 +72,7 @@ export function plantThrow(project: Shell, language: string): void {
 }
 
 export async function checkThrow(project: Shell, language: string, program: Program) {
-  const adapter = `--adapter ${quoted(program.adapter)}`;
+  const adapter = `--adapter ${shellQuoted(program.adapter)}`;
   const fuzz = `whitewater fuzz ${adapter} --seed 1 --runs 1 --jobs 1 --no-cause --shrink-runs 5`;
   project.write(SWITCH, '');
   assert.match(await project.run(fuzz, 1), /the log is broken/);
@@ -80,7 +80,7 @@ export async function checkThrow(project: Shell, language: string, program: Prog
     .map(String)
     .filter((file) => file.endsWith('.raft') && !file.endsWith('.plan.raft'));
   assert.deepEqual(others, []);
-  const run = `whitewater run ${quoted(`whitewater-out/${shrunk}`)} ${adapter} --no-cause`;
+  const run = `whitewater run ${shellQuoted(`whitewater-out/${shrunk}`)} ${adapter} --no-cause`;
   const said = await project.run(`${run} --json`, 1);
   assert(said.includes(`"site":${JSON.stringify(THROWN[language].site)}`), said);
   await project.run(`${fuzz} --known known.json --update-known`, [0, 1]);

@@ -6,7 +6,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { FIRST_TEST, GUIDE, projectFiles } from '../../apps/cli/init/project.ts';
 import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.ts';
-import { NEWEST_EDITION, REPORTS } from '../../sim/index.ts';
+import { NEWEST_EDITION, ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { workflowIn } from '../install/runner.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
@@ -44,7 +44,10 @@ test.each(SUPPORTED)('the project for %s is whole', async (name, language) => {
   }
   // test/install builds what the steps make of the black box.
   const blackBox = textOf(language.programs[0].edit);
-  const full = REPORTS.reduce((text, one) => afterStep(text, textOf('README.md'), one), blackBox);
+  const full = ADAPTER_REPORTS.reduce(
+    (text, one) => afterStep(text, textOf('README.md'), one),
+    blackBox,
+  );
   const reportsWrites = /reports.*writes/i;
   expect([blackBox, full].map((text) => reportsWrites.test(text))).toEqual([false, true]);
   const { adapter } = language.programs[0];

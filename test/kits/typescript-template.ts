@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { transformSync } from 'esbuild';
-import { REPORTS } from '../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { afterStep } from '../../tools/kits/steps.ts';
 
@@ -13,7 +13,7 @@ const read = (file: string): string => readFileSync(new URL(file, PROJECT), 'utf
 
 /** The command that runs the template after so many steps of its README. */
 export function templateAfter(steps: number): string[] {
-  const adapter = REPORTS.slice(0, steps).reduce(
+  const adapter = ADAPTER_REPORTS.slice(0, steps).reduce(
     (text, report) => afterStep(text, read('README.md'), report),
     read('src/adapter.ts'),
   );

@@ -9,7 +9,7 @@ import { Results } from '../../apps/cli/lab/results.ts';
 import { TOPICS } from '../../apps/cli/lab/topics.ts';
 import { Wording } from '../../apps/cli/lab/wording.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { findRule, TOPIC_CODES } from '../../sim/index.ts';
+import { findRule, LAB_TOPIC_CODES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { slow } from '../setup/tier.ts';
 import { type Change, CHANGES } from './changes.ts';
@@ -42,10 +42,10 @@ test('each topic names a figure or the course, and only rules and facts that exi
       .filter((file) => file.endsWith('.ts'))
       .map((file) => readFileSync(`${folder}/${file}`, 'utf8')),
   );
-  expect(Object.keys(TOPICS)).toEqual(Object.keys(TOPIC_CODES));
+  expect(Object.keys(TOPICS)).toEqual(Object.keys(LAB_TOPIC_CODES));
   for (const [id, { rule }] of Object.entries(TOPICS)) {
     expect(rule).toMatch(/Figures? (2|13)|course/);
-    const codes = TOPIC_CODES[id].filter(
+    const codes = LAB_TOPIC_CODES[id].filter(
       (code) => code.includes('-') && findRule(code) === undefined,
     );
     for (const code of codes) expect(facts.join()).toContain(`'${code}'`);

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Form } from '../../sim/linearizability/form.ts';
+import type { ParsedValue } from '../../sim/linearizability/form.ts';
 import {
   checkHistory,
   readHistory,
@@ -22,7 +22,7 @@ function edn(value: unknown): string {
     .join(', ')}}`;
 }
 
-function dataOf(form: Form): unknown {
+function dataOf(form: ParsedValue): unknown {
   if (form.kind === 'nil') return null;
   if ('text' in form) return form.kind === 'plain' ? JSON.parse(form.text) : form.text;
   const items = form.items.map(dataOf);

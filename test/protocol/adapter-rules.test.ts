@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { explain } from '../../apps/web/model/explanation.ts';
 import { parseFile, type RunOptions, runTest } from '../../dsl/index.ts';
-import { ADAPTER_RULE, RULES } from '../../sim/index.ts';
+import { ADAPTER_RULE_PATTERN, RULES } from '../../sim/index.ts';
 import { Adapter, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { runProcess } from '../cli/built-command.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
@@ -42,7 +42,7 @@ test('a violation that an adapter reports fails the run under the prefix `adapte
       reportedAt: { node: 1, frames: FRAMES },
     },
   });
-  expect(RULES.filter(({ code }) => ADAPTER_RULE.test(code))).toEqual([]);
+  expect(RULES.filter(({ code }) => ADAPTER_RULE_PATTERN.test(code))).toEqual([]);
 });
 
 test('the viewer shows an adapter’s violation at its event, with its name, message and stack', () => {

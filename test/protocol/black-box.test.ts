@@ -3,7 +3,12 @@
 import { describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
-import { nextStepOf, type RaftFactory, type Report, REPORTS } from '../../sim/index.ts';
+import {
+  suggestNextReport,
+  type RaftFactory,
+  type AdapterReport,
+  ADAPTER_REPORTS,
+} from '../../sim/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { failureSections } from '../../sim/view/index.ts';
 import { slow } from '../setup/tier.ts';
@@ -17,7 +22,7 @@ function run(lines: string, raft: RaftFactory, trace = false): TestResult {
 
 /** An adapter that reports `reports`, with changes to its `hello` and to its other answers. */
 function changed(
-  reports: readonly Report[],
+  reports: readonly AdapterReport[],
   hello: object,
   change = (answer: AdapterOutput, _call: Call): object => answer,
 ): Adapter {
@@ -111,13 +116,13 @@ describe('a test that needs more than the adapter reports', () => {
   });
 
   it('counts towards the advice on which report to add next', () => {
-    expect(nextStepOf(box.about)?.report).toBe('status');
-    expect(nextStepOf(withStatus.about, {})?.report).toBe('writes');
-    expect(nextStepOf(withStatus.about, { messages: 99 })).toMatchObject({
+    expect(suggestNextReport(box.about)?.report).toBe('status');
+    expect(suggestNextReport(withStatus.about, {})?.report).toBe('writes');
+    expect(suggestNextReport(withStatus.about, { messages: 99 })).toMatchObject({
       report: 'messages',
       tests: 99,
     });
-    expect(nextStepOf(partialAdapter(REPORTS).about)).toBeUndefined();
+    expect(suggestNextReport(partialAdapter(ADAPTER_REPORTS).about)).toBeUndefined();
   });
 });
 
@@ -126,7 +131,7 @@ it('`elect` works on an adapter that reports only the node’s status', () => {
   expect(verdict).toBe('passed');
 });
 
-it.each<[Report[], string]>([
+it.each<[AdapterReport[], string]>([
   [[], 'tick 1 40 times'],
   [['status'], 'campaign 1 by force'],
 ])('with the reports %j, lease reads are exempt in a test that breaks a lease', (reports, line) => {
@@ -141,7 +146,7 @@ describe('a mistake in the adapter', () => {
     (name: string) =>
     (answer: AdapterOutput, { call }: Call) =>
       call === name ? { adapterError: 'KeyError at adapter.py:7' } : answer;
-  const all = { reports: REPORTS };
+  const all = { reports: ADAPTER_REPORTS };
 
   it.each([
     ['own code fails on n0: KeyError', () => changed([], {}, failsOn('propose'))],
@@ -150,17 +155,20 @@ describe('a mistake in the adapter', () => {
     ['all of its messages have the kind `other`', () => changed(['status', 'writes'], all)],
     [
       'has `applied`, but',
-      () => changed(REPORTS, {}, (answer) => ({ ...answer, applied: ['0.1 a'] })),
+      () => changed(ADAPTER_REPORTS, {}, (answer) => ({ ...answer, applied: ['0.1 a'] })),
     ],
     [
       'no node has reported an entry',
-      () => changed(REPORTS, {}, (answer) => (answer.write ? { ...answer, write: {} } : answer)),
+      () =>
+        changed(ADAPTER_REPORTS, {}, (answer) =>
+          answer.write ? { ...answer, write: {} } : answer,
+        ),
     ],
     ['lacks `status`', () => changed(['status'], { reports: [], can: [] })],
     ['lacks `messages`', () => changed(['status', 'messages'], { reports: ['status'] })],
     [
       'lacks `writes`',
-      () => changed(REPORTS, { reports: ['status', 'messages'], can: [], contract: {} }),
+      () => changed(ADAPTER_REPORTS, { reports: ['status', 'messages'], can: [], contract: {} }),
     ],
   ])('is an error, not a violation by the library: %s', (words, create) => {
     const { verdict, failure } = run('client a; tick 60', create());

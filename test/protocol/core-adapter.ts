@@ -8,7 +8,7 @@ import {
   type AdapterMessage,
   type AdapterOutput,
   type AdapterSnapshot,
-  ADJUSTABLE,
+  ADJUSTABLE_OPTIONS,
   type Call,
   CAPABILITIES,
   type Capability,
@@ -17,10 +17,10 @@ import {
 } from '../../sim/protocol/messages.ts';
 import {
   configurationFrom,
-  entryFrom,
-  entryTo,
-  membersOf,
-  readRequest,
+  fromAdapterEntry,
+  toAdapterEntry,
+  toAdapterMembers,
+  parseRequestId,
 } from '../../sim/protocol/translate.ts';
 import { drawBetween, saltOf } from '../../sim/common/determinism/random.ts';
 
@@ -39,7 +39,7 @@ const HELLO: HelloAnswer = {
   name: 'the core',
   version: '1',
   can: (Object.keys(CAPABILITIES) as Capability[]).filter((name) => !LACKING.includes(name)),
-  options: [...ADJUSTABLE],
+  options: [...ADJUSTABLE_OPTIONS],
   writeOrder: 'state-first',
   contract: {
     configuration: 'append',
@@ -112,7 +112,7 @@ class CoreNode {
     this.base = call.state === undefined ? core.LOG_START : (JSON.parse(call.state) as LogBase);
     const entries: Entry[] = [];
     for (const entry of call.entries)
-      entries.push(entryFrom((entries.at(-1) ?? this.base).checksum, entry, true));
+      entries.push(fromAdapterEntry((entries.at(-1) ?? this.base).checksum, entry, true));
     const members = call.joins === true ? core.NO_CONFIGURATION : configurationFrom(call.members);
     const snapshot = call.snapshot === undefined ? null : snapshotFrom(call.snapshot);
     const last = entries.find(({ index }) => index === call.applied?.index);
@@ -152,7 +152,7 @@ class CoreNode {
         return core.propose(
           node,
           call.data.slice(call.data.indexOf(' ') + 1),
-          readRequest(call.data),
+          parseRequestId(call.data),
           out,
         );
       case 'read': {
@@ -217,7 +217,7 @@ class CoreNode {
     if (out.messagesAfterWrite.count > 0)
       output.messagesAfterWrite = listOf(out.messagesAfterWrite).map(messageTo);
     const committed = this.takeCommitted();
-    if (committed.length > 0) output.committed = committed.map(entryTo);
+    if (committed.length > 0) output.committed = committed.map(toAdapterEntry);
     for (const read of listOf(out.reads)) {
       if (read.request.client !== this.seed) continue;
       const request = this.reads[read.request.sequence];
@@ -263,7 +263,7 @@ class CoreNode {
       ...(install === null && snapshot !== null ? { taken: snapshotTo(snapshot) } : {}),
       ...(fromIndex === 0
         ? {}
-        : { truncate: fromIndex, entries: log.entriesFrom(fromIndex).map(entryTo) }),
+        : { truncate: fromIndex, entries: log.entriesFrom(fromIndex).map(toAdapterEntry) }),
       ...(movesBase ? { compact: log.baseIndex } : {}),
     };
   }
@@ -291,7 +291,13 @@ function listOf<Item>({ items, count }: cleanCore.Bag<Item>): Item[] {
 }
 
 function snapshotTo({ index, term, configuration, data, ...rest }: Snapshot): AdapterSnapshot {
-  return { index, term, members: membersOf(configuration), data, extra: JSON.stringify(rest) };
+  return {
+    index,
+    term,
+    members: toAdapterMembers(configuration),
+    data,
+    extra: JSON.stringify(rest),
+  };
 }
 
 function snapshotFrom({ index, term, members, data, extra }: AdapterSnapshot): Snapshot {

@@ -6,7 +6,7 @@ import { nextStepLine } from '../../apps/cli/report/account.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
 import { placeOf, Score } from '../../apps/cli/suite/score.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { nextSteps, OutsideModel } from '../../sim/common/declared/model.ts';
+import { addableReports, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
 import { PLAIN } from '../../sim/view/index.ts';
 import { slow } from '../setup/tier.ts';
@@ -100,7 +100,7 @@ slow.test.each([
 test('an adapter with `unseenSyncs` is not advised to add `reports` that it cannot provide', () => {
   const store = writer({ ...UNSEEN, reports: ['status'] });
   const server = writer({ unseenSyncs: "the node's own files", reports: ['status'] });
-  expect([nextSteps(store.about), nextSteps(server.about)]).toEqual([['messages'], []]);
+  expect([addableReports(store.about), addableReports(server.about)]).toEqual([['messages'], []]);
   expect(run(server, 'check 0.log is []').skipped?.reason).toMatchInlineSnapshot(
     `"its adapter gives no view of the node"`,
   );

@@ -2,7 +2,7 @@
 // takes snapshots by itself, which hold the list of the commands that it has applied.
 
 import * as cleanCore from '../../core/index.ts';
-import { type Report, reportFor } from '../../sim/index.ts';
+import { type AdapterReport, reportRequiredFor } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import type {
   AdapterEntry,
@@ -34,12 +34,12 @@ interface Choices {
   readonly hasReads?: boolean;
 }
 
-export function partialAdapter(reports: readonly Report[], choices: Choices = {}): Adapter {
+export function partialAdapter(reports: readonly AdapterReport[], choices: Choices = {}): Adapter {
   return new Adapter(() => connectionTo(() => partialAnswerer(reports, choices)));
 }
 
 export function partialAnswerer(
-  reports: readonly Report[],
+  reports: readonly AdapterReport[],
   { core = cleanCore, hasReads = false }: Choices = {},
 ): Answerer {
   const whole = answerer(core, undefined, reports.includes('writes'));
@@ -64,10 +64,14 @@ export function partialAnswerer(
   };
 }
 
-function helloOf(hello: HelloAnswer, reports: readonly Report[], hasReads: boolean): HelloAnswer {
+function helloOf(
+  hello: HelloAnswer,
+  reports: readonly AdapterReport[],
+  hasReads: boolean,
+): HelloAnswer {
   const hasLog = reports.includes('writes');
   const can = hello.can.filter((name) => {
-    const needed = reportFor(name);
+    const needed = reportRequiredFor(name);
     return (
       (needed === undefined || reports.includes(needed)) &&
       (hasLog || hasReads || !name.endsWith('reads'))
@@ -88,7 +92,7 @@ function helloOf(hello: HelloAnswer, reports: readonly Report[], hasReads: boole
   };
 }
 
-function reduced(output: AdapterOutput, reports: readonly Report[]): AdapterOutput {
+function reduced(output: AdapterOutput, reports: readonly AdapterReport[]): AdapterOutput {
   const { status, transferAborted, ...rest } = output;
   const all: AdapterOutput =
     reports.includes('status') || (status ?? transferAborted) === undefined ? output : rest;

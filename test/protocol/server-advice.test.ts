@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { serverLines } from '../../apps/cli/report/account.ts';
 import { CAPABILITIES, type Capability } from '../../sim/common/declared/implementation.ts';
 import {
-  lackOf,
-  nextStepOf,
+  firstUnmetRequirement,
+  suggestNextReport,
   ownFramesFirst,
-  REPORTS,
+  ADAPTER_REPORTS,
   serverGaps,
-  withDeclaration,
+  withDeclarationHint,
 } from '../../sim/index.ts';
 import { implementationOf } from '../../sim/protocol/hello.ts';
 import type { HelloAnswer } from '../../sim/protocol/index.ts';
@@ -41,15 +41,17 @@ test.each([
   ['of 1.0', implementationOf(SERVER)],
   ['with a view', viewed()],
 ])('a server’s adapter %s gets no advice that only a library’s adapter can follow', (_, about) => {
-  expect(nextStepOf(about)).toBeUndefined();
-  for (const need of [...REPORTS, ...(Object.keys(CAPABILITIES) as Capability[])]) {
-    const { reason = '', code = '' } = lackOf([need], about) ?? {};
-    expect(withDeclaration(reason, code)).not.toMatch(/to declare it|`reports`|`hello`/);
+  expect(suggestNextReport(about)).toBeUndefined();
+  for (const need of [...ADAPTER_REPORTS, ...(Object.keys(CAPABILITIES) as Capability[])]) {
+    const { reason = '', code = '' } = firstUnmetRequirement([need], about) ?? {};
+    expect(withDeclarationHint(reason, code)).not.toMatch(/to declare it|`reports`|`hello`/);
   }
 });
 
 test('a skip reason names the function that a server’s adapter lacks', () => {
-  expect(lackOf(['changes'], viewed())?.reason).toBe('its adapter has no function `change`');
+  expect(firstUnmetRequirement(['changes'], viewed())?.reason).toBe(
+    'its adapter has no function `change`',
+  );
 });
 
 const WHOLE: Partial<ServerHello> = {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parseFile, runTest, type TestResult, TestRun } from '../../dsl/index.ts';
 import { bugKeyOf, type RaftFactory } from '../../sim/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
-import { failureSections, stackLines, stacksOf, stepsOf } from '../../sim/view/index.ts';
+import { failureSections, stackLines, stacksOf, reportTimelineOf } from '../../sim/view/index.ts';
 import { createAdapter } from '../../tools/kits/javascript-adapter.ts';
 
 type Change = (call: Call, answer: AdapterOutput) => AdapterOutput;
@@ -65,7 +65,9 @@ test('a panic’s failure has the node, the adapter’s diagnosis and the messag
   const diagnosis = { kind: 'deadlock', message: 'it waits', place: 'raft.go:7' };
   const failure = panicOf('deadlock: it waits', [], { diagnosis });
   expect(failure.panic).toEqual({ node: 1, ...diagnosis, frames: [] });
-  expect(stepsOf(failure).at(-1)?.text).toMatch(/^n1 receives n0’s vote-request .* in tick 0$/);
+  expect(reportTimelineOf(failure).at(-1)?.text).toMatch(
+    /^n1 receives n0’s vote-request .* in tick 0$/,
+  );
 });
 
 test('reporting `stacks` needs protocol 4', () => {
@@ -99,7 +101,7 @@ test('a violation shows the stack of the offending send, which is collected only
     'at reply (raft.go:10)',
     'at handleVote (raft.go:11)',
   ]);
-  expect(failure && stepsOf(failure).at(-1)?.text).toContain('sent in tick 2, then');
+  expect(failure && reportTimelineOf(failure).at(-1)?.text).toContain('sent in tick 2, then');
   new TestRun(testOf(SLOW), { raft: adapter.remembering(), trace: true }).advance(100);
   expect(starts.slice(6)).toEqual([false, false, false]);
 });

@@ -3,13 +3,13 @@
 
 import { expect, it } from 'vitest';
 import { RandomRun } from '../../fuzz/index.ts';
-import { NEWEST_EDITION, type Report } from '../../sim/index.ts';
+import { NEWEST_EDITION, type AdapterReport } from '../../sim/index.ts';
 import { sweep } from '../setup/sweep.ts';
 import { partialAdapter } from './partial-adapter.ts';
 
 const RUNS = sweep(20, 7);
 
-it.each<[string, readonly Report[], boolean, number]>([
+it.each<[string, readonly AdapterReport[], boolean, number]>([
   ['a black box', [], false, Number(process.env.WHITEWATER_BLACK_BOX_RUNS ?? 2 * RUNS)],
   ['a black box that confirms reads', [], true, RUNS],
   ['status', ['status'], false, RUNS],

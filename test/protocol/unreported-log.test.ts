@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import type { Report } from '../../sim/index.ts';
+import type { AdapterReport } from '../../sim/index.ts';
 import { partialAdapter } from './partial-adapter.ts';
 
 const TEXT =
@@ -11,7 +11,7 @@ const TEXT =
     '\n',
   );
 
-function rejectionsWith(reports: readonly Report[]): string[] {
+function rejectionsWith(reports: readonly AdapterReport[]): string[] {
   const [scenario] = parseFile('a.raft', TEXT).tests;
   const { trace } = runTest(scenario, { raft: partialAdapter(reports), trace: true });
   return (trace ?? []).map(({ text }) => text).filter((text) => text.includes('refuses entries'));

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { checkPlantedFault } from '../../apps/cli/planted-fault.ts';
 import { isInSuite } from '../../apps/cli/suite/score.ts';
 import { parseFile, type TestCase, type TestResult, TestRun } from '../../dsl/index.ts';
-import { isInModel } from '../../fuzz/generate/fault-kinds.ts';
+import { isInFaultModel } from '../../fuzz/generate/fault-kinds.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
-import { declarationOf } from '../../sim/common/declared/declarations.ts';
+import { howToDeclare } from '../../sim/common/declared/declarations.ts';
 import {
   atStage,
   CAPABILITIES,
@@ -17,7 +17,7 @@ import {
   type Stage,
   STAGES,
 } from '../../sim/index.ts';
-import { Abilities, checkConformance, connectionTo } from '../../sim/protocol/index.ts';
+import { ObservedAbilities, checkConformance, connectionTo } from '../../sim/protocol/index.ts';
 import { CAPABILITIES as DECLARABLE } from '../../sim/protocol/schema/hello.ts';
 import { type Youth, youngAnswerer, youngRaft } from '../cli/young-raft.ts';
 import { partialAdapter } from '../protocol/partial-adapter.ts';
@@ -91,7 +91,9 @@ describe('random runs', () => {
   });
 
   it('change the options of nodes only from the stage persistence on', () => {
-    const isDrawn = STAGES.map((stage) => isInModel(atStage(CORE.about, stage), 'other-options'));
+    const isDrawn = STAGES.map((stage) =>
+      isInFaultModel(atStage(CORE.about, stage), 'other-options'),
+    );
     expect(isDrawn).toEqual([false, false, true]);
   });
 
@@ -159,7 +161,7 @@ describe('a test at a stage of an unfinished Raft', () => {
 
 it('a skip reason advises adding a capability to `can` only if an adapter can declare it', () => {
   for (const name of Object.keys(CAPABILITIES) as Capability[])
-    expect(declarationOf(name) === `\`${name}\` in \`can\``, name).toBe(name in DECLARABLE);
+    expect(howToDeclare(name) === `\`${name}\` in \`can\``, name).toBe(name in DECLARABLE);
 });
 
 it('durability is checked only from persistence on, and votes at every stage', () => {
@@ -183,7 +185,7 @@ slow.it.each([
       at,
     ),
   ];
-  const abilities = new Abilities();
+  const abilities = new ObservedAbilities();
   for (const { exchanges } of resultsAt()) abilities.see(exchanges);
   expect(abilities.suggestion(undefined)?.stage).toBe(stage);
   const results = resultsAt(stage);
@@ -207,7 +209,7 @@ it('a fault model without crashes skips the conformance checks with restarts, an
     'a restart': { outcome: 'skipped', excluded: 'crashes' },
     'a planted fault': { outcome: 'skipped', excluded: 'crashes' },
   });
-  const abilities = new Abilities();
+  const abilities = new ObservedAbilities();
   for (const { exchanges } of results) abilities.see(exchanges);
   expect(abilities.suggestion(undefined, declares)).toBeUndefined();
 });

@@ -7,7 +7,7 @@ import {
   type Call,
   checkConformance,
   connectionTo,
-  VIEW_PREFIX,
+  VIEW_CHECK_NAME_PREFIX,
 } from '../../sim/protocol/index.ts';
 import type { KitHello, KitItem, KitOutput, KitView } from '../../sim/protocol/schema/server.ts';
 import type { KitAnswer } from '../../sim/protocol/server/requests.ts';
@@ -125,5 +125,8 @@ test('a report begins its reasons with the leader’s last refusal', () => {
 
 test('no check of the Raft runs on a wrong view', () => {
   const ran = resultsOf(FROM_ONE).filter(({ outcome }) => outcome !== 'skipped');
-  expect(ran.map(({ name }) => name)).toEqual([`${VIEW_PREFIX}role and term`, `${VIEW_PREFIX}ids`]);
+  expect(ran.map(({ name }) => name)).toEqual([
+    `${VIEW_CHECK_NAME_PREFIX}role and term`,
+    `${VIEW_CHECK_NAME_PREFIX}ids`,
+  ]);
 });

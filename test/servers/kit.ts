@@ -5,7 +5,7 @@ import type { Call } from '../../sim/protocol/index.ts';
 import type {
   KitOutput,
   KitView,
-  Operation,
+  ServerOperation,
   ServerHello,
 } from '../../sim/protocol/schema/server.ts';
 import type { Answerer } from '../../tools/designs/raft/index.ts';
@@ -18,7 +18,7 @@ export interface Shape extends Design {
   readonly declares?: Partial<ServerHello>;
 }
 
-type Request = Operation & { call: 'request'; node: number; request: string };
+type Request = ServerOperation & { call: 'request'; node: number; request: string };
 interface Body {
   id: string;
   name?: string;

@@ -7,7 +7,7 @@ import { afterAll, beforeEach, expect } from 'vitest';
 import { ADAPTERS } from '../../apps/system/engine-loader.ts';
 import { BUDGETS } from '../../apps/system/failures/budget.ts';
 import type { RaftFactory } from '../../sim/index.ts';
-import { quoteFor } from '../../sim/view/index.ts';
+import { setCommandShell } from '../../sim/view/index.ts';
 import { CHANNEL, type Running } from './watchdog.ts';
 
 // If the last file that Node examined was a named pipe, it follows no links in imports, and so loads a
@@ -37,7 +37,7 @@ afterAll(() => {
   for (const adapter of opened.splice(0)) adapter.end();
   Object.assign(ADAPTERS, real);
   // On Windows, the plugin for vitest changes the shell.
-  quoteFor('sh');
+  setCommandShell('sh');
   begin(null);
   channel.close();
 });

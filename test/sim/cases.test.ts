@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { costOf } from '../../apps/cli/suite/cheap-first.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
-import { allCases, casesOn, CORE, matchesCase } from '../../sim/index.ts';
+import { allCases, reachableCasesOn, CORE, matchesCase } from '../../sim/index.ts';
 import { reachOf } from '../../tools/designs/reach.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 
@@ -42,7 +42,7 @@ test.each([
 
 test('a protocol case applies to an adapter only if the adapter reports enough to detect it', () => {
   const idsWith = (...reports: ('status' | 'messages')[]) =>
-    casesOn({ ...CORE.about, reports: new Set(reports) }).map(({ id }) => id);
+    reachableCasesOn({ ...CORE.about, reports: new Set(reports) }).map(({ id }) => id);
   expect(idsWith()).toEqual([]);
   expect(idsWith('status')).not.toContain('vote-request/leader/newer');
   expect(idsWith('status', 'messages')).toContain('vote-request/leader/newer');

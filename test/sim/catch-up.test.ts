@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import * as core from '../../core/index.ts';
 import { parseFile, runTest, type TestResult } from '../../dsl/index.ts';
-import { CORE, type Report } from '../../sim/index.ts';
+import { CORE, type AdapterReport } from '../../sim/index.ts';
 import { instead, LED, misreads } from '../checks/bugs.ts';
 import { type Case, outcomeOf, runCase } from '../checks/case.ts';
 import { CASES } from '../checks/cases/index.ts';
@@ -25,7 +25,7 @@ describe('a follower that would catch up only after another client write', () =>
     },
   );
 
-  slow.it.each<[Report[]]>([[[]], [['status']]])(
+  slow.it.each<[AdapterReport[]]>([[[]], [['status']]])(
     'fails the final check even if the adapter reports only %j',
     (reports) => {
       const given = 'cluster of 3; pause 2; tick 40; resume 2; tick 9; isolate 2; client a; tick 9';

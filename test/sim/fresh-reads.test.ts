@@ -4,7 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { plantBug } from '../../tools/detection/planting/index.ts';
 import { parseFile, TestRun } from '../../dsl/index.ts';
-import { missingReads } from '../../sim/liveness/fresh-reads.ts';
+import { findUnservedRead } from '../../sim/liveness/fresh-reads.ts';
 import type { World } from '../../sim/index.ts';
 import { slow } from '../setup/tier.ts';
 
@@ -32,13 +32,13 @@ describe('the final check’s read', () => {
     const world = worldOf(text);
     const { now, hash } = world;
     const before = hash.toString();
-    expect(missingReads(world, TICKS)).toBeUndefined();
+    expect(findUnservedRead(world, TICKS)).toBeUndefined();
     expect([world.now, world.hash.toString()]).toEqual([now, before]);
   });
 
   test('names an isolated leader that cannot answer, and says why', () => {
     const world = worldOf('cluster of 3\ncampaign 0\nsettle\nisolate 0\n');
-    expect(missingReads(world, 5)).toMatchObject({
+    expect(findUnservedRead(world, 5)).toMatchObject({
       node: 0,
       isAtLeader: true,
       isRefused: false,

@@ -4,7 +4,12 @@ import { describe, expect, test } from 'vitest';
 import type { TestResult } from '../../dsl/index.ts';
 import { RandomRun } from '../../fuzz/index.ts';
 import { Adapter, type Call, connectionTo, type HelloAnswer } from '../../sim/protocol/index.ts';
-import { CORE, SITUATIONS, situationsOn, uncheckedOn } from '../../sim/index.ts';
+import {
+  CORE,
+  SITUATIONS,
+  reachableCoveragePoints,
+  uncheckableProperties,
+} from '../../sim/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { runText } from '../designs/run-text.ts';
 import { run } from '../dsl/helpers.ts';
@@ -37,7 +42,7 @@ describe('the checks that a run lists as not made', () => {
       'skipped statements/needs-step-down',
       'skipped statements/needs-changes',
     ]);
-    expect(uncheckedOn(CORE.about)).toEqual([]);
+    expect(uncheckableProperties(CORE.about)).toEqual([]);
   });
 
   test('include a rule that is off because the adapter cannot control timers', () => {
@@ -96,8 +101,8 @@ long.describe('random runs', () => {
 });
 
 test('all coverage points apply to the built-in Raft, but only the observable ones to an adapter', () => {
-  expect(situationsOn(CORE.about)).toHaveLength(SITUATIONS.length);
-  const possible = situationsOn(skeleton().about);
+  expect(reachableCoveragePoints(CORE.about)).toHaveLength(SITUATIONS.length);
+  const possible = reachableCoveragePoints(skeleton().about);
   expect(possible).toContain('split-vote');
   expect(possible).not.toContain('snapshot-to-empty-node');
   expect(possible).not.toContain('window-full');

@@ -5,7 +5,7 @@ import { configurationOf, makeEntry, NO_REQUEST } from '../../core/index.ts';
 import { type RunOptions, TestRun } from '../../dsl/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { callNode, CORE, type Implementation, type Packet, type World } from '../../sim/index.ts';
-import { noteFirstAct } from '../../sim/checks/facts/elections/leaders.ts';
+import { noteFirstActAsLeader } from '../../sim/checks/facts/elections/leaders.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { parse, run } from '../dsl/helpers.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
@@ -144,7 +144,7 @@ it.each([
     const old = { configuration: configurationOf([0, 1, 2]), index: 0 };
     server.configurations = [old];
     const node = { ...server.core!, configuration: old.configuration, configurationIndex: 0 };
-    noteFirstAct(checker, server, node, node.currentTerm);
+    noteFirstActAsLeader(checker, server, node, node.currentTerm);
     expect(world.violations.map(({ rule }) => rule)).toEqual(rules);
   },
 );

@@ -10,8 +10,8 @@ import {
   DiagramReader,
   DiagramSurvey,
   type DiagramWindow,
-  mermaidText,
-  plantumlText,
+  escapeForMermaid,
+  escapeForPlantuml,
   printable,
   renderMermaid,
   renderPlantuml,
@@ -356,14 +356,14 @@ describe('diagram formats', () => {
   ];
 
   test.each(nasty)('%s is escaped reversibly for Mermaid', (text) => {
-    const escaped = mermaidText(text);
+    const escaped = escapeForMermaid(text);
     expect(escaped.replace(/#\d+;/g, '')).toMatch(/^[\p{L}\p{N} .,()@=+_/·→-]*$/u);
     const read = escaped.replace(/#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)));
     expect(read).toBe(text);
   });
 
   test.each(nasty)('%s is escaped reversibly for PlantUML', (text) => {
-    const escaped = plantumlText(text);
+    const escaped = escapeForPlantuml(text);
     const rest = escaped.replace(/<U\+[0-9A-F]{4,6}>/g, '.');
     expect(rest).toMatch(/^[\p{L}\p{N} .,()@+·→=_/-]*$/u);
     expect(rest).not.toMatch(/--|==|__|\/\//);

@@ -4,7 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { renderDiagnostic, type Span } from '../../dsl/index.ts';
 import type { StateRow } from '../../sim/index.ts';
 import { cellsOf } from '../../sim/view/text/printable.ts';
-import { fitDiagnostic, hanging, renderFacts, renderState } from '../../sim/view/index.ts';
+import {
+  fitDiagnostic,
+  wrappedWithHangingIndent,
+  renderFacts,
+  renderState,
+} from '../../sim/view/index.ts';
 import { sweep } from '../setup/sweep.ts';
 
 const words = (lines: readonly string[]): string => lines.join(' ').replace(/\s+/g, ' ').trim();
@@ -139,7 +144,11 @@ describe('the `expected`, `observed` and `why` texts of a report', () => {
 });
 
 test('wrapped text gets a hanging indent, and fits the width', () => {
-  expect(hanging('  one two three four', 12)).toEqual(['  one two', '    three', '    four']);
-  expect(hanging('fits', 4)).toEqual(['fits']);
-  expect(widest(hanging('\u65e5'.repeat(30), 20))).toBeLessThanOrEqual(20);
+  expect(wrappedWithHangingIndent('  one two three four', 12)).toEqual([
+    '  one two',
+    '    three',
+    '    four',
+  ]);
+  expect(wrappedWithHangingIndent('fits', 4)).toEqual(['fits']);
+  expect(widest(wrappedWithHangingIndent('\u65e5'.repeat(30), 20))).toBeLessThanOrEqual(20);
 });

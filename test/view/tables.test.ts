@@ -8,7 +8,7 @@ import {
   renderState,
   renderTable,
   shortened,
-  visible,
+  withoutControlCharacters,
   wrapped,
 } from '../../sim/view/index.ts';
 import { linesWith } from '../excerpts.ts';
@@ -122,6 +122,6 @@ describe('text helpers', () => {
   });
 
   test('control characters are shown as dots', () => {
-    expect(visible('a\u001b[31mb\u202e')).toBe('a·[31mb·');
+    expect(withoutControlCharacters('a\u001b[31mb\u202e')).toBe('a·[31mb·');
   });
 });

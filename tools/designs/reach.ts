@@ -1,7 +1,7 @@
 // Compares the cases of the protocol that a design was in with those that it can be in.
 
 import type { TestResult } from '../../dsl/index.ts';
-import { allCases, casesOn, matchesCase } from '../../sim/index.ts';
+import { allCases, reachableCasesOn, matchesCase } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
 import { createDesign, switchesIn } from './designs.ts';
 import { switchesOf } from './raft/switches.ts';
@@ -23,7 +23,9 @@ export function reachOf(design: string, results: readonly Pick<TestResult, 'cove
   const on = switchesOf(switchesIn(design));
   const reasonFor = (id: string): string | undefined =>
     UNREACHABLE.find((one) => matchesCase(one.cases, id) && (one.in?.(on) ?? true))?.because;
-  const offered = casesOn(new Adapter(() => connectionTo(() => createDesign(design))).about);
+  const offered = reachableCasesOn(
+    new Adapter(() => connectionTo(() => createDesign(design))).about,
+  );
   const missed = offered.filter(({ id }) => !seen.has(id));
   const unexplained = missed.filter(({ id }) => reasonFor(id) === undefined);
   const disproved = allCases().flatMap(({ id, impossible = reasonFor(id) }) =>

@@ -22,7 +22,7 @@ import {
   TickAnswerSchema,
 } from '../../sim/protocol/messages.ts';
 import { type Cells, code, codes, table } from './table.ts';
-import { reportFor } from '../../sim/index.ts';
+import { reportRequiredFor } from '../../sim/index.ts';
 
 /** Objects with a table of their own, by their fields, because optional fields have copies. */
 const OBJECTS = new Map<unknown, string>(
@@ -63,7 +63,7 @@ export const PROTOCOL_TABLES: Readonly<Record<string, () => string>> = {
       Object.entries(CAPABILITIES).map(([name, meaning]) => [
         code(name),
         meaning,
-        reportFor(name) ?? '',
+        reportRequiredFor(name) ?? '',
       ]),
     ),
   'adapter output': () => fieldsOf(OutputSchema, ['write']),

@@ -1,14 +1,14 @@
 // The manual's tables of rules, of what they need, and of why a check may not apply.
 
 import {
-  EXCUSES,
+  EXEMPTION_REASONS,
   EXEMPTIONS,
   levelOf,
   needsOf,
-  OMISSIONS,
+  NOT_CHECKED_REASONS,
   PROPERTIES,
-  REPORTS,
-  reportsOf,
+  ADAPTER_REPORTS,
+  reportsNeededBy,
   RULES,
 } from '../../sim/index.ts';
 import { type Cells, code, codes, table } from './table.ts';
@@ -29,8 +29,8 @@ export const RULE_TABLES: Readonly<Record<string, () => string>> = {
       ]),
     ),
   exemptions: () => table(['exemption', 'rules', 'applies when', 'still checked'], exemptionRows()),
-  excuses: () => reasons('reason', Object.entries(EXCUSES)),
-  omissions: () => reasons('reason', Object.entries(OMISSIONS)),
+  excuses: () => reasons('reason', Object.entries(EXEMPTION_REASONS)),
+  omissions: () => reasons('reason', Object.entries(NOT_CHECKED_REASONS)),
 };
 
 function ruleCells(rule: Rule, levelOfProperty: string): Cells {
@@ -68,8 +68,8 @@ function evidenceText({ evidence, guardsSafety = false }: Rule): string {
 
 /** The other reports include `status`, so only the last one is named. */
 function reportText(rule: Rule): readonly string[] {
-  const reports = reportsOf(rule);
-  if (reports.length === REPORTS.length) return ['all'];
+  const reports = reportsNeededBy(rule);
+  if (reports.length === ADAPTER_REPORTS.length) return ['all'];
   return reports.length > 1 ? reports.filter((report) => report !== 'status') : reports;
 }
 

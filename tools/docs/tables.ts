@@ -17,7 +17,13 @@ import {
   parseFile,
   runTest,
 } from '../../dsl/index.ts';
-import { FOR, MESSAGES, ON_LINK, THROUGH, TO_NODE } from '../../dsl/statements/shared-options.ts';
+import {
+  DURATION_HELP,
+  MESSAGE_FILTER_HELP,
+  ON_LINK_HELP,
+  THROUGH_HELP,
+  TO_NODE_HELP,
+} from '../../dsl/statements/shared-options.ts';
 import { FAULT_KINDS } from '../../fuzz/index.ts';
 import { CAPABILITIES } from '../../sim/index.ts';
 import { CAPABILITIES as DECLARED } from '../../sim/protocol/messages.ts';
@@ -35,11 +41,11 @@ import { type Cells, code, codes, inline, list, table } from './table.ts';
 
 /** Options that several statements have. They are explained once, and a statement names their group. */
 const SHARED_OPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  duration: FOR,
-  filters: MESSAGES,
-  link: ON_LINK,
-  target: TO_NODE,
-  through: THROUGH,
+  duration: DURATION_HELP,
+  filters: MESSAGE_FILTER_HELP,
+  link: ON_LINK_HELP,
+  target: TO_NODE_HELP,
+  through: THROUGH_HELP,
 };
 
 const TABLES: Readonly<Record<string, () => string>> = {

@@ -1,6 +1,6 @@
 // Pieces of the pages.
 
-import { quoted } from '../../sim/view/index.ts';
+import { shellQuoted } from '../../sim/view/index.ts';
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
@@ -12,7 +12,7 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
 
 /** Each line is the arguments of `whitewater`. */
 export function commands(...lines: readonly (readonly string[])[]): string {
-  const typed = lines.map((words) => `whitewater ${words.map(quoted).join(' ')}`);
+  const typed = lines.map((words) => `whitewater ${words.map(shellQuoted).join(' ')}`);
   return ['```sh', ...typed, '```'].join('\n');
 }
 

@@ -1,11 +1,11 @@
 // The README of each kit leads from a black box to a full adapter. Its `diff` blocks are the steps.
 
 import assert from 'node:assert/strict';
-import { REPORTS } from '../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../sim/index.ts';
 
 /** The adapter after the step that adds `report`. Errors: throws if the step does not fit it. */
 export function afterStep(adapter: string, readme: string, report: string): string {
-  const number = REPORTS.findIndex((one) => one === report) + 1;
+  const number = ADAPTER_REPORTS.findIndex((one) => one === report) + 1;
   const heading = `### Step ${number}: ${report}`;
   const diff = new RegExp(`^${heading}\\n[^]*?^\`\`\`diff\\n([^]*?)^\`\`\`$`, 'm').exec(readme);
   assert(diff !== null, `the README has no diff under “${heading}”`);

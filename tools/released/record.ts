@@ -16,7 +16,7 @@ import { transformSync } from 'esbuild';
 import { globSync } from 'tinyglobby';
 import type * as Whitewater from '../../index.ts';
 import type * as Data from '../../apps/web/data/index.ts';
-import { EDITION_NAMES, isNewer } from '../../sim/index.ts';
+import { EDITION_NAMES, isNewerVersion } from '../../sim/index.ts';
 import { CORPORA, observe, releases } from './corpus.ts';
 import { programOf } from './declarations.ts';
 import { CAMPAIGN, FAILURES, FORGETFUL, FORGETFUL_RUNS, LAB, PARTS } from './parts.ts';
@@ -122,7 +122,9 @@ async function writeStored(user: Workspace): Promise<void> {
   const { stdout } = user.node(user.command, ...FAILURES.split(' '), FORGETFUL, '--json');
   const implementation = /:on=([^:]+)/.exec(stdout)?.[1];
   // Each edition that a replay id can have is frozen.
-  const editions = EDITION_NAMES.filter((name) => name !== '0.1' && !isNewer(name, user.version));
+  const editions = EDITION_NAMES.filter(
+    (name) => name !== '0.1' && !isNewerVersion(name, user.version),
+  );
   const tickets = Array.from({ length: TICKETS + ADAPTER_TICKETS }, (_, count) => {
     const profile = RANDOM_PROFILES[count % RANDOM_PROFILES.length];
     const edition = editions[count % editions.length];

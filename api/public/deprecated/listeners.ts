@@ -3,7 +3,7 @@
 import type { LogIndex, NodeId, RequestId, Term, VoteRequest } from '../../../core/index.ts';
 import { Evidence } from '../../../sim/checks/facts/evidence.ts';
 import type { Fault } from '../../../sim/common/fault.ts';
-import type { Words } from '../../../sim/common/findings/violation.ts';
+import type { ViolationText } from '../../../sim/common/findings/violation.ts';
 import {
   type Before,
   type Endpoint,
@@ -15,7 +15,7 @@ import {
   World,
   type WorldView,
 } from '../../../sim/index.ts';
-import type { Request } from '../../../sim/listener.ts';
+import type { ClientOrReadRequest } from '../../../sim/listener.ts';
 import { Server } from '../../../sim/server/server.ts';
 import { adaptArguments, addMembers } from './members.ts';
 
@@ -55,7 +55,7 @@ interface Heard extends Pick<
     term: Term,
     response?: Parameters<Events['answered']>[4],
   ): void;
-  requested(server: Server, node: NodeView, request: Request): void;
+  requested(server: Server, node: NodeView, request: ClientOrReadRequest): void;
   advanced(server: Server, node: NodeView, before?: Before): void;
   changed(server: Server, node: NodeView, before: Before, changedFrom?: LogIndex): void;
   snapshotTaken(
@@ -282,7 +282,7 @@ declare module '../../../sim/checks/facts/checker.ts' {
     /** @deprecated A world tells its checks of each fault. */
     faulted(endpoint: Endpoint, code: string): void;
     /** @deprecated Use `world.reportViolation`. */
-    report(property: PropertyId, node: NodeId, words: Words): void;
+    report(property: PropertyId, node: NodeId, words: ViolationText): void;
   }
 }
 

@@ -1,10 +1,10 @@
 // What `whitewater/sim` exported in 0.1.0.
 
 import * as histories from '../../../sim/linearizability/index.ts';
-import { askedOf } from '../../../sim/checks/facts/clients/client-history.ts';
+import { historyRequestsOf } from '../../../sim/checks/facts/clients/client-history.ts';
 import * as sim from '../../../sim/index.ts';
-import { chainAfter as chain } from '../../../sim/checks/facts/replication/seen-entries.ts';
-import { type Recorded, TraceLog as Log } from '../../../sim/trace/trace.ts';
+import { chainedHashAfter as chain } from '../../../sim/checks/facts/replication/seen-entries.ts';
+import { type NewTraceEvent, TraceLog as Log } from '../../../sim/trace/trace.ts';
 import './sim-members.ts';
 
 /** @deprecated Use `explainStall`. */
@@ -49,7 +49,7 @@ export type ViolationWindow = histories.ViolationWindow;
 
 /** @deprecated Use `world.history.records`. */
 export function historyOf(world: sim.World): readonly HistoryOperation[] {
-  return askedOf(world).map(({ operation }) => operation);
+  return historyRequestsOf(world).map(({ operation }) => operation);
 }
 
 /** @deprecated Every run checks the property `exactly once`. */
@@ -85,9 +85,9 @@ export class TraceLog extends Log {
     super({} as sim.WorldView);
   }
 
-  override record(recorded: Recorded): number;
-  override record(tick: number, recorded: Recorded): number;
-  override record(...given: [Recorded] | [tick: number, Recorded]): number {
+  override record(recorded: NewTraceEvent): number;
+  override record(tick: number, recorded: NewTraceEvent): number;
+  override record(...given: [NewTraceEvent] | [tick: number, NewTraceEvent]): number {
     const [now, recorded] = given.length === 1 ? [0, ...given] : given;
     Object.assign(this.world, { now, cause: this.cause });
     return super.record(recorded);

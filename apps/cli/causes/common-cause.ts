@@ -8,7 +8,7 @@ import {
   type RaftFactory,
   type StageSuggestion,
 } from '../../../sim/index.ts';
-import { checkAdapterLine, type Tested } from '../../../sim/view/index.ts';
+import { checkAdapterLine, type TestTargetOptions } from '../../../sim/view/index.ts';
 import { isCommon } from '../../system/failures/ranking.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
@@ -27,11 +27,11 @@ export interface Case {
 
 export interface Circumstances extends Pick<CommonCause, 'total' | 'unit'> {
   readonly raft: RaftFactory | undefined;
-  readonly tested: Tested;
+  readonly tested: TestTargetOptions;
   /** False for `--no-cause`: failures are only grouped, and nothing more is run. */
   readonly searches: boolean;
   /** The command that is running, with other options. */
-  readonly commandWith: (tested: Tested) => string;
+  readonly commandWith: (tested: TestTargetOptions) => string;
   readonly signal: AbortSignal;
 }
 

@@ -8,7 +8,7 @@ import {
   checkConformance,
   type ConformanceResult,
   type HelloAnswer,
-  VIEW_PREFIX,
+  VIEW_CHECK_NAME_PREFIX,
 } from '../../../sim/protocol/index.ts';
 import { breathe } from '../../system/host.ts';
 import type { CommonCause } from '../report/common-cause.ts';
@@ -36,7 +36,7 @@ export async function findMismatch(
 ): Promise<CommonCause['mismatch']> {
   const connection = adapter.open();
   try {
-    for (const text of [VIEW_PREFIX, ...otherChecks]) {
+    for (const text of [VIEW_CHECK_NAME_PREFIX, ...otherChecks]) {
       for (const result of checkConformance(connection, text, undefined, undefined, stage)) {
         const { name, outcome, answered = '', advice, failure } = result;
         await breathe();

@@ -1,7 +1,7 @@
 // The failures of `run` and `suite`, grouped by their cause.
 
 import { type Failure, printStatements, type TestCase, withValues } from '../../../dsl/index.ts';
-import { keyOf, signatureOf, symptomOf } from '../../../sim/index.ts';
+import { bugKeyOfSymptom, signatureOf, symptomOf } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { isSilent, runToEnd } from '../../system/execute.ts';
 import { bySize } from '../report/by-cause.ts';
@@ -69,7 +69,8 @@ function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
   if (failure === undefined) return unreached && signatureOf('inconclusive', messageOf(unreached));
   if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
   const { property, finding } = failure;
-  if (property !== undefined) return waivableRuleOf(finding) ?? keyOf(symptomOf(outcome.result));
+  if (property !== undefined)
+    return waivableRuleOf(finding) ?? bugKeyOfSymptom(symptomOf(outcome.result));
   // On a server, lines with one headline count as one failure, whatever their keys are.
   if (outcome.turn !== undefined && failure.unexpected) return signatureOf('', failure.unexpected);
   return isLibrary ? signatureOf('', messageOf(failure)) : undefined;

@@ -8,7 +8,7 @@ import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
 import type { Host, Output } from '../../system/host.ts';
 import {
-  brokenAt,
+  hardWrapped,
   commandName,
   type Diagram,
   DiagramCollector,
@@ -19,7 +19,7 @@ import {
   leftOutText,
   MERMAID_TEXT_MAX,
   printable,
-  quoted,
+  shellQuoted,
   type ReaderOptions,
   renderMermaid,
   renderPlantuml,
@@ -217,7 +217,7 @@ async function drawText(drawing: Drawing, canvas: Canvas): Promise<boolean> {
     if (text !== undefined) return text;
     text = new TextDiagram(survey.lanes(window), reader.start, { width, ...style });
     const standing = window.from === 0 ? [] : text.standing(width);
-    const title = brokenAt(printable(titleOf(drawing)), width);
+    const title = hardWrapped(printable(titleOf(drawing)), width);
     const head = [...title, ...textLegend(width), ...standing];
     canvas.writeLines([...head, '', ...text.head()]);
     return text;
@@ -229,7 +229,7 @@ async function drawText(drawing: Drawing, canvas: Canvas): Promise<boolean> {
   if (!isComplete) return false;
   const leftOut = leftOutText(reader.finish(result.ticks), window);
   open();
-  if (leftOut !== '') canvas.writeLines(['', ...brokenAt(leftOut, width)]);
+  if (leftOut !== '') canvas.writeLines(['', ...hardWrapped(leftOut, width)]);
   return true;
 }
 
@@ -297,7 +297,7 @@ function tooLong(
   return new UsageError(
     `the diagram has ${what}`,
     'a part of it fits, and --format text shows all:',
-    `  ${typedLine(`${commandName()} diagram ${quoted(file)}`, { ...others, ...window })}`,
+    `  ${typedLine(`${commandName()} diagram ${shellQuoted(file)}`, { ...others, ...window })}`,
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { extname } from 'node:path';
 import { UsageError } from '../../system/exit.ts';
-import type { Tested } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../sim/view/index.ts';
 
 /** Formats of a diagram. */
 export const DIAGRAM_FORMATS = ['text', 'svg', 'mermaid', 'plantuml', 'shiviz'] as const;
@@ -18,7 +18,7 @@ const ENDINGS: Readonly<Record<string, DiagramFormat>> = {
   '.log': 'shiviz',
 };
 
-export interface DiagramOptions extends Tested {
+export interface DiagramOptions extends TestTargetOptions {
   readonly format?: DiagramFormat | undefined;
   /** The file to write; standard output if undefined. */
   readonly out?: string | undefined;

@@ -1,7 +1,7 @@
 // What goes through a queue: jobs, and their results. Neither side trusts what the other has sent.
 
 import { Type } from '@sinclair/typebox';
-import { isSpecific, type KnownPattern } from '../../../sim/index.ts';
+import { isRecognizableInAnyTest, type KnownPattern } from '../../../sim/index.ts';
 import {
   FindingSchema,
   type Identity,
@@ -78,7 +78,7 @@ export function queueOf({ version, checksum }: Identity): string {
 /** The others match only in their own test, and so in no random run. */
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns
-    .filter(isSpecific)
+    .filter(isRecognizableInAnyTest)
     .map(
       ({
         path: _path,

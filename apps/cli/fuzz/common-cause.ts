@@ -1,6 +1,6 @@
 // One cause behind many of the failed runs of a fuzz session.
 
-import { testedIn } from '../../../sim/view/index.ts';
+import { pickTargetOptions } from '../../../sim/view/index.ts';
 import { runToEnd } from '../../system/execute.ts';
 import type { Tools } from './run-session.ts';
 import type { Totals } from './schemas.ts';
@@ -26,7 +26,7 @@ export function commonCauseOfRuns(totals: Totals, tools: Tools) {
       const group = waivableRuleOf(finding) ?? groupOf(bug);
       return { bug, group, count: bug.runs, message, finding, evidence, runOn };
     });
-  const [total, tested] = [totals.runs - totals.skipped, testedIn(options)];
+  const [total, tested] = [totals.runs - totals.skipped, pickTargetOptions(options)];
   const { raft } = examiner;
   const circumstances = { total, raft, tested, commandWith, signal };
   return findCommonCause(cases, {

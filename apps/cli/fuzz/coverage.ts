@@ -1,21 +1,21 @@
 // Whether a fuzz session came across everything it should have.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
-import { canDoFault, isDrawnIn, isInModel } from '../../../fuzz/index.ts';
+import { canDoFault, isDrawnInEdition, isInFaultModel } from '../../../fuzz/index.ts';
 import {
   CORE,
   Coverage,
   EDITIONS,
   NEWEST_EDITION,
-  type NextStep,
-  nextStepOf,
+  type SuggestedReport,
+  suggestNextReport,
   type RuleCounts,
   ruleCoverage,
   type RuleCoverage,
   rulesOff,
   type RuleWaiver,
   type SituationId,
-  situationsOn,
+  reachableCoveragePoints,
 } from '../../../sim/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
 import type { FuzzSession, Totals } from './schemas.ts';
@@ -42,15 +42,15 @@ export interface Reach {
   /** The adapter's, if it has any. */
   readonly waivers?: readonly RuleWaiver[] | undefined;
   /** If the adapter does not report everything. */
-  readonly nextStep?: NextStep | undefined;
+  readonly nextStep?: SuggestedReport | undefined;
 }
 
 export function reachOf(about = CORE.about, edition = NEWEST_EDITION): Reach {
-  const nextStep = nextStepOf(about);
+  const nextStep = suggestNextReport(about);
   return {
-    situations: situationsOn(about),
+    situations: reachableCoveragePoints(about),
     faults: RANDOM_FAULTS.filter(
-      (fault) => canDoFault(about, fault, EDITIONS[edition]) && isInModel(about, fault),
+      (fault) => canDoFault(about, fault, EDITIONS[edition]) && isInFaultModel(about, fault),
     ),
     rulesOff: rulesOff(about),
     ...((about.waivers?.length ?? 0) > 0 && { waivers: about.waivers }),
@@ -87,7 +87,7 @@ export function missingIn(
             .missing()
             .filter((id) => reach.situations.includes(id)),
     missingFaults: reach.faults.filter(
-      (fault) => faults[fault] === undefined && isDrawnIn(EDITIONS[session.edition], fault),
+      (fault) => faults[fault] === undefined && isDrawnInEdition(EDITIONS[session.edition], fault),
     ),
     reason: reasonOf(session, runs),
   };

@@ -1,9 +1,9 @@
 // The bugs of a fuzz session on their way to the report. `apps/system/failures/` groups, saves and shrinks them.
 
 import { basename } from 'node:path';
-import { allotWork, BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { keyOf, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
-import { shortFormOf, testedIn } from '../../../sim/view/index.ts';
+import { allotShrinkBudgets, BUDGET_RUNS } from '../../../fuzz/index.ts';
+import { bugKeyOfSymptom, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
+import { shortFormOf, pickTargetOptions } from '../../../sim/view/index.ts';
 import {
   blocksOf,
   familiesOf,
@@ -123,7 +123,7 @@ export class Findings {
   private record({ bugs, ...search }: Totals, before: Progress): void {
     const { session } = this.tools;
     const fresh = bugs.filter((bug) => this.isNew(bug));
-    const budgets = allotWork(
+    const budgets = allotShrinkBudgets(
       search,
       fresh.map(({ smallest }) => smallest),
     );
@@ -142,7 +142,7 @@ export class Findings {
   private async reportOf(bug: Bug, totals: Totals): Promise<BugReport> {
     const { session, examiner, host } = this.tools;
     const { runs, smallest } = bug;
-    const key = keyOf(smallest);
+    const key = bugKeyOfSymptom(smallest);
     const found = {
       signature: bug.signature,
       key,
@@ -168,8 +168,8 @@ export class Findings {
         known: this.earlier.showing(signature)?.result.file ?? null,
       };
     const symptom = outcome && symptomOf(outcome.result, session);
-    // Version 0.8.0 named its groups by `keyOf`.
-    if (symptom === null || [groupIn(session, symptom), keyOf(symptom)].includes(bug.key))
+    // Version 0.8.0 named its groups by `bugKeyOfSymptom`.
+    if (symptom === null || [groupIn(session, symptom), bugKeyOfSymptom(symptom)].includes(bug.key))
       return { ...report, outcome, signature };
     const instead = outcome?.result.failure?.message ?? 'it passed';
     return {
@@ -189,7 +189,7 @@ export class Findings {
     const suggestedStage = unrefuted(failure?.suggestedStage, totals);
     const advice = stageAdvice(
       suggestedStage,
-      testedIn(this.tools.options),
+      pickTargetOptions(this.tools.options),
       this.tools.commandWith,
     );
     this.commonCause = {

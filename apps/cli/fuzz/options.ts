@@ -21,7 +21,7 @@ import { readQueue, type TypedQueueOptions } from './queue-options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from './shard.ts';
-import { commandName, counted, quoted } from '../../../sim/view/index.ts';
+import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { FuzzSession, Range, Search } from './schemas.ts';
 
@@ -118,7 +118,7 @@ export function withRunsMax(options: FuzzOptions, most: number): FuzzOptions {
 /** A fuzz session as a command, with its files and other options. */
 export function fuzzLine(given: object): string {
   const { files = [], ...options } = given as Pick<FuzzOptions, 'files'>;
-  const words = files.map((file) => quoted(file.startsWith('-') ? `./${file}` : file));
+  const words = files.map((file) => shellQuoted(file.startsWith('-') ? `./${file}` : file));
   return typedLine([`${commandName()} fuzz`, ...words].join(' '), options);
 }
 

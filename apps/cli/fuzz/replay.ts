@@ -22,11 +22,11 @@ import {
   commandName,
   grouped,
   printable,
-  quoted,
+  shellQuoted,
   raftName,
-  type Tested,
-  testedIn,
-  testedOptions,
+  type TestTargetOptions,
+  pickTargetOptions,
+  targetFlagsText,
 } from '../../../sim/view/index.ts';
 import { accountLines } from '../report/account.ts';
 import { announceAndExplain } from '../report/announce.ts';
@@ -166,7 +166,7 @@ export async function replayCommand(
   const text = plan();
   const file = { path: resolve(host.folder, 'replay.raft'), shown: 'replay.raft' };
   const opening = { file, text, test: 0, isKnown: true };
-  const opened = await openPrompt(opening, { ...testedIn(typed), seed: spec.seed }, host);
+  const opened = await openPrompt(opening, { ...pickTargetOptions(typed), seed: spec.seed }, host);
   return opened === EXIT.interrupted ? opened : status;
 }
 
@@ -184,10 +184,10 @@ function refuseOtherShape({ seed, profile, overrides }: RunSpec, typed: TypedSha
   );
 }
 
-function savedLines(file: string, plan: string, tested: Tested): string {
+function savedLines(file: string, plan: string, tested: TestTargetOptions): string {
   return [
     `saved ${file}: ${grouped(statementsIn(plan))} statements; to run it, and to shrink it:`,
-    `  ${commandName()} run ${quoted(file)}${testedOptions(tested)}`,
-    `  ${commandName()} shrink ${quoted(file)}${testedOptions(tested)}`,
+    `  ${commandName()} run ${shellQuoted(file)}${targetFlagsText(tested)}`,
+    `  ${commandName()} shrink ${shellQuoted(file)}${targetFlagsText(tested)}`,
   ].join('\n');
 }

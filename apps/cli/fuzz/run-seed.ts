@@ -2,16 +2,16 @@
 // that shape a run, it stands for a replay id.
 
 import { basename, resolve } from 'node:path';
-import { joinedStrictness, usualFailOn } from '../../../dsl/index.ts';
+import { mergeStrictness, defaultFailOn } from '../../../dsl/index.ts';
 import { type RunSpec, ticketOf } from '../../../fuzz/index.ts';
 import { nameOf, NEWEST_EDITION, type RaftFactory } from '../../../sim/index.ts';
 import {
   commandName,
   grouped,
-  quoted,
+  shellQuoted,
   shortened,
-  type Tested,
-  testedOptions,
+  type TestTargetOptions,
+  targetFlagsText,
 } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -27,7 +27,7 @@ export function isRunSeed(text: string): boolean {
 }
 
 /** The run that `fuzz` makes with a seed and these options, but for its strictness. Errors: a `UsageError`. */
-export function specOfSeed(seed: string, typed: TypedShape & Tested): RunSpec {
+export function specOfSeed(seed: string, typed: TypedShape & TestTargetOptions): RunSpec {
   const mistake = mistakeIn(seed);
   if (mistake !== undefined) throw mistake;
   const edition = typed.edition ?? typed.projectEdition ?? NEWEST_EDITION;
@@ -37,12 +37,12 @@ export function specOfSeed(seed: string, typed: TypedShape & Tested): RunSpec {
 /** The replay id of a run on what is tested now. */
 export function replayIdOf(
   spec: RunSpec,
-  { bug, failOn, waive, stage }: Tested,
+  { bug, failOn, waive, stage }: TestTargetOptions,
   raft: RaftFactory | undefined,
   folder: string,
 ): string {
-  const strictness = joinedStrictness({
-    failOn: failOn ?? (raft && usualFailOn(raft.about, stage)),
+  const strictness = mergeStrictness({
+    failOn: failOn ?? (raft && defaultFailOn(raft.about, stage)),
     waive,
     stage,
   });
@@ -57,14 +57,14 @@ export function replayIdOf(
 /** The shortest command that repeats a run. `tested` has the options of its fuzz session. */
 export function seedReplayLine(
   { seed, profile, overrides, edition }: RunSpec,
-  tested: Tested,
+  tested: TestTargetOptions,
 ): string {
   const line = typedLine(`${commandName()} replay ${seed}`, {
     profile: profile === DEFAULT_PROFILE ? undefined : profile,
     ...overrides,
     edition: edition === (tested.projectEdition ?? NEWEST_EDITION) ? undefined : edition,
   });
-  return `${line}${testedOptions({ ...tested, edition: undefined })}`;
+  return `${line}${targetFlagsText({ ...tested, edition: undefined })}`;
 }
 
 /** A run that no fuzz session makes would probably pass, and mislead. */
@@ -72,7 +72,7 @@ function mistakeIn(text: string): UsageError | undefined {
   const shown = JSON.stringify(shortened(text, 60));
   const replay = `${commandName()} replay`;
   if (/\.raft(:\d+)?$/i.test(text)) {
-    const hint = `to run a scenario: ${commandName()} run ${quoted(text)}`;
+    const hint = `to run a scenario: ${commandName()} run ${shellQuoted(text)}`;
     return new UsageError(`${shown} is a file, and not the seed of a run`, hint);
   }
   if (/^(0|[1-9]\d{0,8})$/.test(text)) {

@@ -9,8 +9,8 @@ import {
   checkAdapterLine,
   counted,
   grouped,
-  type Tested,
-  testedIn,
+  type TestTargetOptions,
+  pickTargetOptions,
   usedWaivers,
 } from '../../../sim/view/index.ts';
 import { idleWaiverNotes } from '../report/option-notes.ts';
@@ -45,7 +45,7 @@ export interface Tools {
   /** The command that goes on with it. */
   readonly command: string;
   /** The command that makes its runs with other options. */
-  readonly commandWith: (tested: Tested) => string;
+  readonly commandWith: (tested: TestTargetOptions) => string;
   /**
    * Only if the session repeats tests: the source of its runs, unless shards have made them, and
    * the command that makes all of these runs.
@@ -118,7 +118,7 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     stage: session.stage,
     suggestedStage: stageAdvice(
       findings.suggestedStage(totals),
-      testedIn(tools.options),
+      pickTargetOptions(tools.options),
       tools.commandWith,
     ),
     ruleWarnings: warningsIn(totals, tools),

@@ -17,7 +17,7 @@ import {
   type Level,
   PROPERTIES,
   RULES,
-  ADAPTER_RULE,
+  ADAPTER_RULE_PATTERN,
   type RuleWarning,
   STAGES,
   waiverProblem,
@@ -45,7 +45,7 @@ const Counts = Type.Record(Text, Count);
 const WAIVABLE = RULES.map(({ code }): string => code).filter(
   (code) => waiverProblem(code) === undefined,
 );
-const AdapterRule = Type.String({ pattern: ADAPTER_RULE.source });
+const AdapterRule = Type.String({ pattern: ADAPTER_RULE_PATTERN.source });
 const Waivable = Type.Union([oneOf(WAIVABLE), AdapterRule]);
 
 export const IdentitySchema = closed({

@@ -18,11 +18,11 @@ import {
   counted,
   grouped,
   printable,
-  quoted,
+  shellQuoted,
   raftName,
-  type Tested,
-  testedIn,
-  testedOptions,
+  type TestTargetOptions,
+  pickTargetOptions,
+  targetFlagsText,
 } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { paintFor } from '../paint.ts';
@@ -34,7 +34,7 @@ import { shrinkWatcher } from '../shrink-watcher.ts';
 import { bugLines } from './reports/bug-text.ts';
 
 /** Options as they come from the command line. */
-export interface TypedShrinkOptions extends Tested {
+export interface TypedShrinkOptions extends TestTargetOptions {
   readonly out?: string | undefined;
   readonly runs?: number | undefined;
   readonly seed: string;
@@ -108,10 +108,10 @@ interface Circumstances {
   readonly host: Host;
 }
 
-function nothingToShrink(file: string, raft: string, typed: Tested): UsageError {
+function nothingToShrink(file: string, raft: string, typed: TestTargetOptions): UsageError {
   return new UsageError(
     `${file} does not fail on ${raft}: there is nothing to shrink`,
-    `see what it does: ${commandName()} run ${quoted(file)}${testedOptions(typed)} --trace`,
+    `see what it does: ${commandName()} run ${shellQuoted(file)}${targetFlagsText(typed)} --trace`,
   );
 }
 
@@ -152,9 +152,9 @@ function report(
     const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut, text };
     return writeJson(host.out, { ...object, raft, codeChanged: host.codeChanged?.() });
   }
-  const options = { seed: seedOf(typed), ...testedIn(typed) };
+  const options = { seed: seedOf(typed), ...pickTargetOptions(typed) };
   const commands = ['view', 'run'].map(
-    (name) => [name, typedLine(`${commandName()} ${name} ${quoted(out)}`, options)] as const,
+    (name) => [name, typedLine(`${commandName()} ${name} ${shellQuoted(out)}`, options)] as const,
   );
   const look = reportLook(host.out, paintFor(host.out));
   const change =
@@ -176,8 +176,8 @@ function report(
 /** A command that may find more. */
 function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions): string {
   const runs = Math.min(RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
-  const options = { runs, seed: seedOf(typed), out: typed.out, ...testedIn(typed) };
-  const more = typedLine(`${commandName()} shrink ${quoted(file)}`, options);
+  const options = { runs, seed: seedOf(typed), out: typed.out, ...pickTargetOptions(typed) };
+  const more = typedLine(`${commandName()} shrink ${shellQuoted(file)}`, options);
   return `The budget ran out, so the scenario may shrink further: ${more}`;
 }
 

@@ -4,9 +4,9 @@ import { basename, resolve } from 'node:path';
 import {
   type Capability,
   type Implementation,
-  isNewer,
+  isNewerVersion,
   nameOf,
-  REPORTS,
+  ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { loadPlanting } from '../../system/clone.ts';
@@ -14,7 +14,7 @@ import { checksumOfLibraries, codeOf } from '../../system/code/code.ts';
 import type { EngineOptions, Modules } from '../../system/engine-loader.ts';
 import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
-import { printable, testedIn } from '../../../sim/view/index.ts';
+import { printable, pickTargetOptions } from '../../../sim/view/index.ts';
 import { checksumOf } from './progress/progress-file.ts';
 import type { FuzzSession, Identity } from './schemas.ts';
 import type { Setup } from './threads/workers.ts';
@@ -40,7 +40,7 @@ export function codeChecksumOf({ sources, libraries }: Subject): string | undefi
 export function givenIn(options: EngineOptions, { folder }: Host): EngineOptions {
   const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
   const stderrOut = beginStderrFile(options, folder);
-  return { stderrOut, ...testedIn(options), bug, cause: options.cause };
+  return { stderrOut, ...pickTargetOptions(options), bug, cause: options.cause };
 }
 
 /** Errors: a `UsageError` if the adapter, the bug or the list does not work. */
@@ -107,9 +107,11 @@ function declaredIn(
 ): object {
   return {
     ...older,
-    can: new Set([...older.can].filter((one) => !isNewer(DERIVED_SINCE[one] ?? version, version))),
+    can: new Set(
+      [...older.can].filter((one) => !isNewerVersion(DERIVED_SINCE[one] ?? version, version)),
+    ),
     warnsOfRejectedWrites: undefined,
-    ...(reports !== undefined && reports.size < REPORTS.length && { reports }),
+    ...(reports !== undefined && reports.size < ADAPTER_REPORTS.length && { reports }),
     ...(failOn !== 'convention' && { failOn }),
     ...(waivers !== undefined && waivers.length > 0 && { waivers }),
     ...(Object.keys(model ?? {}).length > 0 && { model }),

@@ -7,8 +7,8 @@ import {
   type CoverageData,
   EDITIONS,
   foldText,
-  idOf,
-  joinedGroups,
+  bugIdOfSymptom,
+  mergeGroupsByName,
   type Symptom,
 } from '../../../sim/index.ts';
 import { joinedInexact } from '../../system/known/inexact.ts';
@@ -58,7 +58,7 @@ export function countsWaivers({ runs, waived }: Totals): boolean {
 
 /** A bug that one run has shown. */
 export function bugOf({ edition }: FuzzSession, run: FailedRun): Bug {
-  const key = EDITIONS[edition].groupsByRule && { key: idOf(run) };
+  const key = EDITIONS[edition].groupsByRule && { key: bugIdOfSymptom(run) };
   return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
 }
 
@@ -69,7 +69,7 @@ export function groupOf({ key, signature }: Pick<Bug, 'key' | 'signature'>): str
 
 /** The name of the bug that a failure would count as. */
 export function groupIn({ edition }: FuzzSession, symptom: Symptom): string {
-  return EDITIONS[edition].groupsByRule ? idOf(symptom) : symptom.signature;
+  return EDITIONS[edition].groupsByRule ? bugIdOfSymptom(symptom) : symptom.signature;
 }
 
 /** The totals of two groups of runs. */
@@ -117,7 +117,7 @@ function joinedBugs(bugs: readonly Bug[]): Bug[] {
   const indexes = new Map<string, number[]>();
   for (const bug of bugs)
     indexes.set(groupOf(bug), [...(indexes.get(groupOf(bug)) ?? []), ...indexesOf(bug)]);
-  return joinedGroups(bugs, groupOf, (run) => run.statements).map((bug) =>
+  return mergeGroupsByName(bugs, groupOf, (run) => run.statements).map((bug) =>
     bug.runs === 1 ? bug : { ...bug, indexes: lowestIndexes(indexes.get(groupOf(bug)) ?? []) },
   );
 }

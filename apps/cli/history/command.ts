@@ -9,7 +9,7 @@ import {
 } from '../../../sim/linearizability/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { breathe, type Host, writeJson } from '../../system/host.ts';
-import { counted, grouped, printable, quoted, type Style } from '../../../sim/view/index.ts';
+import { counted, grouped, printable, shellQuoted, type Style } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import { findHistories, type FoundHistory } from './find.ts';
 import { judge, type Outcome } from './judge.ts';
@@ -86,7 +86,7 @@ function writeText(
   if (readsLeftOut > 0) facts.push(`${counted(readsLeftOut, 'read')} left out`);
   facts.push(counted(keys, 'key'), counted(steps, 'step'));
   if (history.files.length > 1) facts.unshift(counted(history.files.length, 'file'));
-  if (initial !== undefined) facts.push(`--initial ${printable(quoted(initial))}`);
+  if (initial !== undefined) facts.push(`--initial ${printable(shellQuoted(initial))}`);
   if (anyInitial) facts.push('--any-initial');
   if (ignoreNilReads) facts.push('--ignore-nil-reads');
   const [mark, said] = {

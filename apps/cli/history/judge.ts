@@ -1,17 +1,17 @@
 // The verdict on one history, and the options under which a violation would be none.
 
 import {
-  checkFrom,
+  checkHistoryFrom,
   type HistoryCheck,
   type HistoryFile,
   type HistoryReadOptions,
   readHistoryFiles,
-  START,
+  INITIAL_VALUE_PROCESS,
   type Unchecked,
   valueFound,
   type ViolationWindow,
 } from '../../../sim/linearizability/index.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import { type FoundHistory, isOfClient } from './find.ts';
 import { GZIP, SHORTEN, textOfFile } from './text.ts';
 
@@ -80,10 +80,12 @@ function checkFiles(
     return { kind: 'unreadable', message, place: { file, line, column } };
   }
   const { operations, unit, unchecked, ignored = [], readsLeftOut = 0 } = read;
-  const recorded = operations.filter(({ process, implied }) => process !== START && !implied);
+  const recorded = operations.filter(
+    ({ process, implied }) => process !== INITIAL_VALUE_PROCESS && !implied,
+  );
   const unknownResults = recorded.filter(({ outcome }) => outcome === 'unknown').length;
   const first = options.anyInitial === true ? 'open' : 'nil';
-  const check = { ...checkFrom(first, operations, budget), operations: recorded.length };
+  const check = { ...checkHistoryFrom(first, operations, budget), operations: recorded.length };
   const verdict =
     check.verdict === 'linearizable' && unchecked.length > 0 ? 'unknown' : check.verdict;
   return {
@@ -129,7 +131,7 @@ function hintFor(
   } else if (found !== null && start === 'nil' && options.initial === undefined) {
     tried = { ...options, initial: found };
     reasons = [...reasons, `every key starts as ${found}`];
-    words = [...words, `--initial ${quoted(found)}`];
+    words = [...words, `--initial ${shellQuoted(found)}`];
   } else return undefined;
   const outcome = attempt(tried);
   if (outcome.kind === 'unreadable' || outcome.check.verdict === 'unknown') return undefined;

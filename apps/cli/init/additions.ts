@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
 import type { Language } from './languages.ts';
 import { IGNORED_OUTPUT, type Layout } from './project.ts';
@@ -61,7 +61,7 @@ const COMPARED: Record<string, (theirs: string, ours: string) => Omit<Addition, 
     });
     const isModule = has.type === 'module';
     const settings = groups.flatMap(({ key, lacking }) =>
-      lacking.map(([name, value]) => quoted(`${key}.${name}=${String(value)}`)),
+      lacking.map(([name, value]) => shellQuoted(`${key}.${name}=${String(value)}`)),
     );
     return {
       lines: [

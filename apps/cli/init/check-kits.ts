@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { withSlashes } from '../../system/files/port.ts';
 import type { Host } from '../../system/host.ts';
 import { kitIn, kitRoots } from './installed.ts';
@@ -17,7 +17,7 @@ const UNGUARDED = '1.0.0';
 export function checkKits(adapter: string, host: Host): void {
   for (const root of kitRoots(host.folder, adapter)) {
     const warn = (problem: string): void => {
-      const folder = root === host.folder ? '' : ` ${quoted(folderArgument(root, host))}`;
+      const folder = root === host.folder ? '' : ` ${shellQuoted(folderArgument(root, host))}`;
       host.err.write(
         `warning: ${problem}; to replace it: ${commandName()} init --update${printable(folder)}\n`,
       );

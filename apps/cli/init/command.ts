@@ -8,7 +8,7 @@ import { PROJECT_FILE } from '../../system/project-file.ts';
 import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { commandIn } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';
-import { commandName, commandShell, printable, quoted } from '../../../sim/view/index.ts';
+import { commandName, commandShell, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import {
   type Addition,
@@ -107,12 +107,14 @@ export function initCommand(
   const { programs } = language;
   const isBuilt = files.has(PROJECT_FILE);
   const steps = [
-    path === host.folder ? [] : `cd ${quoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
+    path === host.folder
+      ? []
+      : `cd ${shellQuoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
     stepsBefore(language, 0, isBuilt, below),
     `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${checksOf(programs[0], isBuilt)[0]}`,
   ].flat();
   const next = steps.join(' && ');
-  const pack = `npm pack --silent ${quoted(packageRoot())}`;
+  const pack = `npm pack --silent ${shellQuoted(packageRoot())}`;
   if (json) {
     const project = {
       language: name,
@@ -183,7 +185,7 @@ export function nameOf(typed: string): string {
   const name = Object.hasOwn(ALIASES, word) ? ALIASES[word] : word;
   if (Object.hasOwn(LANGUAGES, name)) return name;
   throw new UsageError(
-    `there is no kit for ${quoted(typed)}`,
+    `there is no kit for ${shellQuoted(typed)}`,
     `the languages are: ${Object.keys(LANGUAGES).join(', ')}`,
     'an adapter in any other language reads and writes lines of JSON: see docs/reference/protocol.md',
   );

@@ -5,7 +5,7 @@ import { join, posix } from 'node:path';
 import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import { stamped } from './kit.ts';
 import {
   isForServer,
@@ -131,9 +131,9 @@ export function firstFiles(): Map<string, string> {
 /** The words after `whitewater` that test an adapter, in the order in which to use them. */
 export function checksOf({ adapter }: Program, hasConfig = false): string[] {
   if (hasConfig) return ['check-adapter', 'run scenarios', 'suite', 'fuzz --minutes 5'];
-  const option = `--adapter ${quoted(adapter)}`;
+  const option = `--adapter ${shellQuoted(adapter)}`;
   return [
-    `check-adapter ${quoted(adapter)}`,
+    `check-adapter ${shellQuoted(adapter)}`,
     `run scenarios ${option}`,
     `suite ${option} --edition ${NEWEST_EDITION}`,
     `fuzz ${option} --minutes 5`,

@@ -1,12 +1,12 @@
 // The work for shrinking. All findings together get what one bug of a fuzz session would get after such a search. One mistake
 // of a student can cause many findings, so their number adds nothing.
 
-import { allotWork } from '../../../fuzz/index.ts';
+import { allotShrinkBudgets } from '../../../fuzz/index.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { Found } from './found.ts';
 
 /** What a search has run, and how many of those runs a failure has ended. */
-export type Searched = Parameters<typeof allotWork>[0];
+export type Searched = Parameters<typeof allotShrinkBudgets>[0];
 
 /** The part of its share that a finding keeps, however much the earlier ones need. */
 const RESERVE = 1 / 4;
@@ -24,8 +24,8 @@ export class Budget {
       statements: statementsIn(text),
       finding: sighting.symptom.finding,
     }));
-    const shares = allotWork(searched, runs);
-    const scale = sumOf(allotWork(searched, runs.slice(0, 1))) / sumOf(shares);
+    const shares = allotShrinkBudgets(searched, runs);
+    const scale = sumOf(allotShrinkBudgets(searched, runs.slice(0, 1))) / sumOf(shares);
     this.shares = new Map(found.map((one, at) => [one, Math.floor(shares[at] * scale)]));
     this.left = this.laterShares;
   }

@@ -1,6 +1,6 @@
 // From a course repository to an adapter. The work is done by adapters/go/course/build.
 
-import type { Report } from '../../../sim/index.ts';
+import type { AdapterReport } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { type Go, runGo } from './go.ts';
 import type { LabOptions, Part } from './options.ts';
@@ -13,7 +13,7 @@ export interface Built {
   readonly parts: readonly { part: Part; written: boolean; why?: string }[];
   /** The last part that the adapter tests. */
   readonly part: Part;
-  readonly reports: readonly Report[];
+  readonly reports: readonly AdapterReport[];
   readonly timing: {
     readonly electionMinMs: number;
     readonly electionMaxMs: number;

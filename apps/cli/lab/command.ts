@@ -1,8 +1,8 @@
 // `whitewater lab`: builds a student's Raft, repeats the saved failures, searches for others, and reports.
 
 import { join, resolve } from 'node:path';
-import { keyOf, NEWEST_EDITION } from '../../../sim/index.ts';
-import { commandName, printable, quoted } from '../../../sim/view/index.ts';
+import { bugKeyOfSymptom, NEWEST_EDITION } from '../../../sim/index.ts';
+import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { commandFor, openAdapter } from '../../system/adapter/command.ts';
 import { loadEngine } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
@@ -182,14 +182,14 @@ function saveFinding(
 ): FindingItem {
   const { key, level, place, rule, runs, scenario, symptom, inSuite } = finding;
   const story = storyOf(finding, built, options.verbose ? MOMENTS.verbose : MOMENTS.usual);
-  const bug = symptom.finding && keyOf(symptom);
+  const bug = symptom.finding && bugKeyOfSymptom(symptom);
   const remarks = { ...remarksIn(scenario?.text ?? ''), key: bug, rate };
   const problem = scenario && results.save(key, story.title, scenario.text, remarks);
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
   const file = problem === undefined ? scenario && results.shown(results.fileOf(key)) : undefined;
   const adapter = commandFor(results.shown(built.adapter));
   const line = (command: string, what: string, more = {}): string =>
-    typedLine(`${commandName()} ${command} ${quoted(what)}`, { ...more, adapter });
+    typedLine(`${commandName()} ${command} ${shellQuoted(what)}`, { ...more, adapter });
   const seed = options.seed === '1' ? undefined : options.seed;
   const commands: FindingItem['commands'] =
     file !== undefined

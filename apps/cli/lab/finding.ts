@@ -2,7 +2,7 @@
 
 import * as language from '../../../dsl/index.ts';
 import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
-import { idOf, type Implementation } from '../../../sim/index.ts';
+import { bugIdOfSymptom, type Implementation } from '../../../sim/index.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
@@ -187,7 +187,8 @@ function traced(text: string, example: Example, tools: Tools): Omit<Finding, 'ru
 function sameIn(result: language.TestResult, { sighting }: Example): Sighting | undefined {
   return sightingsIn(result).find(
     ({ key, symptom, wasTolerated }) =>
-      !wasTolerated && (key === sighting.key || idOf(symptom) === idOf(sighting.symptom)),
+      !wasTolerated &&
+      (key === sighting.key || bugIdOfSymptom(symptom) === bugIdOfSymptom(sighting.symptom)),
   );
 }
 

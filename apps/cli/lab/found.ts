@@ -2,7 +2,7 @@
 // fewer topics than the simulator has rules.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { type Group, idOf, joinedGroups } from '../../../sim/index.ts';
+import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
 import { familiesOf, isCommon } from '../../system/failures/ranking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { Sighting } from './sightings.ts';
@@ -21,7 +21,7 @@ export interface Example {
   readonly inSuite?: string | undefined;
 }
 
-export type Bug = Group<Example>;
+export type Bug = RunsOfOneBug<Example>;
 
 export interface Found {
   readonly runs: number;
@@ -34,7 +34,7 @@ const EXAMPLES_MAX = 3;
 
 /** `runs` is 0 for a saved failure, which is no run of the search. */
 export function withExample(bugs: readonly Bug[], example: Example, runs: number): Bug[] {
-  return joinedGroups([...bugs, { runs, first: example, smallest: example }], nameOf, costOf);
+  return mergeGroupsByName([...bugs, { runs, first: example, smallest: example }], nameOf, costOf);
 }
 
 /** In the order of the report: what fails many of the `total` runs, the other failures with the worst first, and warnings. */
@@ -65,7 +65,7 @@ function findingKeyOf({ smallest }: Bug): string {
 
 /** The suite's examples of a bug are kept apart from the others, so that there is a spare one. */
 function nameOf({ first: { sighting, inSuite } }: Bug): string {
-  return JSON.stringify([idOf(sighting.symptom), sighting.level, inSuite === undefined]);
+  return JSON.stringify([bugIdOfSymptom(sighting.symptom), sighting.level, inSuite === undefined]);
 }
 
 /** Roughly how long it takes to shrink. */

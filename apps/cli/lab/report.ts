@@ -5,7 +5,7 @@ import {
   counted,
   indented,
   printable,
-  quoted,
+  shellQuoted,
   shortened,
   type Style,
   wrapped,
@@ -126,7 +126,7 @@ export class LabReport {
         ...this.wrap(
           `Cannot tell which field is your ${name}, so fewer rules are checked. Candidates: ${candidates?.join(', ') || 'none'}.`,
         ),
-        `  To name it, add: --hint ${quoted(hint)}`,
+        `  To name it, add: --hint ${shellQuoted(hint)}`,
       ]),
       ...(reports.length === 0 ? ['Only what your Raft sends on applyCh is checked.'] : []),
       ...(this.options.verbose ? indented(inferredLines(built)) : []),

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import {
-  departureOf,
-  lacksFor,
+  excludedFaultOf,
+  missingFeaturesFor,
   parseFile,
-  reachable,
+  reachableStatements,
   recordingText,
   type TestCase,
   type TestResult,
@@ -15,11 +15,11 @@ import { createRandomPort, pauseScenario, RandomRun } from '../../../fuzz/index.
 import {
   findRule,
   type Implementation,
-  isOutside,
+  isOutsideFaultModel,
   NEWEST_EDITION,
   type RaftFactory,
-  REPORTS,
-  TOPIC_CODES,
+  ADAPTER_REPORTS,
+  LAB_TOPIC_CODES,
 } from '../../../sim/index.ts';
 import { type Engine, loadEngine, type RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
@@ -216,9 +216,11 @@ export class Search {
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
     return (
       test.expectedViolation === null &&
-      !(hasLogs && isOutside(about, 'crashes')) &&
-      lacksFor(test, about, test.plan).next().done === true &&
-      reachable(test.statements, test.define).every(({ action }) => !departureOf(action, about))
+      !(hasLogs && isOutsideFaultModel(about, 'crashes')) &&
+      missingFeaturesFor(test, about, test.plan).next().done === true &&
+      reachableStatements(test.statements, test.define).every(
+        ({ action }) => !excludedFaultOf(action, about),
+      )
     );
   }
 
@@ -271,11 +273,11 @@ export function isShrunk(text: string): boolean {
 
 /** Before 0.8.0, a file has only its topic. If the adapter reports less than all, every rule of that must be on. */
 function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
-  const codes = topic in TOPIC_CODES ? TOPIC_CODES[topic] : [topic];
+  const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];
   const rules = codes
     .flatMap((code) => findRule(code) ?? [])
     .map(({ property, code }) => ({ property, rule: code }));
-  const isBlind = REPORTS.some((report) => implementation.reports?.has(report) === false);
+  const isBlind = ADAPTER_REPORTS.some((report) => implementation.reports?.has(report) === false);
   const off = isBlind
     ? rules.find((rule) => whyOff(rule, { implementation, failOn: 'convention' }))
     : undefined;

@@ -8,7 +8,7 @@ import {
   signatureOf,
   type Symptom,
   symptomOf,
-  topicOf,
+  labTopicOf,
 } from '../../../sim/index.ts';
 
 export interface Sighting {
@@ -69,7 +69,8 @@ function ofFailure(result: TestResult, failure: Failure): Sighting[] {
   const { kind = rule, place } = panic ?? {};
   const said = panic?.kind === undefined ? message : panic.message;
   const topic =
-    topicOf([...(verdict === 'stalled' || facts.includes(NOT_LEADING) ? facts : []), kind]) ?? rule;
+    labTopicOf([...(verdict === 'stalled' || facts.includes(NOT_LEADING) ? facts : []), kind]) ??
+    rule;
   const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
   const isMild =
     rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
@@ -80,7 +81,7 @@ function ofFailure(result: TestResult, failure: Failure): Sighting[] {
 /** A mild rule without a topic is about what the course does not ask for, such as prompt answers to clients. */
 function ofWarning(warning: RuleWarning): Sighting[] {
   const { rule, message, guardsSafety } = warning;
-  const topic = topicOf([rule]) ?? (guardsSafety ? rule : undefined);
+  const topic = labTopicOf([rule]) ?? (guardsSafety ? rule : undefined);
   if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
   const level = guardsSafety ? 'bug' : 'warning';
   const symptom = symptomOfWarning(warning);

@@ -1,7 +1,7 @@
 // A finding as data for a student: what happened, which rule that breaks, the scenario, and a timeline with their log.
 
 import { printStatements, type TestCase } from '../../../dsl/index.ts';
-import { findRule, topicOf } from '../../../sim/index.ts';
+import { findRule, labTopicOf } from '../../../sim/index.ts';
 import { stacksOf } from '../../../sim/view/index.ts';
 import type { Built } from './build.ts';
 import type { Finding } from './finding.ts';
@@ -79,7 +79,7 @@ function whatHappened(
     return [`In “${test}”, \`${statement}\` is not true: ${wording.sentence(observed)}`];
   if (verdict !== 'stalled') return [wording.sentence(message)];
   // The other topics of a stall say themselves who does what.
-  const details = topicOf([rule ?? '']) === topic ? why.slice(0, 1) : [];
+  const details = labTopicOf([rule ?? '']) === topic ? why.slice(0, 1) : [];
   return [`${message}: ${observed}`, ...details].map((text) => wording.sentence(text));
 }
 

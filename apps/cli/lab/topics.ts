@@ -1,5 +1,5 @@
 // What can be wrong with a course's Raft, in the words of the paper's Figures 2 and 13. Each topic of
-// `TOPIC_CODES` has its words here. A topic explains what must be true, and never how to write it.
+// `LAB_TOPIC_CODES` has its words here. A topic explains what must be true, and never how to write it.
 
 export interface Topic {
   readonly title: string;

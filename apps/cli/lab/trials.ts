@@ -1,7 +1,7 @@
 // Panics, deadlocks and endless loops in the trial runs with which the adapter learns a student's fields. Only those
 // runs call GetState, PersistBytes and Kill.
 
-import { topicOf } from '../../../sim/index.ts';
+import { labTopicOf } from '../../../sim/index.ts';
 import type { Built, TrialFailure } from './build.ts';
 import type { FindingItem } from './report.ts';
 import { TOPICS } from './topics.ts';
@@ -21,7 +21,7 @@ export function trialFindings(
 }
 
 function findingOf({ kind, message, place }: TrialFailure): FindingItem {
-  const topic = topicOf([kind]) ?? 'panic';
+  const topic = labTopicOf([kind]) ?? 'panic';
   return {
     type: 'finding',
     id: topic,

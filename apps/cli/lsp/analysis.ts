@@ -7,7 +7,7 @@ import {
   findCause,
   type LiveRun,
   parseFile,
-  readablePart,
+  partBeforeFirstError,
   runLive,
   structureOf,
   type TestCase,
@@ -49,7 +49,7 @@ export function* analyse(job: Job, diagnostics: FileDiagnostics): Generator<Step
   );
   diagnostics.addMistakes(mistakes, [...files.refusals], structure.references);
   const hasErrors = mistakes.some(({ severity }) => severity === 'error');
-  const { tests } = hasErrors ? readablePart(parsed, files, edition) : parsed;
+  const { tests } = hasErrors ? partBeforeFirstError(parsed, files, edition) : parsed;
   const edited = tests.findLast(({ line }) => line <= job.editedLine + 1)?.line;
   const random = createRandomPort();
   const failed = new Map<number, { readonly test: TestCase; readonly run: LiveRun }>();

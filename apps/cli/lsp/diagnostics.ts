@@ -15,7 +15,7 @@ import {
   type TestResult,
 } from '../../../dsl/index.ts';
 import { shownPath } from '../../system/files/port.ts';
-import { commandName, quoted } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../../sim/view/index.ts';
 import {
   endingOf,
   type Findings,
@@ -141,7 +141,7 @@ export class FileDiagnostics {
     const message = 'the test is too long to run while you type, so it was stopped here';
     const text = withHint(
       message,
-      `${commandName()} run ${quoted(`${this.path}:${line}`)} --built-in`,
+      `${commandName()} run ${shellQuoted(`${this.path}:${line}`)} --built-in`,
     );
     return this.mark(this.spanOfLine(line), SEVERITY.note, 'stopped', text);
   }

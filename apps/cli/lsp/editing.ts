@@ -19,7 +19,7 @@ import {
   endsInCode,
   helpAt,
   helpFor,
-  namesIn,
+  completionNamesIn,
   propertyAt,
 } from '../../../dsl/index.ts';
 import { definitionTextAt } from './navigation.ts';
@@ -40,7 +40,7 @@ export function completionsAt(
   const test = lastReading?.sections.findLast(
     ({ kind, line }) => kind === 'test' && line <= position.line + 1,
   );
-  const { names, keys } = namesIn(document.getText().slice(0, TEXT_MAX));
+  const { names, keys } = completionNamesIn(document.getText().slice(0, TEXT_MAX));
   const defined = [...names, ...(lastReading?.names ?? [])];
   const length = Math.min(test?.nodes ?? NODES_USUAL, NODES_MAX);
   const nodes = Array.from({ length }, (_, id) => id);

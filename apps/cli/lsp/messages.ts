@@ -1,7 +1,7 @@
 // What the language server and its thread tell each other. Lines and columns are those of the protocol, from 0.
 
 import type { Diagnostic, InlayHint, Range, TextEdit } from 'vscode-languageserver';
-import type { Span, Structure } from '../../../dsl/index.ts';
+import type { Span, FileOutline } from '../../../dsl/index.ts';
 
 export interface ThreadData {
   /** Its one number is not 0 if the thread should drop its job. */
@@ -23,7 +23,7 @@ export interface Job {
 }
 
 /** What is known before anything runs. */
-export interface Reading extends Structure {
+export interface Reading extends FileOutline {
   /** The absolute paths that `use` has asked for, whether they exist or not. */
   readonly uses: ReadonlySet<string>;
   /** The address and text of each file that a reference leads to, by its name there. */

@@ -1,7 +1,7 @@
 // The texts that an editor shows about runs.
 
-import type { Failure, LineState, LiveRun, TestCase } from '../../../dsl/index.ts';
-import { counted, factsOf, grouped, printable } from '../../../sim/view/index.ts';
+import type { Failure, ClusterStateAfterLine, LiveRun, TestCase } from '../../../dsl/index.ts';
+import { counted, reportFactsOf, grouped, printable } from '../../../sim/view/index.ts';
 
 /** The runs of one test, one for each combination of its `for` values. */
 export interface Tally {
@@ -11,7 +11,7 @@ export interface Tally {
   failed: number;
 }
 
-export function stateText({ tick, leader, term, commitIndex }: LineState): string {
+export function stateText({ tick, leader, term, commitIndex }: ClusterStateAfterLine): string {
   const leads = leader === null ? 'no leader' : `n${leader} leads`;
   // Without the arrow, it would read like more of the statement.
   return `→ tick ${grouped(tick)} · ${leads} · term ${term} · commit ${commitIndex}`;
@@ -32,7 +32,7 @@ export function verdictText({ all, passed, failed }: Tally, shown: LiveRun): str
 export function failureText(failure: Failure, test: TestCase): string {
   const { cause, symptom, message, difference, property } = failure;
   // Without a property, the first fact is the line that is marked.
-  const facts = factsOf(failure).slice(property === undefined ? 1 : 0);
+  const facts = reportFactsOf(failure).slice(property === undefined ? 1 : 0);
   const lines = [
     cause?.sentence ?? symptom ?? message,
     ...(difference ?? facts.map(([label, text]) => `${label}: ${text}`)),

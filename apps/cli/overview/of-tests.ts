@@ -1,7 +1,7 @@
 // The overview of `run` and `suite`: a reporter that writes it at the end.
 
 import { dirname } from 'node:path';
-import { counted, grouped, quoted, testedName } from '../../../sim/view/index.ts';
+import { counted, grouped, shellQuoted, testedName } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
@@ -80,7 +80,7 @@ export class OverviewReporter implements Reporter {
     const path = writeOverview(this.overview(summary), this.pages, host);
     const { json, reporter = json ? 'json' : 'text', output } = options;
     const out = reporter === 'text' || output !== undefined ? host.out : host.err;
-    if (path !== undefined) out.write(`Overview: ${quoted(path)}\n`);
+    if (path !== undefined) out.write(`Overview: ${shellQuoted(path)}\n`);
   }
 
   private overview(summary: RunSummary): Overview {

@@ -2,11 +2,11 @@
 
 import type { Failure } from '../../../dsl/index.ts';
 import {
-  factsOf,
-  reproduceLine,
+  reportFactsOf,
+  reproduceCommandLine,
   shortFormOf,
   STANDARD_INPUT,
-  stepsOf,
+  reportTimelineOf,
 } from '../../../sim/view/index.ts';
 import { inconclusiveText, isUndecided } from '../report/inconclusive.ts';
 import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
@@ -48,7 +48,9 @@ export function bugOf(
   const { result, replay, difference } = outcome;
   const { failure } = result;
   const canRepeat = replay.file !== STANDARD_INPUT;
-  const commands: Labelled[] = canRepeat ? [['Run this scenario', reproduceLine(replay)]] : [];
+  const commands: Labelled[] = canRepeat
+    ? [['Run this scenario', reproduceCommandLine(replay)]]
+    : [];
   const bug = {
     title: titleOf(outcome),
     commands,
@@ -76,7 +78,7 @@ export function bugOf(
     scenario: isOwn ? lines.map(marked) : lines,
     steps: wayTo(failure),
     facts: [
-      ...factsOf(failure),
+      ...reportFactsOf(failure),
       ...Object.entries({ rule: bug.rule, source: outcome.suite?.source }).flatMap(
         ([label, text]): Labelled[] => (text ? [[label, text]] : []),
       ),
@@ -87,7 +89,7 @@ export function bugOf(
 
 function wayTo(failure: Failure): Labelled[] {
   if (failure.difference !== undefined) return [['difference', failure.difference.join('\n')]];
-  return stepsOf(failure).map(({ tick, text }) => [`tick ${tick}`, text]);
+  return reportTimelineOf(failure).map(({ tick, text }) => [`tick ${tick}`, text]);
 }
 
 /** The lines of a text that are not blank. */

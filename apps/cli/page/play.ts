@@ -14,7 +14,7 @@ import { openBrowser } from '../../system/page/browser.ts';
 import { builtPage } from '../../system/page/built.ts';
 import { LOOPBACK, serve } from '../../system/page/server.ts';
 import { packageVersion } from '../../system/version.ts';
-import { commandName, quoted } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted } from '../../../sim/view/index.ts';
 import { decodeLink, encodeLink, scenarioOf } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
@@ -57,7 +57,7 @@ export async function playCommand(
 async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host): Promise<string> {
   const isLink = /^(#|[a-z]+:\/\/|[a-z]+=)/.test(typed) && !existsSync(resolve(host.folder, typed));
   if (isLink) return typed.slice(typed.indexOf('#') + 1);
-  const instead = `type ${commandName()} view ${quoted(typed)}`;
+  const instead = `type ${commandName()} view ${shellQuoted(typed)}`;
   if (typed.endsWith('.jsonl')) throw new UsageError('a recorded trace cannot be changed', instead);
   const engine = await projectEngine([typed], host.folder);
   const { tests, all } = await chosenTests(typed, grep, engine, host);

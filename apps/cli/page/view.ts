@@ -20,10 +20,10 @@ import {
   commandName,
   counted,
   printable,
-  quoted,
+  shellQuoted,
   replayOf,
-  type Tested,
-  testedOptions,
+  type TestTargetOptions,
+  targetFlagsText,
   testTitle,
 } from '../../../sim/view/index.ts';
 import { type CarriedRun, readTrace } from '../../web/data/index.ts';
@@ -33,7 +33,7 @@ import { finishReruns } from '../run/strict.ts';
 import { looksLikeReplayId, openReplayId } from '../replay-id.ts';
 
 /** Options as they come from the command line. */
-export interface ViewOptions extends Tested {
+export interface ViewOptions extends TestTargetOptions {
   readonly seed: string;
   readonly grep?: string | undefined;
   readonly strict?: true | undefined;
@@ -92,10 +92,10 @@ export function isTrace(path: string): boolean {
 }
 
 async function viewTrace(typed: string, options: ViewOptions, host: Host): Promise<Viewed> {
-  if (testedOptions(options) !== '' || options.strict || options.seed !== '1') {
+  if (targetFlagsText(options) !== '' || options.strict || options.seed !== '1') {
     throw new UsageError(
       `${typed} is read as a recorded trace, so no option can change its run`,
-      `type ${commandName()} view ${quoted(typed)}, or name a .raft file`,
+      `type ${commandName()} view ${shellQuoted(typed)}, or name a .raft file`,
     );
   }
   try {
@@ -142,7 +142,7 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
 async function runReplayId(
   replayId: string,
   spec: RunSpec,
-  tested: Tested,
+  tested: TestTargetOptions,
   modules: Modules,
   host: Host,
 ): Promise<Finished> {

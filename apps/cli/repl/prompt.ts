@@ -6,7 +6,7 @@ import {
   chunksOf,
   complete,
   type Completion,
-  namesIn,
+  completionNamesIn,
   type Diagnostic,
   type Session,
   type SessionEvent,
@@ -19,10 +19,10 @@ import { inSlices } from '../../system/time-slices.ts';
 import {
   counted,
   fitDiagnostic,
-  hanging,
+  wrappedWithHangingIndent,
   type Style,
   printable,
-  type Tested,
+  type TestTargetOptions,
   wrapped,
 } from '../../../sim/view/index.ts';
 import { explain } from '../mistakes.ts';
@@ -43,7 +43,7 @@ export interface PromptTools {
   readonly host: Host;
   readonly style: Style;
   /** For commands to copy. */
-  readonly tested?: Tested | undefined;
+  readonly tested?: TestTargetOptions | undefined;
   /** Whether `view` opens the page that it writes. */
   readonly opensBrowser?: boolean;
   readonly renderDiagnostic: (diagnostic: Diagnostic, source: string) => string;
@@ -140,7 +140,7 @@ export class Prompt {
   completionOf(line: string): Completion {
     const { nodes } = this.session.status;
     const inside = this.missing > 0;
-    const { names: defined, keys } = namesIn(this.session.text);
+    const { names: defined, keys } = completionNamesIn(this.session.text);
     const names = [...(inside ? [] : PROMPT_WORDS.map(({ name }) => name)), ...defined];
     const word = inside ? undefined : promptWord(line);
     if (word === 'help' && /\s/.test(line.trimStart())) {
@@ -396,7 +396,7 @@ export class Prompt {
 
   /** A line wrapped to the width of the terminal, with a hanging indent. */
   private broken(line: string): string[] {
-    return hanging(line, lineWidth(this.tools.host.out));
+    return wrappedWithHangingIndent(line, lineWidth(this.tools.host.out));
   }
 
   private say(sentence: string): void {

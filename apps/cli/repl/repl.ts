@@ -9,7 +9,7 @@ import { type FoundFile, theFile } from '../../system/files/collect.ts';
 import { portFor } from '../../system/files/port.ts';
 import type { Host } from '../../system/host.ts';
 import { editionFor } from '../../system/project-search.ts';
-import type { Tested } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import { paintFor } from '../paint.ts';
 import { loadFile, pickTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
@@ -18,7 +18,7 @@ import { Prompt } from './prompt.ts';
 import { converse, type Streams } from './terminal.ts';
 
 /** Options as typed on the command line. */
-export interface TypedReplOptions extends Tested {
+export interface TypedReplOptions extends TestTargetOptions {
   readonly seed: string;
   /** A path; false for `--no-history`. */
   readonly history?: string | boolean | undefined;

@@ -5,7 +5,7 @@ import { UsageError } from '../../system/exit.ts';
 import { portFor, shownPath } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
-import { commandName, quoted, testedOptions } from '../../../sim/view/index.ts';
+import { commandName, shellQuoted, targetFlagsText } from '../../../sim/view/index.ts';
 import type { PromptTools } from './prompt.ts';
 
 /** Writes a scenario. Returns what to print. Errors: throws a `UsageError` if the file cannot be written. */
@@ -33,6 +33,6 @@ export function saveScenario(
   }
   return [
     `saved ${file} (${lines} lines, hash ${hash}); run it with`,
-    `  ${commandName()} run ${quoted(file)}${testedOptions(tested)}`,
+    `  ${commandName()} run ${shellQuoted(file)}${targetFlagsText(tested)}`,
   ];
 }

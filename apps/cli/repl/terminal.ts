@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { breathe, type Host, lineWidth } from '../../system/host.ts';
-import { hanging } from '../../../sim/view/index.ts';
+import { wrappedWithHangingIndent } from '../../../sim/view/index.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Prompt } from './prompt.ts';
 
@@ -102,7 +102,10 @@ function atTerminal(
     // No method empties the line without drawing the prompt again.
     Object.assign(reader, { line: '', cursor: 0 });
     if (!stopped && !hadText) {
-      const how = hanging('(to leave, type quit or press Ctrl-D)', lineWidth(host.out));
+      const how = wrappedWithHangingIndent(
+        '(to leave, type quit or press Ctrl-D)',
+        lineWidth(host.out),
+      );
       output.write(`${how.join('\n')}\n`);
     }
     if (!isTaking) ask();

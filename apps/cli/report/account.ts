@@ -5,11 +5,11 @@ import type { TestResult } from '../../../dsl/index.ts';
 import {
   type EvidenceKind,
   type Gap,
-  type NextStep,
+  type SuggestedReport,
   type RuleCounts,
   type RuleCoverage,
   type Stage,
-  withDeclaration,
+  withDeclarationHint,
 } from '../../../sim/index.ts';
 import type { KnownSummary } from '../../system/known/summary.ts';
 import { counted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
@@ -44,7 +44,7 @@ export interface Account {
   readonly waivers?: readonly UsedWaiver[];
   readonly commonCause?: CommonCause | undefined;
   /** If the adapter does not report everything. */
-  readonly nextStep?: NextStep | undefined;
+  readonly nextStep?: SuggestedReport | undefined;
   /** Sentences about options that had no effect, or that may help. Absent if there are none. */
   readonly optionNotes?: readonly string[] | undefined;
   /** With `--known`. */
@@ -139,7 +139,7 @@ export function accountLines(account: Account): string[] {
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
     ...gaps.map(
       ({ kind, code, runs, text }) =>
-        `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclaration(text, code) : text}`,
+        `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclarationHint(text, code) : text}`,
     ),
     ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
     ...optionNotes.map((note) => `note: ${note}`),
@@ -190,7 +190,7 @@ export function briefAccountLines(account: Account): string[] {
   ];
 }
 
-export function nextStepLine({ report, rules, tests = 0 }: NextStep): string {
+export function nextStepLine({ report, rules, tests = 0 }: SuggestedReport): string {
   const more = tests === 0 ? '' : ` and ${counted(tests, 'test')}`;
   return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
 }

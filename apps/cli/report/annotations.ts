@@ -4,7 +4,7 @@
 
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Host } from '../../system/host.ts';
-import { printable, replayLine } from '../../../sim/view/index.ts';
+import { printable, traceCommandLine } from '../../../sim/view/index.ts';
 import type { Account } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';
 import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
@@ -62,7 +62,7 @@ function annotateFailure(host: Host, outcome: TestOutcome): void {
   const inconclusive = inconclusiveText(outcome);
   if (inconclusive !== undefined && isUndecided(outcome)) {
     const { file, line } = result.unreached ?? result;
-    const lines = [inconclusive, replayLine(replay)];
+    const lines = [inconclusive, traceCommandLine(replay)];
     annotate(host, {
       severity: 'warning',
       title: `${result.test}: inconclusive`,
@@ -76,7 +76,7 @@ function annotateFailure(host: Host, outcome: TestOutcome): void {
   const { property, cause, message = difference?.message ?? verdict, why = [] } = failure ?? {};
   annotate(host, {
     title: property === undefined ? result.test : `${result.test}: ${property.name}`,
-    lines: [cause?.sentence ?? message, ...why, replayLine(replay)],
+    lines: [cause?.sentence ?? message, ...why, traceCommandLine(replay)],
     file: failure?.file ?? result.file,
     line: failure?.span.line ?? result.line,
   });

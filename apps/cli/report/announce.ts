@@ -1,7 +1,7 @@
 // Says what has failed before the search for its cause begins, because the report waits for that search.
 
 import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
-import { hanging, openingOf, printable } from '../../../sim/view/index.ts';
+import { wrappedWithHangingIndent, reportOpeningOf, printable } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { explainTest } from '../../system/execute.ts';
 import { type Host, lineWidth } from '../../system/host.ts';
@@ -49,7 +49,7 @@ export function announce(
   ...more: readonly string[]
 ): void {
   const style = paintFor(err);
-  const { title, facts } = openingOf(failure, { ...reportLook(err, style), detail: 'brief' });
+  const { title, facts } = reportOpeningOf(failure, { ...reportLook(err, style), detail: 'brief' });
   const place = facts.flatMap(([label, text]) =>
     label === 'where' ? `  where  ${printable(text)}` : [],
   );
@@ -57,8 +57,8 @@ export function announce(
   const width = lineWidth(err);
   progress.hide();
   const all = [
-    ...hanging(`✗ ${title}`, width).map(style.bad),
-    ...lines.flatMap((line) => hanging(line, width)),
+    ...wrappedWithHangingIndent(`✗ ${title}`, width).map(style.bad),
+    ...lines.flatMap((line) => wrappedWithHangingIndent(line, width)),
   ];
   err.write(`${all.join('\n')}\n`);
 }

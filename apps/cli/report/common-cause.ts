@@ -10,7 +10,7 @@ import {
 import {
   counted,
   grouped,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
   printable,
   type Style,
@@ -60,14 +60,14 @@ export function waivableRuleOf(finding?: Pick<Finding, 'rule'>): string | undefi
 /** For the top of a report. */
 export function commonCauseLines(cause: CommonCause, style: Style, width: number): string[] {
   const { message, smallest, declarations = [], checked } = cause;
-  const sentence = (text: string): string[] => hanging(printable(text), width - 2);
+  const sentence = (text: string): string[] => wrappedWithHangingIndent(printable(text), width - 2);
   const rest = smallest.statements.length - STATEMENTS_MAX;
   const statements = [
     ...smallest.statements.slice(0, STATEMENTS_MAX).map(printable),
     ...(rest > 0 ? [`… ${counted(rest, 'more line')}`] : []),
   ];
   return [
-    ...hanging(`✗ ${headlineOf(cause)}`, width).map(style.bad),
+    ...wrappedWithHangingIndent(`✗ ${headlineOf(cause)}`, width).map(style.bad),
     ...indented([
       ...declarations.flatMap(({ name, seen }) => sentence(`\`${name}\`: ${seen}.`)),
       ...sentence(`The smallest case is ${smallest.place}: ${message}`),
@@ -85,7 +85,7 @@ export function commonCauseReminder(
   width: number,
 ): string[] {
   if (cause === undefined) return [];
-  const headline = hanging(`${headlineOf(cause)}.`, width).map(style.bad);
+  const headline = wrappedWithHangingIndent(`${headlineOf(cause)}.`, width).map(style.bad);
   return [...headline, ...indented(remedyLines(cause, style, width - 2)), ''];
 }
 
@@ -96,10 +96,12 @@ export function commonCausePointer(
   width: number,
 ): string[] {
   if (cause === undefined) return [];
-  const headline = hanging(`${headlineOf(cause)}.`, width).map(style.bad);
+  const headline = wrappedWithHangingIndent(`${headlineOf(cause)}.`, width).map(style.bad);
   return [
     ...headline,
-    ...indented(hanging('The report above begins with what to do about it.', width - 2)),
+    ...indented(
+      wrappedWithHangingIndent('The report above begins with what to do about it.', width - 2),
+    ),
     '',
   ];
 }
@@ -135,7 +137,7 @@ export function headlineOf({
 
 function remedyLines(cause: CommonCause, style: Style, width: number): string[] {
   return remediesOf(cause).flatMap(([advice, line]) => [
-    ...hanging(advice, width),
+    ...wrappedWithHangingIndent(advice, width),
     ...(line === '' ? [] : [`  ${style.strong(line)}`]),
   ]);
 }

@@ -4,16 +4,16 @@ import { isInconclusive, type TestResult } from '../../../dsl/index.ts';
 import { type Output, sentenceWidth } from '../../system/host.ts';
 import {
   counted,
-  type FailureLook,
+  type FailureRenderOptions,
   failureSections,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
   nextCommands,
-  openingOf,
+  reportOpeningOf,
   printable,
   renderFacts,
   type Replay,
-  reproduceLine,
+  reproduceCommandLine,
   type Style,
   grouped,
   wrapped,
@@ -27,7 +27,7 @@ const INCONCLUSIVE =
   'This line only prepares the claims of the test, which is inconclusive. That fails with --fail-on convention.';
 
 /** How a report is drawn. */
-export interface ReportLook extends FailureLook {
+export interface ReportLook extends FailureRenderOptions {
   readonly style: Style;
 }
 
@@ -56,7 +56,9 @@ export function renderInconclusive(outcome: TestOutcome, look: ReportLook): stri
     ...groupFacts(outcome),
   ] as const;
   return [
-    ...hanging(`? inconclusive: ${printable(result.test)}`, width + 2).map(style.remark),
+    ...wrappedWithHangingIndent(`? inconclusive: ${printable(result.test)}`, width + 2).map(
+      style.remark,
+    ),
     ...indented([
       ...renderFacts(facts, columns, style, width),
       ...nextCommands(replay, undefined, style),
@@ -69,13 +71,13 @@ export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
   const { result, replay } = outcome;
   const { style, columns, width = Infinity } = look;
   if (result.failure === undefined) return [];
-  const { title, sentence } = openingOf(result.failure, { ...look, detail: 'brief' });
+  const { title, sentence } = reportOpeningOf(result.failure, { ...look, detail: 'brief' });
   return [
-    ...hanging(`✗ ${title}`, width + 2).map((line) => style.bad(line)),
+    ...wrappedWithHangingIndent(`✗ ${title}`, width + 2).map((line) => style.bad(line)),
     ...indented([
       ...(sentence === undefined ? [] : wrapped(sentence, columns - 2)),
       ...renderFacts([...ruleFacts(outcome), ...groupFacts(outcome)], columns, style, width),
-      `${style.faint('report'.padEnd(10))}${style.strong(reproduceLine(replay))}`,
+      `${style.faint('report'.padEnd(10))}${style.strong(reproduceCommandLine(replay))}`,
     ]),
   ];
 }
@@ -89,7 +91,7 @@ export function renderFailure(
   const { result, difference, replay } = outcome;
   const { failure, test, verdict, seed, hash } = result;
   const { style, columns, width = Infinity } = look;
-  const opening = failure && openingOf(failure, look);
+  const opening = failure && reportOpeningOf(failure, look);
   const headline = difference?.message ?? opening?.title;
   if (headline === undefined) return [];
   const mark = difference !== undefined || verdict === 'broken' ? '!' : '✗';
@@ -101,10 +103,10 @@ export function renderFailure(
   ];
   const sentence = opening?.sentence === undefined ? [] : wrapped(opening.sentence, columns - 2);
   const sections = [
-    runs?.flatMap((line) => hanging(line, width)) ?? [],
+    runs?.flatMap((line) => wrappedWithHangingIndent(line, width)) ?? [],
     ...(failure === undefined ? [] : failureSections(failure, look, opening?.facts)),
     details,
-    isInconclusive(result) ? hanging(INCONCLUSIVE, columns - 2) : [],
+    isInconclusive(result) ? wrappedWithHangingIndent(INCONCLUSIVE, columns - 2) : [],
     replay === null
       ? []
       : [
@@ -123,8 +125,8 @@ export function renderFailure(
         ],
   ];
   return [
-    ...hanging(`${mark} ${headline}`, width + 2).map((line) => style.bad(line)),
-    ...indented(sentence.flatMap((line) => hanging(line, width))),
+    ...wrappedWithHangingIndent(`${mark} ${headline}`, width + 2).map((line) => style.bad(line)),
+    ...indented(sentence.flatMap((line) => wrappedWithHangingIndent(line, width))),
     ...sections
       .flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)]))
       .slice(1),

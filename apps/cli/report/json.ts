@@ -14,10 +14,10 @@ import { type Host, type Output, writeJson } from '../../system/host.ts';
 import {
   eventObject,
   raftName,
-  stepsOf,
+  reportTimelineOf,
   traceHeader,
   type TraceStart,
-  replayLine,
+  traceCommandLine,
 } from '../../../sim/view/index.ts';
 import { isUndecided } from './inconclusive.ts';
 import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './reporter.ts';
@@ -92,7 +92,7 @@ function testObject(outcome: TestOutcome): object {
     ruleWarnings: result.warnings,
     ticks,
     hash,
-    ticket: replay.ticket ?? replayLine(replay),
+    ticket: replay.ticket ?? traceCommandLine(replay),
     ...(warnings.length === 0 ? {} : { warnings }),
     codeChanged: outcome.codeChanged,
     ...(replay.page === undefined ? {} : { page: replay.page }),
@@ -127,7 +127,7 @@ function pathObject(path: RequestPath): object {
 /** A failure with only those events that are steps on the way to it. */
 function failureObject(failure: Failure): object {
   const { span, events, state, cause: _cause, ...facts } = failure;
-  const steps = new Set(stepsOf(failure).map(({ event }) => event));
+  const steps = new Set(reportTimelineOf(failure).map(({ event }) => event));
   const led = events.filter(({ i }) => steps.has(i)).map(eventObject);
   return { ...facts, ...span, state: state.map(stateObject), events: led };
 }

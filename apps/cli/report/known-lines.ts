@@ -4,9 +4,9 @@ import {
   commandName,
   counted,
   grouped,
-  hanging,
+  wrappedWithHangingIndent,
   printable,
-  quoted,
+  shellQuoted,
 } from '../../../sim/view/index.ts';
 import { checkedText } from '../../system/failures/verdict-words.ts';
 import type { Rise } from '../../system/known/rates.ts';
@@ -46,7 +46,7 @@ export function knownLines(summary: KnownSummary): string[] {
 /** A line of an account, for a terminal. A command stays in one line, because it is copied. */
 export function wrappedLine(line: string, width: number): string[] {
   const isCommand = [BEFORE_COMMAND, BEFORE_REPLAY].some((words) => line.startsWith(words));
-  return isCommand ? [printable(line)] : hanging(printable(line), width);
+  return isCommand ? [printable(line)] : wrappedWithHangingIndent(printable(line), width);
 }
 
 /** The cases that accept nothing, although their entry is not fixed: their scenarios cannot be read. */
@@ -88,7 +88,7 @@ function fixedIn({ fixed = [] }: KnownSummary): NonNullable<KnownSummary['fixed'
 
 function nextSteps(summary: KnownSummary): string[] {
   const { version, undecided, risen, added, needsSuite, whyUnrecorded, whyUnchanged } = summary;
-  const file = quoted(summary.file);
+  const file = shellQuoted(summary.file);
   const update = `run ${commandName()} suite with --update-known`;
   const isRemovable = fixedIn(summary).length > 0 && added === undefined;
   const accept = `if that rise is harmless, record it: fuzz with --update-known and --runs ${risen?.[0].recordedRuns ?? ''}`;
@@ -116,7 +116,7 @@ function nextSteps(summary: KnownSummary): string[] {
 function unratedLine({ file, whyUnrated, ratesCommand, added }: KnownSummary): string | undefined {
   if (whyUnrated === undefined || ratesCommand === undefined || added !== undefined)
     return undefined;
-  return `note: ${quoted(file)} cannot show whether a known bug has become more frequent, because ${whyUnrated}; to record rates for such runs, type ${ratesCommand}`;
+  return `note: ${shellQuoted(file)} cannot show whether a known bug has become more frequent, because ${whyUnrated}; to record rates for such runs, type ${ratesCommand}`;
 }
 
 function writtenLine(summary: KnownSummary, added: number): string {
@@ -125,5 +125,5 @@ function writtenLine(summary: KnownSummary, added: number): string {
   const gone = fixedIn(summary).length === 0 ? '' : ', and without what is fixed';
   const next = added === 0 ? '' : '; give each new entry its reason there';
   const check = named.length === 0 ? '' : '; check that each newly named test shows that defect';
-  return `wrote ${quoted(file)} with ${counted(added, 'new case')}${rates}${gone}${next}${check}`;
+  return `wrote ${shellQuoted(file)} with ${counted(added, 'new case')}${rates}${gone}${next}${check}`;
 }

@@ -8,12 +8,12 @@ import {
   counted,
   stackLines,
   stacksOf,
-  stepsOf,
+  reportTimelineOf,
   grouped,
   PLAIN,
   printable,
   raftName,
-  replayLine,
+  traceCommandLine,
   shortened,
 } from '../../../sim/view/index.ts';
 import { code, escaped, fenced } from './markdown-text.ts';
@@ -79,7 +79,7 @@ function titleOf(summary: RunSummary, failed: number): string {
 /** What happened in a test that failed, in at most 13 lines. */
 export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   const { failure, test, verdict } = result;
-  const again = `- see it again: ${code(replayLine(replay))}`;
+  const again = `- see it again: ${code(traceCommandLine(replay))}`;
   if (failure === undefined) {
     return ['', `**${escaped(test)}**: ${escaped(difference?.message ?? verdict)}`, again];
   }
@@ -89,7 +89,10 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   const level = failure.level === undefined ? '' : `${failure.level}, `;
   const after = failure.after?.map((known) => known.message).join('; ');
   const facts = { 'after a known finding': after, observed: observed.split('\n')[0], why: why[0] };
-  const told = [...stepsOf(failure).map(stepLine), ...stacksOf(failure).flatMap(stackLines)];
+  const told = [
+    ...reportTimelineOf(failure).map(stepLine),
+    ...stacksOf(failure).flatMap(stackLines),
+  ];
   return [
     '',
     `**${escaped(title)}** ${escaped(cause?.sentence ?? message)} (${level}${place})`,

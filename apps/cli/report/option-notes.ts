@@ -1,14 +1,16 @@
 // What the results of a command say about its options.
 
-import { ADAPTER_RULE, type Implementation } from '../../../sim/index.ts';
-import { quoted, type UsedWaiver } from '../../../sim/view/index.ts';
+import { ADAPTER_RULE_PATTERN, type Implementation } from '../../../sim/index.ts';
+import { shellQuoted, type UsedWaiver } from '../../../sim/view/index.ts';
 import { shownPath } from '../../system/files/port.ts';
 import { shippedListFor } from '../../system/known/shipped-lists.ts';
 
 /** An adapter declares no rules, so only the end of a command can show that a name may be misspelt. */
 export function idleWaiverNotes(waive: readonly string[], used: readonly UsedWaiver[]): string[] {
   return waive
-    .filter((rule) => ADAPTER_RULE.test(rule) && used.every((waiver) => waiver.rule !== rule))
+    .filter(
+      (rule) => ADAPTER_RULE_PATTERN.test(rule) && used.every((waiver) => waiver.rule !== rule),
+    )
     .map(
       (rule) =>
         `the waiver of ${rule} was never used; check its spelling, because only a failure shows the names of an adapter’s rules`,
@@ -19,7 +21,7 @@ export function idleWaiverNotes(waive: readonly string[], used: readonly UsedWai
 export function shippedListNotes(about: Implementation | undefined, folder: string): string[] {
   const path = about && shippedListFor(about);
   if (about === undefined || path === undefined) return [];
-  const option = `--known ${quoted(shownPath(path, folder))}`;
+  const option = `--known ${shellQuoted(shownPath(path, folder))}`;
   return [
     `Whitewater ships a list of the known bugs of ${about.name} ${about.version}; to fail only on other bugs, add ${option}`,
   ];

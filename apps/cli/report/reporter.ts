@@ -6,7 +6,7 @@ import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../.
 import type { Change } from '../../system/code/checksums.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownMatch } from '../../system/known/list.ts';
-import { LEVELS, type Replay, type TraceStart } from '../../../sim/view/index.ts';
+import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';
 import type { SeedRange } from '../run/options.ts';
 import type { Account } from './account.ts';
 
@@ -189,5 +189,5 @@ export function isAccepted({ known, difference }: TestOutcome): boolean {
 export function acceptedText({ known, result }: TestOutcome): string {
   const level = result.failure?.level;
   const actual = known?.inexact ? `; here, ${known.inexact.message}` : '';
-  return `known ${level === undefined ? 'finding' : LEVELS[level]}: ${known?.reasons.at(-1) ?? ''}${actual}`;
+  return `known ${level === undefined ? 'finding' : SEVERITY_NAMES[level]}: ${known?.reasons.at(-1) ?? ''}${actual}`;
 }

@@ -1,6 +1,12 @@
 // A shrunk test in a report for people.
 
-import { counted, grouped, hanging, printable, visible } from '../../../sim/view/index.ts';
+import {
+  counted,
+  grouped,
+  wrappedWithHangingIndent,
+  printable,
+  withoutControlCharacters,
+} from '../../../sim/view/index.ts';
 import type { TestOutcome } from './reporter.ts';
 
 /** Lines of a scenario that are printed at most. */
@@ -10,16 +16,16 @@ const SHOWN_LINES = 30;
 export function sweepLines({ result, seeds, shrunk }: TestOutcome, width: number): string[] {
   if (seeds === undefined || result.failure === undefined) return [];
   const passed = `seed ${result.seed} failed${seeds.passed === 0 ? '' : ` after ${counted(seeds.passed, 'seed')} had passed`}`;
-  if (shrunk === undefined) return [...hanging(passed, width), ''];
+  if (shrunk === undefined) return [...wrappedWithHangingIndent(passed, width), ''];
   const { before, after, text, command, problem = '' } = shrunk;
   const size = after < before ? `shrunk from ${grouped(before)} to` : 'the smallest test found has';
   return [
-    ...hanging(`${passed}; ${size} ${counted(after, 'statement')}:`, width),
+    ...wrappedWithHangingIndent(`${passed}; ${size} ${counted(after, 'statement')}:`, width),
     '',
     ...scenarioLines(text),
     '',
     ...(command === undefined
-      ? hanging(`not saved: ${printable(problem)}`, width)
+      ? wrappedWithHangingIndent(`not saved: ${printable(problem)}`, width)
       : ['run the shrunk test:', `  ${command}`]),
     '',
   ];
@@ -27,7 +33,7 @@ export function sweepLines({ result, seeds, shrunk }: TestOutcome, width: number
 
 /** A scenario, indented. Of a long one, only the beginning. */
 export function scenarioLines(text: string): readonly string[] {
-  const lines = visible(text).trimEnd().split('\n');
+  const lines = withoutControlCharacters(text).trimEnd().split('\n');
   const first = lines.slice(0, lines.length > SHOWN_LINES ? SHOWN_LINES : undefined);
   const more = lines.length - first.length;
   return [

@@ -1,7 +1,11 @@
 // What a report says if the Raft seems not to be written as far as it was tested.
 
 import { type StageSuggestion, suggestionText } from '../../../sim/index.ts';
-import { hanging, type Style, type Tested } from '../../../sim/view/index.ts';
+import {
+  wrappedWithHangingIndent,
+  type Style,
+  type TestTargetOptions,
+} from '../../../sim/view/index.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
 
 export interface StageAdvice extends StageSuggestion {
@@ -21,8 +25,8 @@ export function unrefuted(
 
 export function stageAdvice(
   suggested: StageSuggestion | undefined,
-  tested: Tested,
-  commandWith: ((tested: Tested) => string) | undefined,
+  tested: TestTargetOptions,
+  commandWith: ((tested: TestTargetOptions) => string) | undefined,
 ): StageAdvice | undefined {
   if (suggested === undefined || commandWith === undefined) return undefined;
   const command = commandWith({ ...tested, stage: suggested.stage });
@@ -39,9 +43,9 @@ export function stageLines(advice: StageAdvice | undefined, style: Style, width:
   if (advice === undefined) return [];
   const keep = `To stay at that stage, set "stage": "${advice.stage}" in ${PROJECT_FILE}.`;
   return [
-    ...hanging(stageSentence(advice), width),
+    ...wrappedWithHangingIndent(stageSentence(advice), width),
     `  ${style.strong(advice.command)}`,
-    ...(advice.hasProject ? hanging(keep, width) : []),
+    ...(advice.hasProject ? wrappedWithHangingIndent(keep, width) : []),
     '',
   ];
 }

@@ -1,12 +1,12 @@
 // The summary of the suite for people. It fits a screen: topics, failures, and what would run more tests.
 
-import { withDeclaration } from '../../../sim/index.ts';
+import { withDeclarationHint } from '../../../sim/index.ts';
 import {
   type Column,
   counted,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
-  LEVELS,
+  SEVERITY_NAMES,
   printable,
   renderTable,
   type Style,
@@ -40,11 +40,16 @@ export function suiteLines(
     lines.length === 0
       ? []
       : [
-          ...hanging(title, width),
-          ...indented(lines.flatMap((line) => hanging(printable(line), width - 2))),
+          ...wrappedWithHangingIndent(title, width),
+          ...indented(
+            lines.flatMap((line) => wrappedWithHangingIndent(printable(line), width - 2)),
+          ),
           '',
         ];
-  const paragraph = (line: string): string[] => [...hanging(printable(line), width), ''];
+  const paragraph = (line: string): string[] => [
+    ...wrappedWithHangingIndent(printable(line), width),
+    '',
+  ];
   const { cases, missedAims } = suite;
   return [
     ...section(
@@ -71,7 +76,9 @@ export function suiteLines(
     ...(verbose
       ? section('would unlock the most skipped tests:', suite.lacks.map(lackText))
       : skipLine(suite).flatMap(paragraph)),
-    ...(tooMany === undefined ? [] : [...hanging(tooMany, width).map(style.bad), '']),
+    ...(tooMany === undefined
+      ? []
+      : [...wrappedWithHangingIndent(tooMany, width).map(style.bad), '']),
   ];
 }
 
@@ -80,7 +87,7 @@ function failureLines({ failures, topics }: SuiteSummary): string[] {
   if (failures.length <= FAILURES_MAX) {
     return failures.map(
       ({ topic, test, source, level, inconclusive }) =>
-        `${topic}: ${test} (${[source, inconclusive ? 'inconclusive' : level && LEVELS[level]].filter(Boolean).join('; ')})`,
+        `${topic}: ${test} (${[source, inconclusive ? 'inconclusive' : level && SEVERITY_NAMES[level]].filter(Boolean).join('; ')})`,
     );
   }
   return topics.flatMap(({ topic, failed }) => {
@@ -127,5 +134,5 @@ function skipLine({ lacks }: SuiteSummary): string[] {
 function lackText({ code, reason, tests, unlocks }: SuiteSummary['lacks'][number]): string {
   const name = code.replace(/^needs-/, '').replace(/^(option|event|stage)-/, '$1 ');
   const more = tests > unlocks ? `, and ${tests - unlocks} with other features` : '';
-  return `${name}: ${counted(unlocks, 'test')}${more} (${withDeclaration(reason, code)})`;
+  return `${name}: ${counted(unlocks, 'test')}${more} (${withDeclarationHint(reason, code)})`;
 }

@@ -1,6 +1,6 @@
 // The last line of a report for people: how many tests ended how, on which Raft.
 
-import { counted, grouped, hanging, type Style } from '../../../sim/view/index.ts';
+import { counted, grouped, wrappedWithHangingIndent, type Style } from '../../../sim/view/index.ts';
 import type { RunSummary } from './reporter.ts';
 
 /** A part of the line, and how it is marked. */
@@ -29,12 +29,12 @@ export function summaryLines(
   const on = `on ${raft}`;
   const marked = `${parts.map(({ text, mark }) => mark(text)).join(', ')} ${on}`;
   if (`${head} ${on}  ${tail}`.length <= width) return [`${marked}  ${style.faint(tail)}`];
-  const tails = hanging(tail, width).map(style.faint);
+  const tails = wrappedWithHangingIndent(tail, width).map(style.faint);
   if (`${head} ${on}`.length <= width) return [marked, ...tails];
   const lines = parts.flatMap(({ text, mark }, at) =>
-    hanging(at === parts.length - 1 ? text : `${text},`, width).map(mark),
+    wrappedWithHangingIndent(at === parts.length - 1 ? text : `${text},`, width).map(mark),
   );
-  return [...lines, ...hanging(on, width), ...tails];
+  return [...lines, ...wrappedWithHangingIndent(on, width), ...tails];
 }
 
 /** What follows the number of passed tests. */

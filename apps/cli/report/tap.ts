@@ -5,7 +5,7 @@ import { pathLines } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
 import { jsonEscape } from '../../system/inert.ts';
-import { printable, raftName, replayLine } from '../../../sim/view/index.ts';
+import { printable, raftName, traceCommandLine } from '../../../sim/view/index.ts';
 import { accountSentences } from './account.ts';
 import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
 import {
@@ -106,7 +106,7 @@ export class TapReporter implements Reporter {
         if (property !== undefined) facts.property = property.name;
       }
       if (inconclusive !== undefined) facts.inconclusive = inconclusive;
-      facts.replay = replayLine(outcome.replay);
+      facts.replay = traceCommandLine(outcome.replay);
     }
     if (result.warnings !== undefined) facts.warnings = result.warnings.map(({ rule }) => rule);
     if (path !== undefined) facts.request = pathLines(path);

@@ -1,7 +1,7 @@
 // The line of a test that passed or was interrupted, in a report for people.
 
 import { cellsOf } from '../../../sim/index.ts';
-import { brokenAt, counted, grouped, printable, type Style } from '../../../sim/view/index.ts';
+import { hardWrapped, counted, grouped, printable, type Style } from '../../../sim/view/index.ts';
 import type { TestOutcome } from './reporter.ts';
 
 /** Columns from which the hash is shown. */
@@ -25,7 +25,7 @@ export function testLines(outcome: TestOutcome, style: Style, width: number): st
   const label = `${file}  ${name}`;
   const shown =
     cellsOf(label) <= room ? label : `${file.slice(file.lastIndexOf('/') + 1)}  ${name}`;
-  const [first = '', ...rest] = room === Infinity ? [shown] : brokenAt(shown, room, room - 2);
+  const [first = '', ...rest] = room === Infinity ? [shown] : hardWrapped(shown, room, room - 2);
   const paintName = isBad ? style.bad : (text: string): string => text;
   const indent = ' '.repeat(cellsOf(`${mark} ${facts}`) + 2);
   return [

@@ -17,7 +17,7 @@ import { lineWidth, type Output, sentenceWidth } from '../../system/host.ts';
 import {
   counted,
   fitDiagnostic,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
   renderPath,
   type Style,
@@ -116,14 +116,15 @@ export class TextReporter implements Reporter {
           : unchecked.join(', ');
       const rest = unchecked.length === 0 ? '' : `; not checked: ${names}`;
       const what = `tests ${printable(raftName(header, header.implementation))}${rest}`;
-      this.print(hanging(what, this.width));
+      this.print(wrappedWithHangingIndent(what, this.width));
     }
-    if (header.drawn) this.print(hanging(`seed ${this.seed}, drawn for this run`, this.width));
+    if (header.drawn)
+      this.print(wrappedWithHangingIndent(`seed ${this.seed}, drawn for this run`, this.width));
   }
 
   unreadable(_file: string, problem: string): void {
     const { bad } = this.options.style;
-    const lines = hanging(`error: ${printable(problem)}`, this.width);
+    const lines = wrappedWithHangingIndent(`error: ${printable(problem)}`, this.width);
     this.print(lines.map((line) => line.replace(/^error:/, bad)));
   }
 
@@ -137,7 +138,10 @@ export class TextReporter implements Reporter {
       this.drawn = start;
       this.drawing = traceDrawing(start, traceForm, out, style);
       this.print(
-        hanging(`trace of ${printable(start.file)}  ${printable(start.test)}`, this.width),
+        wrappedWithHangingIndent(
+          `trace of ${printable(start.file)}  ${printable(start.test)}`,
+          this.width,
+        ),
       );
     }
     this.print(this.drawing?.take(events) ?? []);
@@ -162,16 +166,20 @@ export class TextReporter implements Reporter {
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
     for (const note of outcome.result.notes) {
-      details.push(...hanging(`note: ${printable(note)}`, columns - 4).map(style.remark));
+      details.push(
+        ...wrappedWithHangingIndent(`note: ${printable(note)}`, columns - 4).map(style.remark),
+      );
     }
     for (const note of ruleNotesOf(outcome, this.implementation, verbose))
-      details.push(...hanging(printable(note), columns - 4).map(style.remark));
+      details.push(...wrappedWithHangingIndent(printable(note), columns - 4).map(style.remark));
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
     const isKnown = isAccepted(outcome);
     const known = isKnown
       ? [acceptedText(outcome)]
       : (outcome.known?.reasons ?? []).map((reason) => `went on past a known finding: ${reason}`);
-    details.push(...known.flatMap((text) => hanging(printable(text), columns - 4)));
+    details.push(
+      ...known.flatMap((text) => wrappedWithHangingIndent(printable(text), columns - 4)),
+    );
     const look = { ...reportLook(out, style), detail: verbose ? 'all' : 'brief' } as const;
     const report = isKnown && !isTraced ? [] : renderFailure(outcome, look, details);
     if (report.length === 0) {
@@ -191,7 +199,7 @@ export class TextReporter implements Reporter {
     if (sameCount > 0)
       this.print([style.bad(`✗ ${counted(sameCount, 'more test')} failed in the same way`), '']);
     if (verbose || outcomes.length === 0) return outcomes.forEach((one) => this.tested(one));
-    this.print([...hanging(LATER_FAILURES, sentenceWidth(out)), '']);
+    this.print([...wrappedWithHangingIndent(LATER_FAILURES, sentenceWidth(out)), '']);
     for (const outcome of outcomes)
       this.print([...renderBrief(outcome, reportLook(out, style)), '']);
   }
@@ -233,20 +241,26 @@ export class TextReporter implements Reporter {
         const more = sameCause === undefined ? '' : `, and ${sameCause.length} more like it`;
         return printable(`  ${file}:${line}  ${test}${more}`);
       });
-      lines.push('did not pass:', ...names.flatMap((name) => hanging(name, this.width)), '');
+      lines.push(
+        'did not pass:',
+        ...names.flatMap((name) => wrappedWithHangingIndent(name, this.width)),
+        '',
+      );
     }
     lines.push(...warningLines(summary.ruleWarnings, style, this.width));
     const uncovered = suite === undefined ? [] : serverLines(summary.gaps);
     if (uncovered.length > 0)
-      lines.push(...uncovered.flatMap((line) => hanging(line, this.width)), '');
+      lines.push(...uncovered.flatMap((line) => wrappedWithHangingIndent(line, this.width)), '');
     const causeLines = this.hasLead ? commonCausePointer : commonCauseReminder;
     lines.push(...causeLines(summary.commonCause, style, this.width));
     for (const file of summary.updated) {
-      lines.push(...hanging(`rewrote the golden lines of ${printable(file)}`, this.width));
+      lines.push(
+        ...wrappedWithHangingIndent(`rewrote the golden lines of ${printable(file)}`, this.width),
+      );
     }
     lines.push(...stageLines(summary.suggestedStage, style, this.width));
     if (summary.nextStep !== undefined)
-      lines.push(...hanging(nextStepLine(summary.nextStep), this.width));
+      lines.push(...wrappedWithHangingIndent(nextStepLine(summary.nextStep), this.width));
     lines.push(
       ...summaryLines(
         summary,
@@ -274,13 +288,16 @@ export class TextReporter implements Reporter {
       const rest = this.skipped.length - all.length;
       const more = rest === 0 ? '' : `, and ${rest} more for other reasons`;
       const hint = this.skipped.length === 1 ? '' : ' (--verbose lists them)';
-      return hanging(printable(`skipped ${what}, because ${reason}${more}${hint}`), this.width);
+      return wrappedWithHangingIndent(
+        printable(`skipped ${what}, because ${reason}${more}${hint}`),
+        this.width,
+      );
     }
     return [
       `skipped${printable(name)}:`,
       ...reasons.flatMap(([reason, all]) => {
         const text = `${all.length} × ${reason}: ${all.join(', ')}`;
-        return indented(hanging(printable(text), this.width - 2));
+        return indented(wrappedWithHangingIndent(printable(text), this.width - 2));
       }),
       '',
     ];
@@ -313,12 +330,14 @@ function ruleNotesOf(
 /** The path of the request that was to be followed. */
 function requestLines(path: RequestPath, room: number, style: Style): string[] {
   const lines = renderPath(path, room, style);
-  return lines.length > 0 ? lines : hanging(`${requestName(path.request)} was never made`, room);
+  return lines.length > 0
+    ? lines
+    : wrappedWithHangingIndent(`${requestName(path.request)} was never made`, room);
 }
 
 function outputLines(result: TestResult, width: number): string[] {
   return result.output.flatMap(({ text }) =>
-    text.flatMap((line) => hanging(`> ${printable(line)}`, width)),
+    text.flatMap((line) => wrappedWithHangingIndent(`> ${printable(line)}`, width)),
   );
 }
 
@@ -335,7 +354,9 @@ export function diagnosticLines(
     const paint = diagnostic.severity === 'error' ? style.bad : style.remark;
     return [...place.map(paint), ...rest, ''];
   });
-  const notes = refusals.flatMap((refusal) => hanging(`note: ${printable(refusal)}`, width));
+  const notes = refusals.flatMap((refusal) =>
+    wrappedWithHangingIndent(`note: ${printable(refusal)}`, width),
+  );
   return [...lines, ...notes.map((line) => line.replace(/^note:/, style.remark))];
 }
 

@@ -1,14 +1,14 @@
 // Rules that broke without failing a run, each once for all runs. Those that guard safety come first.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { fails, type RuleWarning, waiverProblem } from '../../../sim/index.ts';
+import { isFailingEvidence, type RuleWarning, waiverProblem } from '../../../sim/index.ts';
 import {
   counted,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
   printable,
   type Replay,
-  reproduceLine,
+  reproduceCommandLine,
   type Style,
 } from '../../../sim/view/index.ts';
 
@@ -33,7 +33,7 @@ export function countedWarnings(result: TestResult, index: number): CountedWarni
   return warnings.map(({ tick: _tick, ...warning }, at) => {
     const earlier = warnings
       .slice(0, at)
-      .filter((one) => !one.onlyWarns && fails(one.evidence, warning.evidence));
+      .filter((one) => !one.onlyWarns && isFailingEvidence(one.evidence, warning.evidence));
     const after = earlier
       .map(({ rule }) => rule)
       .filter((rule) => waiverProblem(rule) === undefined);
@@ -62,9 +62,9 @@ export function joinedWarnings<Counted extends CountedWarning>(all: readonly Cou
 export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarning {
   const { property, rule, evidence, guardsSafety, message, runs, after, onlyWarns } = warning;
   const shown = { property, rule, evidence, guardsSafety, message, runs };
-  if (onlyWarns) return { ...shown, command: reproduceLine(replay), onlyWarns };
+  if (onlyWarns) return { ...shown, command: reproduceCommandLine(replay), onlyWarns };
   const waive = [...(replay.tested?.waive ?? []), ...after];
-  const command = reproduceLine({
+  const command = reproduceCommandLine({
     ...replay,
     tested: { ...replay.tested, failOn: evidence, waive },
   });
@@ -94,13 +94,13 @@ export function warningLines(
   width: number,
 ): string[] {
   return warningParts(all).flatMap(({ title, warnings }) => [
-    ...hanging(
+    ...wrappedWithHangingIndent(
       `${title}, each with a command ${warnings[0].onlyWarns ? 'that shows it' : 'that makes it fail'}:`,
       width,
     ).map(style.remark),
     ...indented(
       warnings.flatMap((warning) => [
-        ...hanging(printable(warningText(warning)), width - 2),
+        ...wrappedWithHangingIndent(printable(warningText(warning)), width - 2),
         `  ${style.strong(warning.command)}`,
       ]),
     ),

@@ -3,7 +3,7 @@
 
 import { dirname, resolve, sep } from 'node:path';
 import { isDynamicPattern } from 'tinyglobby';
-import type { Tested } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
 import { librariesIn, sourcePathsOf } from '../../system/code/code.ts';
 import { filesAmong, programsIn } from '../../system/code/named-files.ts';
@@ -28,7 +28,7 @@ export class CodeWatcher {
   private readonly folder: string;
   private readonly projectFile: readonly string[];
   private readonly onChange: (file: string) => void;
-  private tested: Tested = {};
+  private tested: TestTargetOptions = {};
   /** Without a build of ours, the user makes them. */
   private programs: readonly string[] = [];
   private readonly watcher: PlaceWatcher;
@@ -50,7 +50,7 @@ export class CodeWatcher {
   }
 
   /** Resolves when the code of what is tested is watched. Errors: a `UsageError` for the adapter's command. */
-  async follow(tested: Tested): Promise<void> {
+  async follow(tested: TestTargetOptions): Promise<void> {
     const { adapter, project } = tested;
     this.programs = adapter === undefined || project?.build ? [] : programsIn(adapter);
     this.tested = tested;

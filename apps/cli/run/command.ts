@@ -9,7 +9,12 @@ import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
 import type { Host } from '../../system/host.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { createProgress } from '../../system/progress.ts';
-import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
+import {
+  commandName,
+  shellQuoted,
+  type TestTargetOptions,
+  pickTargetOptions,
+} from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
@@ -101,7 +106,7 @@ async function runOnce(
   const overviews = [];
   if (options.html !== undefined) {
     const { OverviewReporter } = await import('../overview/of-tests.ts');
-    const command = typedLine(commandLine(paths, options, testedIn(options)), {
+    const command = typedLine(commandLine(paths, options, pickTargetOptions(options)), {
       strict: options.strict,
       checkDeterminism: options.checkDeterminism,
     });
@@ -121,7 +126,7 @@ async function runOnce(
     // would hit the breakpoints too.
     known: options.debugger ? undefined : modules.known,
     raft: modules.raft,
-    commandWith: (tested: Tested) => commandLine(paths, options, tested),
+    commandWith: (tested: TestTargetOptions) => commandLine(paths, options, tested),
     secondRun: runInFreshThread,
   };
   try {
@@ -143,10 +148,14 @@ async function runOnce(
 }
 
 /** The command that runs the same tests. */
-function commandLine(paths: readonly string[], options: RunOptions, tested: Tested): string {
+function commandLine(
+  paths: readonly string[],
+  options: RunOptions,
+  tested: TestTargetOptions,
+): string {
   const { topics, grep, seed, seeds } = options;
   const words = topics === undefined ? ['run', ...paths] : ['suite', ...topics];
-  return typedLine([commandName(), ...words.map(quoted)].join(' '), {
+  return typedLine([commandName(), ...words.map(shellQuoted)].join(' '), {
     grep,
     seed: seed === '1' ? undefined : seed,
     seeds: seeds && `${seeds.first}..${seeds.last}`,

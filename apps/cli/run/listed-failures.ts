@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { replayOf, type Tested } from '../../../sim/view/index.ts';
+import { replayOf, type TestTargetOptions } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
 import { shownPath } from '../../system/files/port.ts';
@@ -16,7 +16,7 @@ interface Tools {
   readonly known: KnownFindings;
   readonly engine: Engine;
   readonly host: Host;
-  readonly tested: Tested;
+  readonly tested: TestTargetOptions;
 }
 
 /** Leaves out the tests whose failure the command has `reported`. */

@@ -8,7 +8,7 @@ import { portFor } from '../../system/files/port.ts';
 import { type FileText, readText } from '../../system/files/read.ts';
 import { brokenSeal } from '../../system/files/seal.ts';
 import type { Host } from '../../system/host.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import { reporterOn } from '../report/create.ts';
 
 /** A file that was read and parsed; it may still have errors. */
@@ -84,7 +84,7 @@ const LISTED_MAX = 12;
 export function listOf(tests: readonly TestCase[]): string[] {
   const lines = tests
     .slice(0, LISTED_MAX)
-    .map(({ file, line, name }) => `  ${quoted(`${file}:${line}`)}  ${name}`);
+    .map(({ file, line, name }) => `  ${shellQuoted(`${file}:${line}`)}  ${name}`);
   const more = tests.length - lines.length;
   return more > 0 ? [...lines, `  … and ${more} more`] : lines;
 }

@@ -7,7 +7,7 @@ import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts
 import type { FoundFile } from '../../system/files/collect.ts';
 import { breathe } from '../../system/host.ts';
 import { whileShowing } from '../../system/progress.ts';
-import { commandName, grouped, testedIn } from '../../../sim/view/index.ts';
+import { commandName, grouped, pickTargetOptions } from '../../../sim/view/index.ts';
 import { TestCauses } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
@@ -139,7 +139,7 @@ class Run {
       const { seeds } = this.options;
       const stage = this.tally.stage ?? this.options.stage;
       const staged = this.aboutAt(stage);
-      const tested = testedIn(this.options);
+      const tested = pickTargetOptions(this.options);
       const tolerated = this.tally.toleratedOn(implementation);
       const hasRun = this.tally.tests > this.tally.verdicts.skipped;
       const mayBeListed = known === undefined && this.tally.failures > 0;
@@ -241,7 +241,7 @@ class Run {
     const isOver = raft?.about.server ? this.interrupted || this.silent > 0 : this.stopped;
     if (commandWith === undefined || isOver) return undefined;
     const total = this.tally.tests - this.tally.verdicts.skipped;
-    const [tested, signal] = [testedIn(this.options), host.interrupted];
+    const [tested, signal] = [pickTargetOptions(this.options), host.interrupted];
     return this.causes.commonCause(this.runner.settings, {
       searches: this.tools.engine.findCause !== undefined,
       total,

@@ -10,7 +10,12 @@ import { shrinkTest } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress } from '../../system/progress.ts';
-import { commandName, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
+import {
+  commandName,
+  shellQuoted,
+  type TestTargetOptions,
+  pickTargetOptions,
+} from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
 import { shrinkWatcher } from '../shrink-watcher.ts';
@@ -26,7 +31,7 @@ export async function shrinkFailure(
     modules,
     host,
     tested,
-  }: { readonly modules: Modules; readonly host: Host; readonly tested: Tested },
+  }: { readonly modules: Modules; readonly host: Host; readonly tested: TestTargetOptions },
 ): Promise<ShrunkFailure | undefined> {
   const progress = await createProgress(host);
   const shrunk = await shrinkTest(modules, test, { seed }, shrinkWatcher(host, progress));
@@ -40,7 +45,9 @@ export async function shrinkFailure(
   const problem = save(new FailureFolder(FOLDER, host.folder), name, text);
   if (problem !== undefined) return { ...found, problem };
   const file = `${FOLDER}/${name}`;
-  const command = typedLine(`${commandName()} run ${quoted(file)}`, { ...testedIn(tested) });
+  const command = typedLine(`${commandName()} run ${shellQuoted(file)}`, {
+    ...pickTargetOptions(tested),
+  });
   return { ...found, file, command };
 }
 

@@ -3,10 +3,10 @@
 import type { Verdict } from '../../../dsl/index.ts';
 import {
   allCases,
-  casesOn,
+  reachableCasesOn,
   CORE,
-  nextStepOf,
-  type Report,
+  suggestNextReport,
+  type AdapterReport,
   type RuleCounts,
   type RuleCoverage,
   ruleCoverage,
@@ -68,7 +68,7 @@ export class Tally {
   /** Whether any run applied a write. */
   appliedWrite = false;
   /** By report: the skipped tests that need only that. */
-  private readonly unlocked: Partial<Record<Report, number>> = {};
+  private readonly unlocked: Partial<Record<AdapterReport, number>> = {};
   /** Tests of the suite that are inconclusive, and do not fail by that. */
   inconclusive = 0;
   badFiles = 0;
@@ -141,7 +141,7 @@ export class Tally {
   }
 
   casesOn(about = CORE.about): CaseCoverage {
-    const offered = casesOn(about);
+    const offered = reachableCasesOn(about);
     const possible = allCases().filter(({ impossible }) => impossible === undefined);
     const missed = offered.filter(({ id }) => !this.cases.has(id));
     return {
@@ -152,7 +152,7 @@ export class Tally {
   }
 
   nextStepOn(about = CORE.about): Account['nextStep'] {
-    return nextStepOf(about, this.unlocked);
+    return suggestNextReport(about, this.unlocked);
   }
 
   /** What the runs went on past. */

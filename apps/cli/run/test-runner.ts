@@ -1,7 +1,7 @@
 // One test of `run` or `suite`, from its first run to its outcome: with its seeds, known bugs, reruns and cause.
 
 import { resolve } from 'node:path';
-import { isOnlyOfSuite, type TestCase, type TestResult } from '../../../dsl/index.ts';
+import { dependsOnSuiteLeniency, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { counted, grouped, printable, replayOf } from '../../../sim/view/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
 import {
@@ -104,7 +104,7 @@ export class TestRunner {
       return outcome;
     if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
     // A saved scenario would stop at an earlier line.
-    if (isOnlyOfSuite(outcome.result)) return outcome;
+    if (dependsOnSuiteLeniency(outcome.result)) return outcome;
     progress.hide();
     return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
   }
@@ -136,7 +136,7 @@ export class TestRunner {
     }
     const replay = {
       ...replayOf(result, test, parsed.tests, this.options),
-      ...(isOnlyOfSuite(result) && { suite: placeOf(test, host.folder).scenario }),
+      ...(dependsOnSuiteLeniency(result) && { suite: placeOf(test, host.folder).scenario }),
     };
     tracing.end(result, replay, engine);
     return {

@@ -2,7 +2,7 @@
 
 import type { TestCase } from '../../../dsl/index.ts';
 import type { RaftFactory } from '../../../sim/index.ts';
-import type { Tested } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
 import type { Host, Output } from '../../system/host.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
@@ -23,7 +23,7 @@ export interface RunTools {
   /** With `--adapter`. */
   readonly raft?: RaftFactory | undefined;
   /** This command with other options. Without it, no common cause is looked for. */
-  readonly commandWith?: (tested: Tested) => string;
+  readonly commandWith?: (tested: TestTargetOptions) => string;
   /** With `--known`. */
   readonly known?: KnownFindings | undefined;
   /** With `--html`. */

@@ -10,7 +10,7 @@ import { packageVersion } from '../../system/version.ts';
 import {
   eventObject,
   type Replay,
-  reproduceLine,
+  reproduceCommandLine,
   testedName,
   traceHeader,
   type TraceStart,
@@ -74,7 +74,7 @@ export class Tracing {
       ticks,
       hash,
       implementation: testedName(replay.tested, engine.implementation),
-      reproduce: reproduceLine(replay),
+      reproduce: reproduceCommandLine(replay),
       scenario: sources.get(file),
       line,
       index,

@@ -2,7 +2,7 @@
 
 import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
-import { isNewer, REPORTS, SITUATIONS } from '../../../sim/index.ts';
+import { isNewerVersion, ADAPTER_REPORTS, SITUATIONS } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { RatesSchema } from '../../system/known/format.ts';
 import type {
@@ -68,7 +68,9 @@ const ShardFileSchema = closed({
     waivers: optional(
       Type.Array(closed({ rule: Text, reason: Text, timeouts: optional(Type.Integer()) })),
     ),
-    nextStep: optional(closed({ report: oneOf(REPORTS), rules: Type.Integer({ minimum: 0 }) })),
+    nextStep: optional(
+      closed({ report: oneOf(ADAPTER_REPORTS), rules: Type.Integer({ minimum: 0 }) }),
+    ),
   } satisfies FieldsOf<Reach>),
   known: optional(
     closed({
@@ -160,7 +162,7 @@ function parsed(text: string): Record<string, unknown> | undefined {
 /** Comes before the schema, because a newer release may know other faults and situations. */
 function refuseNewerRelease(file: { whole?: Partial<Whole> }, shown: string): void {
   const [theirs, ours] = [file.whole?.identity?.version, packageVersion()];
-  if (typeof theirs !== 'string' || !isNewer(theirs, ours)) return;
+  if (typeof theirs !== 'string' || !isNewerVersion(theirs, ours)) return;
   throw new UsageError(
     `${shown} was made by Whitewater ${theirs}, and this is ${ours}`,
     `merge it with version ${theirs} or newer`,

@@ -5,7 +5,7 @@ import { UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 import { findShards, type FoundShards } from '../../system/shards/find.ts';
-import { counted, grouped, printable, type Tested } from '../../../sim/view/index.ts';
+import { counted, grouped, printable, type TestTargetOptions } from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import { fuzzLine } from '../fuzz/options.ts';
 import { identityText } from '../fuzz/subject.ts';
@@ -31,7 +31,7 @@ export interface Gathered {
 export async function gatherShards(
   paths: readonly string[],
   host: Host,
-  tested: Tested,
+  tested: TestTargetOptions,
 ): Promise<Gathered> {
   const found = await findShards(paths, host.folder);
   const all = found.finished.map(({ path, shown }): Read => {
@@ -151,7 +151,7 @@ function missingShards(
   missing: readonly number[],
   whole: Whole,
   found: FoundShards,
-  { project, builtIn }: Tested,
+  { project, builtIn }: TestTargetOptions,
 ): UsageError {
   const named = missing.slice(0, NAMED_MAX).map((index) => `${index}/${whole.shards}`);
   const more = missing.length > NAMED_MAX ? ` and ${grouped(missing.length - NAMED_MAX)} more` : '';

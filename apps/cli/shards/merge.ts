@@ -1,13 +1,19 @@
 // `whitewater merge`: runs a fuzz session whose runs and shrinking the shards have done already.
 
-import { joinedStrictness } from '../../../dsl/index.ts';
+import { mergeStrictness } from '../../../dsl/index.ts';
 import { unnoticedNote } from '../../system/code/code.ts';
 import { engineOf, type EngineOptions } from '../../system/engine-loader.ts';
 import { type ExitStatus, UsageError } from '../../system/exit.ts';
 import { joinedInexact } from '../../system/known/inexact.ts';
 import { jointStanding } from '../../system/known/standing.ts';
 import type { Host } from '../../system/host.ts';
-import { commandName, printable, quoted, type Tested, testedIn } from '../../../sim/view/index.ts';
+import {
+  commandName,
+  printable,
+  shellQuoted,
+  type TestTargetOptions,
+  pickTargetOptions,
+} from '../../../sim/view/index.ts';
 import { typedLine } from '../command-line.ts';
 import type { Small } from '../fuzz/schemas.ts';
 import { FuzzSessionFolder, filesOf } from '../fuzz/session.ts';
@@ -65,7 +71,7 @@ export async function mergeCommand(
   const workers = spareWorker(setup, subject.tested, host.interrupted);
   try {
     const mergeLine = (given: TypedMergeOptions): string =>
-      typedLine(`${commandName()} merge ${paths.map(quoted).join(' ')}`, {
+      typedLine(`${commandName()} merge ${paths.map(shellQuoted).join(' ')}`, {
         ...given,
         cause: typed.cause === false ? false : undefined,
       });
@@ -76,11 +82,11 @@ export async function mergeCommand(
       lacking === null
         ? await localExaminer(subject, { session, options, workers, host })
         : recordedExaminer(shards, { lacking, fullMerge: `${withoutChoice} ${lacking}` }, host);
-    const commandWith = (tested: Tested): string =>
+    const commandWith = (tested: TestTargetOptions): string =>
       fuzzLine({ ...optionsOf(whole), ...tested, edition });
     const commandForAll =
       session.tests &&
-      fuzzLine({ ...optionsOf(whole), ...testedIn(options), runs: session.tests.runs });
+      fuzzLine({ ...optionsOf(whole), ...pickTargetOptions(options), runs: session.tests.runs });
     const tools = { session, options, host, folder, reporter, examiner, command, commandWith };
     reporter.begin({ session, ...options, resumed: 0, warnings, merged: whole.shards });
     return await runSession(
@@ -131,7 +137,7 @@ function refuseOtherCode(
 /** The runs are made, so `--fail-on` and `--waive` can only repeat what the shards had. */
 function refuseOtherStrictness({ campaign: session }: Whole, typed: TypedMergeOptions): void {
   const { failOn = 'convention', waive } = session;
-  const given = joinedStrictness({ failOn: typed.failOn ?? failOn, waive: typed.waive ?? waive });
+  const given = mergeStrictness({ failOn: typed.failOn ?? failOn, waive: typed.waive ?? waive });
   const [ours, theirs] = [given, { failOn, waive }].map((one) => typedLine('', one).trim());
   if (ours === theirs) return;
   throw new UsageError(

@@ -5,7 +5,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { testedIn } from '../../../sim/view/index.ts';
+import { pickTargetOptions } from '../../../sim/view/index.ts';
 import { knownIn } from '../../system/engine-loader.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
 import { hasLaterCauses } from '../run/later-causes.ts';
@@ -108,7 +108,7 @@ export class Lookahead {
     const { bug, cause, seeds } = this.options;
     // Each order has its known bugs.
     const tested = {
-      ...testedIn(this.options),
+      ...pickTargetOptions(this.options),
       known: undefined,
       bug: bug && resolve(host.folder, bug),
       cause,

@@ -1,6 +1,6 @@
 // A parsed test as plain data, so that a thread need not read its file again.
 
-import { reachable, type TestCase } from '../../../dsl/index.ts';
+import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 
 export interface PlainTest extends Omit<TestCase, 'define'> {
   /** By the names that the test calls. */
@@ -8,7 +8,7 @@ export interface PlainTest extends Omit<TestCase, 'define'> {
 }
 
 export function toPlain({ define, ...test }: TestCase): PlainTest {
-  const called = reachable(test.statements, define).flatMap(({ action }) =>
+  const called = reachableStatements(test.statements, define).flatMap(({ action }) =>
     action.kind === 'call' ? action.name.text : [],
   );
   return { ...test, definitions: new Map(called.map((name) => [name, define(name)])) };

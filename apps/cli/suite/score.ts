@@ -1,14 +1,19 @@
 // Which tests are in the suite, and how an implementation does in each topic.
 
 import { resolve, sep } from 'node:path';
-import { isInconclusive, lacksFor, type TestCase, type TestResult } from '../../../dsl/index.ts';
+import {
+  isInconclusive,
+  missingFeaturesFor,
+  type TestCase,
+  type TestResult,
+} from '../../../dsl/index.ts';
 import {
   canReport,
   type Implementation,
   isServer,
-  isUpToAdapter,
+  canAdapterFixSkip,
   type Lack,
-  REPORTS,
+  ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
 import { type CountedGap, isMissedAim, isWholeTest } from '../report/account.ts';
 import {
@@ -101,7 +106,8 @@ export class Score {
 
   /** All that the text of a test shows, or else what the run met. */
   private lacksOf(test: TestCase, { result: { gaps = [], skipped } }: TestOutcome): Lack[] {
-    const written = this.about === undefined ? [] : [...lacksFor(test, this.about, test.plan)];
+    const written =
+      this.about === undefined ? [] : [...missingFeaturesFor(test, this.about, test.plan)];
     if (written.length > 0 || skipped === undefined) return written;
     return gaps
       .filter(isWholeTest)
@@ -113,10 +119,10 @@ export class Score {
 function canUnlock(code: string, about: Implementation): boolean {
   if (
     about.server === undefined &&
-    REPORTS.some((one) => code === `needs-${one}` && !canReport(about, one))
+    ADAPTER_REPORTS.some((one) => code === `needs-${one}` && !canReport(about, one))
   )
     return false;
-  return !isServer(about) || code.startsWith('stage-') || isUpToAdapter(code, about);
+  return !isServer(about) || code.startsWith('stage-') || canAdapterFixSkip(code, about);
 }
 
 function columnOf(outcome: TestOutcome): Exclude<keyof TopicScore, 'topic'> {

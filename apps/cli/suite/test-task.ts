@@ -1,7 +1,7 @@
 // What a thread does for the suite: a test with the further runs that its result calls for, or the scenario of a known bug.
 
-import { isOnlyOfSuite, type TestCase, type TestResult } from '../../../dsl/index.ts';
-import { acceptorsOf, type FindingPattern, findingsOf } from '../../../sim/index.ts';
+import { dependsOnSuiteLeniency, type TestCase, type TestResult } from '../../../dsl/index.ts';
+import { acceptingPatternsOf, type FindingPattern, findingsOf } from '../../../sim/index.ts';
 import { engineOf, type Modules } from '../../system/engine-loader.ts';
 import { executeTest, explainTest } from '../../system/execute.ts';
 import { runScenario, type ScenarioRun } from '../../system/known/scenarios.ts';
@@ -82,12 +82,12 @@ function listenTo(heartbeat: Heartbeat): { signal: AbortSignal; progress: () => 
 
 /** The search for a cause learns from the lines that fail in changed tests. */
 export function searchedFor(test: TestCase, result: TestResult): TestCase {
-  return isOnlyOfSuite(result) ? test : { ...test, suite: undefined };
+  return dependsOnSuiteLeniency(result) ? test : { ...test, suite: undefined };
 }
 
 function isNewFailure(result: TestResult, known: SuiteOrder['known'] = []): boolean {
   if (result.failure?.finding === undefined) return result.failure !== undefined;
-  return acceptorsOf(known, findingsOf(result)).at(-1)?.length === 0;
+  return acceptingPatternsOf(known, findingsOf(result)).at(-1)?.length === 0;
 }
 
 function testsBeside(modules: Modules, { file, sources }: TestCase): readonly TestCase[] {

@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse } from 'shell-quote';
 import { Adapter, AdapterFailure } from '../../../sim/protocol/index.ts';
-import { commandShell, type Project, quoted } from '../../../sim/view/index.ts';
+import { commandShell, type Project, shellQuoted } from '../../../sim/view/index.ts';
 import { UsageError } from '../exit.ts';
 import { mistakeAt } from '../project-file.ts';
 import { dropStaleBytecodeOf } from './bytecode.ts';
@@ -118,15 +118,15 @@ export function hintFor({ kind, message }: AdapterFailure): string {
 export function commandFor(path: string): string {
   // A bare name would be looked for on the PATH.
   const program = path.includes('/') ? path : `./${path}`;
-  if (process.platform !== 'win32') return quoted(program);
+  if (process.platform !== 'win32') return shellQuoted(program);
   if (/^[\w./:-]+$/.test(program)) return program;
   return program.includes("'") ? `"${program.replace(/[$^]/g, '^$&')}"` : `'${program}'`;
 }
 
 /** What to type to start an adapter with a file as its input. PowerShell has no `<`. */
 export function withInput(adapter: string, file: string): string {
-  if (commandShell() === 'sh') return `${adapter} < ${quoted(file)}`;
-  return `Get-Content ${quoted(file)} | & ${wordsOf(adapter).map(quoted).join(' ')}`;
+  if (commandShell() === 'sh') return `${adapter} < ${shellQuoted(file)}`;
+  return `Get-Content ${shellQuoted(file)} | & ${wordsOf(adapter).map(shellQuoted).join(' ')}`;
 }
 
 /** The program and its arguments. Errors: a `UsageError` for what only a shell could do. */

@@ -5,7 +5,7 @@ import {
   type AnswerTo,
   type Call,
   checkAnswer,
-  NOTHING,
+  EMPTY_OUTPUT,
   type TickAnswer,
 } from '../../../sim/protocol/index.ts';
 
@@ -36,7 +36,7 @@ export function answerIn<C extends Call>(line: string, call: C): AnswerTo<C['cal
   const name = call.call;
   if (name === 'tick') {
     if (line === '{"ticks":1}') return QUIET_TICK as AnswerTo<C['call']>;
-  } else if (line === '{}' && name !== 'hello') return NOTHING as AnswerTo<C['call']>;
+  } else if (line === '{}' && name !== 'hello') return EMPTY_OUTPUT as AnswerTo<C['call']>;
   if (name === 'hello' || line.length > RECENT_LENGTH_MAX) return checked(line, call);
   const recent = name === 'tick' ? recentTicks : recentOutputs;
   const known = recent.get(line);

@@ -1,7 +1,7 @@
 // What is known of the code under test, so that no result for other code is taken for one of today's.
 
 import { join, posix } from 'node:path';
-import type { Project, Tested } from '../../../sim/view/index.ts';
+import type { Project, TestTargetOptions } from '../../../sim/view/index.ts';
 import { wordsOf } from '../adapter/command.ts';
 import { PROJECT_FILE } from '../project-file.ts';
 import {
@@ -33,19 +33,19 @@ export function sourcePathsOf(project: Project, folder: string): string[] {
   return [...new Set([...sources, ...librariesOf(project, sources, folder).files])];
 }
 
-export function librariesIn({ project }: Tested, folder: string): Libraries {
+export function librariesIn({ project }: TestTargetOptions, folder: string): Libraries {
   if (project === undefined) return { roots: [], files: [], unplaced: [] };
   return librariesOf(project, sourceFiles(project.sources ?? [], folder), folder);
 }
 
 /** The project's sources, or else the files that the command names. The built-in Raft has none. */
-function codeFiles({ adapter, project, bug }: Tested, folder: string): string[] {
+function codeFiles({ adapter, project, bug }: TestTargetOptions, folder: string): string[] {
   if (project?.sources !== undefined) return sourceFiles(project.sources, folder);
   if (adapter !== undefined) return namedFiles(adapter, folder);
   return bug === undefined ? [] : [join(bug, 'bug.json')];
 }
 
-export function codeOf(tested: Tested, folder: string): Code {
+export function codeOf(tested: TestTargetOptions, folder: string): Code {
   const { adapter, project } = tested;
   const { files } = librariesIn(tested, folder);
   return {
@@ -72,7 +72,11 @@ export function checksumOfLibraries(libraries: Checksums): string {
 }
 
 /** A note that `subject` misses changes in some library of the adapter. Undefined if none is known. */
-export function unnoticedNote(subject: string, tested: Tested, folder: string): string | undefined {
+export function unnoticedNote(
+  subject: string,
+  tested: TestTargetOptions,
+  folder: string,
+): string | undefined {
   const { adapter, project } = tested;
   if (adapter === undefined) return undefined;
   const sources = sourceFiles(project?.sources ?? [], folder);

@@ -2,8 +2,8 @@
 // often covers just the path that a scenario takes, and a crash or a lost message next to that path still finds the bug.
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
-import type { Survey, Variants } from '../../../fuzz/index.ts';
-import type { Bearing, Variation } from '../../../sim/index.ts';
+import type { FaultSurvey, Variants } from '../../../fuzz/index.ts';
+import type { BugReproduction, Variation } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { breathe } from '../host.ts';
@@ -15,7 +15,7 @@ import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
 export interface FaultSearch<Scenario> {
   readonly modules: Modules;
   readonly scenarios: readonly ScenarioTest<Scenario>[];
-  bearingOf(scenario: Scenario, result: TestResult, variation: Variation): Bearing;
+  bearingOf(scenario: Scenario, result: TestResult, variation: Variation): BugReproduction;
   readonly signal: AbortSignal;
 }
 
@@ -25,7 +25,7 @@ export interface ScenarioTest<Scenario> {
   readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
 }
 
-type Surveyed = Exclude<Survey, { outcome: 'skipped' }>;
+type Surveyed = Exclude<FaultSurvey, { outcome: 'skipped' }>;
 
 /** A shrunk scenario often ends before its bug shows, and leaves the rest to the final check, which no fault can hit. */
 const RECOVERY = 'calm\ntick 3 timeouts\n';
@@ -119,7 +119,7 @@ async function surveysOf<Scenario>(
   return [...momentsFrom(own, 0), ...momentsFrom(longer, statements.at(-1)?.tick ?? 0)];
 }
 
-function momentsFrom(survey: Survey, tick: number): Surveyed[] {
+function momentsFrom(survey: FaultSurvey, tick: number): Surveyed[] {
   if (survey.outcome === 'skipped') return [];
   const moments = survey.moments.filter(({ faults }) => faults[0][0].point.tick >= tick);
   // A test that another bug ends has its moments all the same.
@@ -130,8 +130,8 @@ export async function surveyOf(
   test: TestCase,
   options: RunOptions,
   { modules, signal }: Pick<FaultSearch<unknown>, 'modules' | 'signal'>,
-): Promise<Survey> {
-  const run = new modules.SurveyRun(modules, test, { ...options, raft: modules.raft });
+): Promise<FaultSurvey> {
+  const run = new modules.FaultSurveyRun(modules, test, { ...options, raft: modules.raft });
   const slice = inSlices((ticks) => run.advance(ticks));
   while (!signal.aborted && !slice()) await breathe();
   return signal.aborted ? { outcome: 'skipped', reason: INTERRUPTED.reason } : run.survey();

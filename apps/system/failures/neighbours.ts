@@ -1,7 +1,7 @@
 // The step after one more fault. A half fix often leaves a path open that needs another operation, role or setting, so the
 // bug's scenarios are edited, and then continued or replaced by random runs with related faults.
 
-import type { Neighbour } from '../../../fuzz/index.ts';
+import type { NeighbourScenario } from '../../../fuzz/index.ts';
 import type { Variation } from '../../../sim/index.ts';
 import { isSilent } from '../execute.ts';
 import { BUDGETS } from './budget.ts';
@@ -15,7 +15,7 @@ export async function inNeighbours<Scenario>(
   checked: Checked,
 ): Promise<Recheck<Scenario>> {
   const { modules, scenarios, signal } = search;
-  const origins = new Map<Neighbour['script'], ScenarioTest<Scenario>>();
+  const origins = new Map<NeighbourScenario['script'], ScenarioTest<Scenario>>();
   for (const one of scenarios) {
     const survey = await surveyOf(one.test, one.options, search);
     if (survey.outcome !== 'skipped') origins.set(survey.script, one);
@@ -54,7 +54,7 @@ export async function inNeighbours<Scenario>(
 
 /** The stalls of other bugs would use up the budget, so only a failure that counts gets the whole time to recover. */
 async function judged<Scenario>(
-  { script: { place, staysInModel }, what, text }: Neighbour,
+  { script: { place, staysInModel }, what, text }: NeighbourScenario,
   { scenario, options: { known } }: ScenarioTest<Scenario>,
   step: Variation,
   search: FaultSearch<Scenario>,

@@ -1,7 +1,7 @@
 // A saved failure names a place by its ordinal in a function. An edit can give that ordinal to another line, and leave the
 // bug where it was.
 
-import { functionOf, type Place } from '../../../sim/index.ts';
+import { functionOfPausePoint, type PausePoint } from '../../../sim/index.ts';
 
 /** The pauses at one place happen at another. */
 export interface Move {
@@ -17,10 +17,12 @@ export function placesIn(text: string): string[] {
 }
 
 /** From each of those to each other place of its function. */
-export function movesIn(text: string, places: readonly Place[]): Move[] {
+export function movesIn(text: string, places: readonly PausePoint[]): Move[] {
   return placesIn(text).flatMap((from) =>
     places
-      .filter(({ name }) => name !== from && functionOf(name) === functionOf(from))
+      .filter(
+        ({ name }) => name !== from && functionOfPausePoint(name) === functionOfPausePoint(from),
+      )
       .map(({ name }) => ({ from, to: name })),
   );
 }

@@ -2,15 +2,15 @@
 
 import { type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
-  detailedName,
+  findingNameWithDetails,
   type EvidenceKind,
-  fails,
+  isFailingEvidence,
   type Finding,
   findRule,
   type Implementation,
-  REPORTS,
+  ADAPTER_REPORTS,
   type Strictness,
-  whyOff as whyRuleIsOff,
+  reasonRuleIsOff as whyRuleIsOff,
 } from '../../../sim/index.ts';
 
 export type RuleId = Pick<Finding, 'property' | 'rule'>;
@@ -48,7 +48,7 @@ export function whyOff(id: RuleId, checks: Checks): string | undefined {
 }
 
 export function onlyWarns({ rule }: RuleId, checks: Checks): boolean {
-  return !fails(findRule(rule)?.evidence ?? 'outcome', failOnOf(checks));
+  return !isFailingEvidence(findRule(rule)?.evidence ?? 'outcome', failOnOf(checks));
 }
 
 function failOnOf({ failOn, implementation }: Checks): EvidenceKind {
@@ -82,7 +82,7 @@ export function whyNoAnswer(result: TestResult): string | undefined {
   if (failure !== undefined && (failure.finding === undefined || isWordlessCrash(result)))
     return failure.message;
   const unreported = gaps.find(({ code }) =>
-    REPORTS.some((report) => code === `statements/needs-${report}`),
+    ADAPTER_REPORTS.some((report) => code === `statements/needs-${report}`),
   );
   return unreported && `it skips ${unreported.text}`;
 }
@@ -101,7 +101,7 @@ function whyNotSilent(result: TestResult, { property, rule }: RuleId): string | 
   // What a run goes on past is another bug, which is known and ends no run.
   const { finding } = failure ?? {};
   const alike = finding?.property === property && finding.rule === rule ? finding : undefined;
-  return alike && `it now shows ${detailedName(alike)}`;
+  return alike && `it now shows ${findingNameWithDetails(alike)}`;
 }
 
 function whyUnfinished(result: TestResult, { property }: RuleId): string | undefined {
@@ -109,7 +109,7 @@ function whyUnfinished(result: TestResult, { property }: RuleId): string | undef
   if (failure?.finding !== undefined) {
     const isLater = LAST_CHECKS.indexOf(failure.finding.property) > LAST_CHECKS.indexOf(property);
     const isPast = failure.inFinalCheck === true && (isLater || property === 'statement');
-    if (!isPast) return `it now fails by ${detailedName(failure.finding)}`;
+    if (!isPast) return `it now fails by ${findingNameWithDetails(failure.finding)}`;
   }
   if (unreached !== undefined) return `it is inconclusive: ${unreachedText(unreached)}`;
   const gap = gaps.find(

@@ -1,6 +1,6 @@
 // Shrinks one failure in small steps, so that the caller can show progress and stop at any time.
 
-import { reachable, type TestCase } from '../../../dsl/index.ts';
+import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { breathe } from '../host.ts';
@@ -74,7 +74,7 @@ export async function shrinkTest(
   const before = statementsIn(recording) - (test.seed === null ? 1 : 0);
   // A test that needs another file or the generator is shrunk as what it did.
   const own = test.sources.get(test.file) ?? '';
-  const isRandom = reachable(test.statements, test.define).some(
+  const isRandom = reachableStatements(test.statements, test.define).some(
     ({ action }) => action.kind === 'runRandom',
   );
   const isWhole = test.sources.size === 1 && !modules.explores(test) && !isRandom;

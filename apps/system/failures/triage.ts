@@ -1,6 +1,6 @@
 // Takes the bugs of a search to their files: saves each recorded run, shrinks it, and runs the result once more.
 
-import { keyOf, type Symptom } from '../../../sim/index.ts';
+import { bugKeyOfSymptom, type Symptom } from '../../../sim/index.ts';
 import type { BugFiles, FailureFolder } from './folder.ts';
 import { remarksIn, type SearchRate, withRemarks } from './remarks.ts';
 import { statementsIn } from './statements.ts';
@@ -52,7 +52,7 @@ export class Triage<Run extends RecordedRun> {
     const { folder } = this.ports;
     const { plan } = this.ports.filesOf(run);
     if (run.plan === null || folder.has(plan)) return undefined;
-    return folder.save(plan, withRemarks(run.plan, { key: keyOf(run) }));
+    return folder.save(plan, withRemarks(run.plan, { key: bugKeyOfSymptom(run) }));
   }
 
   /** Removes a recorded run whose bug has a shorter one on disk now, unless it was shrunk. */
@@ -94,7 +94,7 @@ export class Triage<Run extends RecordedRun> {
       saved !== null &&
       statementsIn(text) > statementsIn(saved);
     if (isWorse) return problem;
-    return folder.save(name, withRemarks(text, { key: keyOf(run), rate })) ?? problem;
+    return folder.save(name, withRemarks(text, { key: bugKeyOfSymptom(run), rate })) ?? problem;
   }
 }
 

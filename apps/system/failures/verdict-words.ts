@@ -3,11 +3,11 @@
 import {
   commandName,
   counted,
-  quoted,
+  shellQuoted,
   type Replay,
-  reproduceLine,
-  type Tested,
-  testedOptions,
+  reproduceCommandLine,
+  type TestTargetOptions,
+  targetFlagsText,
 } from '../../../sim/view/index.ts';
 import type { Checked, NextStep } from './recheck.ts';
 
@@ -33,26 +33,29 @@ export function checkedText(checked: Checked): string {
 /** `replayOf` selects the test of a scenario, or for a saved run, its file. */
 export function commandFor<Scenario>(
   next: NextStep<Scenario>,
-  tested: Tested,
+  tested: TestTargetOptions,
   replayOf: (scenario: Scenario) => Omit<Replay, 'tested'>,
 ): string {
   const strict = { ...tested, failOn: undefined, waive: undefined, stage: undefined };
   if (next.kind === 'search') {
-    const options = testedOptions({ ...strict, edition: undefined });
+    const options = targetFlagsText({ ...strict, edition: undefined });
     return `${commandName()} ${next.search} --runs ${next.runs}${options}`;
   }
   const replay = replayOf(next.scenario);
   if (next.kind === 'more-faults')
-    return `${commandName()} fuzz ${quoted(replay.file)}${testedOptions(tested)}`;
+    return `${commandName()} fuzz ${shellQuoted(replay.file)}${targetFlagsText(tested)}`;
   if (next.kind === 'saved') {
     // The command leaves out the list of known bugs, so that its report explains the failure. It
     // keeps the list if the run must first get past an earlier bug.
     const { tolerated = [], failure } = next.result;
     const isAlone = tolerated.length + (failure === undefined ? 0 : 1) <= 1;
-    return reproduceLine({ ...replay, tested: isAlone ? { ...tested, known: undefined } : tested });
+    return reproduceCommandLine({
+      ...replay,
+      tested: isAlone ? { ...tested, known: undefined } : tested,
+    });
   }
-  if (next.kind === 'all-checks') return reproduceLine({ ...replay, tested: strict });
-  return `${reproduceLine({ ...replay, seed: next.seed ?? replay.seed, tested })} --trace`;
+  if (next.kind === 'all-checks') return reproduceCommandLine({ ...replay, tested: strict });
+  return `${reproduceCommandLine({ ...replay, seed: next.seed ?? replay.seed, tested })} --trace`;
 }
 
 /** Whether a search that a file names can be printed as a command. A file must not get a user to type anything else. */

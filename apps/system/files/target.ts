@@ -1,6 +1,6 @@
 // Checks a file before it is written, so that no work and no other file is lost.
 
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import { accessSync, constants, lstatSync, readFileSync, type Stats } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { systemReason, UsageError } from '../exit.ts';
@@ -33,7 +33,7 @@ export function targetPath(typed: string, { option, folder, ownOnly }: TargetOpt
   if (found !== undefined && ownOnly && !isOwn(path)) {
     throw new UsageError(
       `${typed} is there already, and does not begin as what this command writes`,
-      `give another file by ${option}, or take it away: rm ${quoted(typed)}`,
+      `give another file by ${option}, or take it away: rm ${shellQuoted(typed)}`,
     );
   }
   return path;

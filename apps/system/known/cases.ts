@@ -1,6 +1,11 @@
 // From the cases of a list to findings, and back.
 
-import { type Finding, findingName, type FindingPattern, isSpecific } from '../../../sim/index.ts';
+import {
+  type Finding,
+  findingName,
+  type FindingPattern,
+  isRecognizableInAnyTest,
+} from '../../../sim/index.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import { presentForms } from './former-lines.ts';
 import { type Reference, shippedName } from './scenarios.ts';
@@ -39,7 +44,7 @@ export function formsOf(one: KnownCase, version: KnownFile['version']): FindingP
 
 /** The signatures of an entry that a random run can show. */
 export function signaturesOf({ cases }: KnownEntry): string[] {
-  return cases.map(patternOf).filter(isSpecific).map(findingName);
+  return cases.map(patternOf).filter(isRecognizableInAnyTest).map(findingName);
 }
 
 export function isOfLine({ property }: Pick<Finding, 'property'>): boolean {

@@ -4,11 +4,11 @@ import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
 import {
   EDITION_NAMES,
-  editionMeant,
-  isNewer,
+  normalizeEditionName,
+  isNewerVersion,
   NEWEST_EDITION,
   PROPERTIES,
-  REPORTS,
+  ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
 import { UsageError } from '../exit.ts';
 import { parseJson } from '../files/json.ts';
@@ -99,7 +99,9 @@ const File = Type.Object(
     }),
     implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED),
     reports: Type.Optional(
-      Type.Array(oneOf(REPORTS, `"${REPORTS.join('" or "')}"`), { description: 'a list' }),
+      Type.Array(oneOf(ADAPTER_REPORTS, `"${ADAPTER_REPORTS.join('" or "')}"`), {
+        description: 'a list',
+      }),
     ),
     findings: Type.Array(Entry, { description: 'a list' }),
     rates: Type.Optional(Type.Array(RatesSchema, { description: 'a list' })),
@@ -146,7 +148,7 @@ export function readKnownFile(path: string, shown: string): KnownFile {
 /** Comes before the schema, because a later release may also have written properties that this one lacks. */
 function refuseNewerEdition(data: unknown, shown: string): void {
   const edition = editionsIn(data).reduce(
-    (newest, one) => (isNewer(one, newest) ? one : newest),
+    (newest, one) => (isNewerVersion(one, newest) ? one : newest),
     NEWEST_EDITION,
   );
   if (edition === NEWEST_EDITION) return;
@@ -197,7 +199,7 @@ function parsed(text: string, shown: string): unknown {
 }
 
 function withEditionMeant(field: string, value: unknown): unknown {
-  return field === 'edition' ? editionMeant(value) : value;
+  return field === 'edition' ? normalizeEditionName(value) : value;
 }
 
 function problemOf({ type, path, schema }: ValueError): string {

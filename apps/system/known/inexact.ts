@@ -1,12 +1,12 @@
 // A known panic whose message or function is not the listed one may be another bug, so reports quote it.
 
-import { crashFacts, type Inexact } from '../../../sim/index.ts';
+import { crashFacts, type InexactPanicMatch } from '../../../sim/index.ts';
 
 /** The most messages that are quoted for an entry, because a message with a random word is new in every run. */
 const QUOTED_MAX = 5;
 
 /** The first messages of each entry that differ in more than numbers. `index` is that of a random run. */
-export function joinedInexact<One extends Inexact & { readonly index?: number }>(
+export function joinedInexact<One extends InexactPanicMatch & { readonly index?: number }>(
   all: readonly One[],
 ): One[] {
   const kept: One[] = [];

@@ -4,17 +4,17 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import {
-  detailedName,
+  findingNameWithDetails,
   type Finding,
   findingsOf,
-  type Inexact,
+  type InexactPanicMatch,
   isPanic,
-  isSpecific,
+  isRecognizableInAnyTest,
   type KnownPattern,
-  type Match,
+  type KnownBugMatch,
   matchesFinding,
-  matchOf,
-  type Report,
+  matchKnownBugs,
+  type AdapterReport,
   type TestName,
 } from '../../../sim/index.ts';
 import type { EngineOptions, Modules } from '../engine-loader.ts';
@@ -41,7 +41,7 @@ import { Updater } from './updater.ts';
 import { Verifier } from './verifier.ts';
 
 /** What is known about a test, with the reason of each entry. */
-export type KnownMatch = Match & { readonly reasons: readonly string[] };
+export type KnownMatch = KnownBugMatch & { readonly reasons: readonly string[] };
 
 /** The scenario of an entry, which now ends in a user-visible failure that the list does not have. */
 export interface FailingScenario extends TestName {
@@ -67,12 +67,12 @@ export class KnownFindings {
   private readonly read: KnownFile | undefined;
   private readonly versionRead: number;
   /** The reports that the list may rely on, and the adapter lacks. */
-  private readonly lost: readonly Report[];
+  private readonly lost: readonly AdapterReport[];
   /** A run at a stage cannot meet every bug, so it neither changes the list nor has its rates. */
   private readonly isStaged: boolean;
   private readonly whyUnchanged: string | undefined;
   private readonly met = new Map<string, Finding>();
-  private inexact: Inexact[] = [];
+  private inexact: InexactPanicMatch[] = [];
   private recording: Recording | undefined;
   private saved: (Pick<KnownSummary, 'needsSuite'> & Recording) | undefined;
 
@@ -153,7 +153,10 @@ export class KnownFindings {
       const pattern = patternOf(one);
       if (isPanic(pattern) && sites.some((site) => hasNewPanic || site === (one.site ?? site)))
         return true;
-      return isSpecific(pattern) && findings.some((finding) => matchesFinding(pattern, finding));
+      return (
+        isRecognizableInAnyTest(pattern) &&
+        findings.some((finding) => matchesFinding(pattern, finding))
+      );
     }, signal);
   }
 
@@ -224,7 +227,7 @@ export class KnownFindings {
     const where = test
       ? placeOfTest(test, this.folder)
       : testAt(resolve(this.folder, result.file), result.test);
-    const match = matchOf(this.patterns, result, where);
+    const match = matchKnownBugs(this.patterns, result, where);
     if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
     if (match.inexact) this.inexact = joinedInexact([...this.inexact, match.inexact]);
     return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
@@ -237,7 +240,8 @@ export class KnownFindings {
     if (place.needs === undefined) return result;
     const list = { patterns, shown, titles: file.findings.map(titleOf) };
     const notes = signatureNotes(list, result, place, test.namesakeLine);
-    const isOpen = result.verdict === 'failed' && !matchOf(patterns, result, place).isAccepted;
+    const isOpen =
+      result.verdict === 'failed' && !matchKnownBugs(patterns, result, place).isAccepted;
     if (isOpen && patterns.length > 0 && this.tested.debugger !== true) {
       const run = () => runFinalCheck(scenarios.modules, test, result.seed, patterns, signal);
       const ended = await this.settled(run, signal);
@@ -267,7 +271,8 @@ export class KnownFindings {
     const staying = text === undefined ? test : undefined;
     if (finding === undefined || this.match(result, staying).isAccepted) return false;
     if (this.whyUnchanged !== undefined || staying?.namesakeLine !== undefined) return false;
-    if (text === undefined ? !/\.raft$/i.test(test.file) : !isSpecific(finding)) return false;
+    if (text === undefined ? !/\.raft$/i.test(test.file) : !isRecognizableInAnyTest(finding))
+      return false;
     const reference =
       text === undefined
         ? this.scenarios.referTo(test, result.seed)
@@ -289,7 +294,7 @@ export class KnownFindings {
 
   /** Notes findings that no entry has accepted. An entry that has such a signature is not called fixed. */
   meet(findings: readonly Finding[]): void {
-    for (const finding of findings) this.met.set(detailedName(finding), finding);
+    for (const finding of findings) this.met.set(findingNameWithDetails(finding), finding);
   }
 
   /** The rates that the list had, when it was read, for the runs of a fuzz session. */
@@ -363,7 +368,7 @@ export class KnownFindings {
    */
   summary(
     runs: Readonly<Record<string, number>>,
-    ofThreads: readonly Inexact[] = [],
+    ofThreads: readonly InexactPanicMatch[] = [],
   ): KnownSummary {
     const { saved, file, updater, verifier, whyUnchanged } = this;
     const reasonOf = (entry: number): string => titleOf(file.findings[entry]);
@@ -386,7 +391,10 @@ export class KnownFindings {
         const { problem, passes = false } = verifier.stale.get(one) ?? {};
         if (problem === undefined || verifier.isPending(entry)) return [];
         const scenario = shownPath(this.scenarios.pathOf(one), this.folder);
-        const [{ reason }, finding] = [file.findings[entry], detailedName(patternOf(one))];
+        const [{ reason }, finding] = [
+          file.findings[entry],
+          findingNameWithDetails(patternOf(one)),
+        ];
         const removed = saved !== undefined && fixed.some((it) => it.entry === entry);
         const counts = verifier.counts({ one, entry }) && { counts: true as const };
         return { entry, reason, finding, scenario, problem, passes, removed, ...counts };

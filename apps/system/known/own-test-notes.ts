@@ -4,13 +4,13 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import {
   endpointNames,
   type KnownPattern,
-  matchOf,
+  matchKnownBugs,
   namesTest,
-  patternsIn,
-  rulesAmong,
-  type TestPlace,
+  patternsApplyingIn,
+  patternsWithRules,
+  type TestBeingMatched,
 } from '../../../sim/index.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
 import { type Stranded, strandedIn } from './stranded.ts';
@@ -27,13 +27,15 @@ interface List {
 export function signatureNotes(
   list: List,
   result: TestResult,
-  place: TestPlace,
+  place: TestBeingMatched,
   namesakeLine?: number,
 ): string[] {
   const { patterns, shown, titles } = list;
-  const { entries, isAccepted } = matchOf(patterns, result, place);
+  const { entries, isAccepted } = matchKnownBugs(patterns, result, place);
   const stricter =
-    place.needs === 'name' ? '' : `; with \`edition 1.0\`, ${quoted(shown)} must name the test`;
+    place.needs === 'name'
+      ? ''
+      : `; with \`edition 1.0\`, ${shellQuoted(shown)} must name the test`;
   const notes = entries
     .filter((entry) => !patterns.some((one) => one.entry === entry && namesTest(one, place)))
     .map(
@@ -43,14 +45,14 @@ export function signatureNotes(
   if (namesakeLine !== undefined && !isAccepted && result.failure?.finding !== undefined)
     return [
       ...notes,
-      `${quoted(shown)} cannot name this test, because the test in line ${namesakeLine} has the same name; to list this failure, rename this test, and \`run\` it with --update-known`,
+      `${shellQuoted(shown)} cannot name this test, because the test in line ${namesakeLine} has the same name; to list this failure, rename this test, and \`run\` it with --update-known`,
     ];
   const alike = isAccepted ? undefined : titleBySignature(list, result);
   if (alike === undefined) return notes;
   const next = 'if this is that bug, `run` the test with --update-known';
   return [
     ...notes,
-    `this failure has the signature of “${alike}”, but ${quoted(shown)} does not name this test for it; ${next}`,
+    `this failure has the signature of “${alike}”, but ${shellQuoted(shown)} does not name this test for it; ${next}`,
   ];
 }
 
@@ -66,7 +68,7 @@ export async function runFinalCheck(
   patterns: readonly KnownPattern[],
   signal: AbortSignal,
 ): Promise<FinalCheck> {
-  const known = rulesAmong(patternsIn(patterns));
+  const known = patternsWithRules(patternsApplyingIn(patterns));
   const run = new TestRun(test, { seed, raft, known, random: createRandomPort(), open: true });
   const failed = await runToEnd(run, signal, {});
   if (failed.verdict !== 'failed' || !run.reopen()) return failed;
@@ -95,8 +97,8 @@ function strandedNotes(list: List, { nodes, tolerated, finding }: Stranded): str
 
 function titleBySignature(
   { patterns, titles }: List,
-  result: Parameters<typeof matchOf>[1],
+  result: Parameters<typeof matchKnownBugs>[1],
 ): string | undefined {
-  const { entries, isAccepted } = matchOf(patterns, result);
+  const { entries, isAccepted } = matchKnownBugs(patterns, result);
   return isAccepted ? titles[entries[entries.length - 1]] : undefined;
 }

@@ -2,7 +2,12 @@
 
 import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
-import { DEFAULT_EDITION, EDITIONS, type TestName, type TestPlace } from '../../../sim/index.ts';
+import {
+  DEFAULT_EDITION,
+  EDITIONS,
+  type TestName,
+  type TestBeingMatched,
+} from '../../../sim/index.ts';
 import { STANDARD_INPUT } from '../../../sim/view/index.ts';
 import { withSlashes } from '../files/port.ts';
 import { isSealed } from '../files/seal.ts';
@@ -12,7 +17,7 @@ import { testAt } from './suite-tests.ts';
 const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
 
 /** `folder` is the current folder. A variant, a recorded run and a saved failure are matched as random runs are. */
-export function placeOfTest(test: TestCase, folder: string): TestPlace {
+export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
   const { file, sources, edition = DEFAULT_EDITION } = test;
   // In a list, a name means the first test that has it. No name has a line break.
   const name = test.namesakeLine === undefined ? test.name : `${test.name}\n${test.line}`;
@@ -25,7 +30,7 @@ export function placeOfTest(test: TestCase, folder: string): TestPlace {
 }
 
 /** `./tests/reads.raft: NAME`. The dot tells it from a test of the suite. `list` is the list's absolute path. */
-export function ownNameOf({ path, test }: TestPlace, list: string): string {
+export function ownNameOf({ path, test }: TestBeingMatched, list: string): string {
   const file = withSlashes(relative(dirname(list), path));
   return `${file.startsWith('../') ? '' : './'}${file}: ${test}`;
 }

@@ -3,11 +3,11 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import {
-  acceptorsOf,
+  acceptingPatternsOf,
   findingName,
   findingsOf,
   type KnownPattern,
-  patternsIn,
+  patternsApplyingIn,
 } from '../../../sim/index.ts';
 import type { Rates } from './format.ts';
 
@@ -39,7 +39,9 @@ const ODDS_FACTOR_MIN = 2;
 /** The signatures of the cases that have accepted something in a random run, each once. */
 export function signaturesIn(patterns: readonly KnownPattern[], result: TestResult): string[] {
   return [
-    ...new Set(acceptorsOf(patternsIn(patterns), findingsOf(result)).flat().map(findingName)),
+    ...new Set(
+      acceptingPatternsOf(patternsApplyingIn(patterns), findingsOf(result)).flat().map(findingName),
+    ),
   ];
 }
 
@@ -49,8 +51,8 @@ export function patternsAgainst(
   signature: string,
   result: TestResult,
 ): KnownPattern[] {
-  const counting = patternsIn(patterns);
-  const acceptors = acceptorsOf(counting, findingsOf(result));
+  const counting = patternsApplyingIn(patterns);
+  const acceptors = acceptingPatternsOf(counting, findingsOf(result));
   const own = acceptors.find((some) => some.map(findingName).includes(signature)) ?? [];
   return counting.filter((one) => !own.includes(one) && findingName(one) !== signature);
 }

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { replaceFile } from '../files/replace.ts';
 import { type KnownFile, readKnownFile } from './format.ts';
@@ -37,7 +37,7 @@ export function saveList(
     replaceFile(path + ending, text, shown + ending);
     throw new UsageError(
       `${shown} was not updated: ${why}`,
-      `the list with this command’s results is in ${quoted(shown + ending)}; copy what you need from there, or repeat the command`,
+      `the list with this command’s results is in ${shellQuoted(shown + ending)}; copy what you need from there, or repeat the command`,
     );
   }
 }

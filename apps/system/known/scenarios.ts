@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
-import type { FindingPattern, KnownPattern, TestPlace } from '../../../sim/index.ts';
+import type { FindingPattern, KnownPattern, TestBeingMatched } from '../../../sim/index.ts';
 import { type Replay, replayOf } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
@@ -76,7 +76,7 @@ export class Scenarios {
   }
 
   /** How `alsoIn` names a test. Undefined if a case counts there without a name. */
-  nameOf(place: TestPlace): string | undefined {
+  nameOf(place: TestBeingMatched): string | undefined {
     return place.needs === 'name' ? ownNameOf(place, this.list) : place.suiteName;
   }
 

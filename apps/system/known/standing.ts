@@ -1,6 +1,11 @@
 // What a command can say in the end about the entries whose scenarios no longer show them.
 
-import { type Finding, findingName, isSpecific, matchesFinding } from '../../../sim/index.ts';
+import {
+  type Finding,
+  findingName,
+  isRecognizableInAnyTest,
+  matchesFinding,
+} from '../../../sim/index.ts';
 import type { NextStep } from '../failures/recheck.ts';
 import { patternOf, titleOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
@@ -84,6 +89,6 @@ export function jointStanding(
 }
 
 function hasSignatureOf({ cases }: KnownEntry, failure: Finding): boolean {
-  const patterns = cases.map(patternOf).filter(isSpecific);
+  const patterns = cases.map(patternOf).filter(isRecognizableInAnyTest);
   return patterns.some((pattern) => matchesFinding({ ...pattern, after: [] }, failure));
 }

@@ -1,7 +1,7 @@
 // How a list of known findings names the scenarios that ship, wherever the package is installed.
 
 import { isAbsolute, join } from 'node:path';
-import type { TestPlace } from '../../../sim/index.ts';
+import type { TestBeingMatched } from '../../../sim/index.ts';
 import { shownPath } from '../files/port.ts';
 import { packageRoot } from '../version.ts';
 
@@ -18,7 +18,7 @@ export function shippedNameOf(path: string): string | undefined {
 }
 
 /** `path` is the absolute path of the test's file. */
-export function testAt(path: string, test: string): TestPlace {
+export function testAt(path: string, test: string): TestBeingMatched {
   const scenario = shippedNameOf(path);
   return { path, test, suiteName: scenario && `${scenario}: ${test}` };
 }

@@ -1,6 +1,6 @@
 // What a command has to say about its list of known findings. Plain data.
 
-import type { Inexact } from '../../../sim/index.ts';
+import type { InexactPanicMatch } from '../../../sim/index.ts';
 import type { Checked } from '../failures/recheck.ts';
 import type { Rates } from './format.ts';
 import type { Rise } from './rates.ts';
@@ -16,7 +16,7 @@ export interface KnownSummary extends Update {
     readonly runs: number;
   }[];
   /** Accepted panics whose message or function is not the listed one. Absent if there are none. */
-  readonly inexact?: readonly (Inexact & { readonly reason: string })[];
+  readonly inexact?: readonly (InexactPanicMatch & { readonly reason: string })[];
   /** Cases that their scenarios no longer show, of those that the command has verified. */
   readonly stale: readonly StaleCase[];
   readonly fixed?: readonly FixedEntry[];

@@ -2,16 +2,16 @@
 
 import type { TestResult } from '../../../dsl/index.ts';
 import {
-  acceptorsOf,
+  acceptingPatternsOf,
   attributionsIn,
   type Finding,
   findingsOf,
-  isSpecific,
+  isRecognizableInAnyTest,
   type KnownPattern,
   matchesFinding,
-  patternsIn,
+  patternsApplyingIn,
   ruleName,
-  type TestPlace,
+  type TestBeingMatched,
 } from '../../../sim/index.ts';
 import {
   casesOf,
@@ -30,7 +30,7 @@ import type { Verifier } from './verifier.ts';
 /** What a test has shown. */
 interface Sighting {
   readonly reference: Reference;
-  readonly place: TestPlace;
+  readonly place: TestBeingMatched;
   readonly findings: readonly Finding[];
 }
 
@@ -89,7 +89,10 @@ export class Updater {
     verifier.refresh();
     for (const { one, entry, result } of trials) {
       const sighting = this.sightingOf(referenceOf(one), result);
-      const acceptors = acceptorsOf(patternsIn(before, sighting.place), sighting.findings);
+      const acceptors = acceptingPatternsOf(
+        patternsApplyingIn(before, sighting.place),
+        sighting.findings,
+      );
       for (const [at, some] of acceptors.entries()) {
         const own = some.filter((pattern) => pattern.entry === entry);
         const isCovered = own.length === 0 && this.acceptors(sighting, at).length > 0;
@@ -103,7 +106,7 @@ export class Updater {
   }
 
   /** Makes the list accept the failure of a test. */
-  add(reference: Reference, result: TestResult, place?: TestPlace): void {
+  add(reference: Reference, result: TestResult, place?: TestBeingMatched): void {
     const sighting = { ...this.sightingOf(reference, result), ...(place && { place }) };
     const last = sighting.findings.length - 1;
     const finding = sighting.findings[last];
@@ -136,7 +139,7 @@ export class Updater {
   }
 
   /** Takes a test out of the cases that it no longer shows. */
-  prune(place: TestPlace, result: TestResult): void {
+  prune(place: TestBeingMatched, result: TestResult): void {
     const name = this.scenarios.nameOf(place);
     for (const { one } of casesOf(this.file)) {
       if (name === undefined || one.alsoIn?.includes(name) !== true) continue;
@@ -222,8 +225,11 @@ export class Updater {
   /** `isAnywhere`: also the cases that would count if they named the test. */
   private acceptors({ findings, place }: Sighting, at: number, isAnywhere = false): KnownPattern[] {
     const { patterns } = this.verifier;
-    const counting = [...patternsIn(patterns, place), ...(isAnywhere ? patternsIn(patterns) : [])];
-    return acceptorsOf(counting, findings)[at];
+    const counting = [
+      ...patternsApplyingIn(patterns, place),
+      ...(isAnywhere ? patternsApplyingIn(patterns) : []),
+    ];
+    return acceptingPatternsOf(counting, findings)[at];
   }
 
   /** Once all cases are verified, each that counts has one pattern, in the order of the list. */
@@ -244,7 +250,7 @@ export class Updater {
       ({ one, entry }) =>
         !this.verifier.counts({ one, entry }) &&
         matchesFinding({ ...patternOf(one), after: [] }, finding) &&
-        (isSpecific(finding) || one.scenario === scenario),
+        (isRecognizableInAnyTest(finding) || one.scenario === scenario),
     );
     if (old === undefined) return undefined;
     const { cases } = this.file.findings[old.entry];

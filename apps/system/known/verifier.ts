@@ -3,22 +3,22 @@
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
-  acceptorsOf,
+  acceptingPatternsOf,
   attributionsIn,
-  type Bearing,
-  bearingOn,
-  detailedName,
+  type BugReproduction,
+  reproductionOfKnownBug,
+  findingNameWithDetails,
   type Finding,
   findingsOf,
-  type Inexact,
+  type InexactPanicMatch,
   inexactMessage,
-  isOwnPanic,
-  isSpecific,
+  isStillListedPanic,
+  isRecognizableInAnyTest,
   type KnownPattern,
   matchesFinding,
-  matchOf,
-  patternsIn,
-  rulesAmong,
+  matchKnownBugs,
+  patternsApplyingIn,
+  patternsWithRules,
   type Variation,
 } from '../../../sim/index.ts';
 import type { FaultSearch } from '../failures/more-faults.ts';
@@ -54,7 +54,7 @@ export class Verifier {
   /** By entry, for the entries whose cases are all stale. An entry that is fixed has expired. */
   readonly answers = new Map<number, Recheck<KnownCase>>();
   /** The panics that their own scenarios now show in other words. */
-  readonly inexact: Inexact[] = [];
+  readonly inexact: InexactPanicMatch[] = [];
   /** By entry: a failure that fits it, and the scenario that leads there with one more fault. */
   readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownCase }>();
   private readonly file: KnownFile;
@@ -119,7 +119,7 @@ export class Verifier {
         const { level, evidence } = result.failure ?? {};
         if (level !== 'harm' && evidence !== 'outcome') return false;
         const place = testAt(this.scenarios.pathOf(one), result.test);
-        return !matchOf(this.listedFor(one), result, place).isAccepted;
+        return !matchKnownBugs(this.listedFor(one), result, place).isAccepted;
       });
   }
 
@@ -130,7 +130,7 @@ export class Verifier {
       const { one } = listed;
       const test = this.stale.has(one) ? this.trialOf(one)?.test.name : this.shown.get(one);
       const [pattern] = this.patternsOf(listed, test ?? '');
-      return test !== undefined || isSpecific(pattern) ? pattern : [];
+      return test !== undefined || isRecognizableInAnyTest(pattern) ? pattern : [];
     });
     this.patterns.splice(0, Infinity, ...counting);
   }
@@ -207,18 +207,22 @@ export class Verifier {
   ): FaultSearch<KnownCase> {
     const scenarios = cases.flatMap((scenario) => {
       const test = this.scenarios.testOf(scenario);
-      const known = { rules: rulesAmong(this.rulesFor(scenario)), lines: [] };
+      const known = { rules: patternsWithRules(this.rulesFor(scenario)), lines: [] };
       return typeof test === 'string'
         ? []
         : { scenario, ...this.scenarios.runOf(scenario, test, known) };
     });
-    const specific = this.rulesFor(cases[0]).filter(isSpecific);
-    const bearingOf = (one: KnownCase, result: TestResult, variation: Variation): Bearing => {
-      if (variation !== 'faults') return bearingOn(entry, specific, result, variation);
+    const specific = this.rulesFor(cases[0]).filter(isRecognizableInAnyTest);
+    const bearingOf = (
+      one: KnownCase,
+      result: TestResult,
+      variation: Variation,
+    ): BugReproduction => {
+      if (variation !== 'faults') return reproductionOfKnownBug(entry, specific, result, variation);
       const patterns = this.rulesFor(one);
       for (const { finding, entries } of attributionsIn(patterns, result))
         for (const other of entries) this.metWithFaults.set(other, { finding, scenario: one });
-      return bearingOn(entry, patterns, result, variation);
+      return reproductionOfKnownBug(entry, patterns, result, variation);
     };
     return { modules: this.scenarios.modules, scenarios, bearingOf, signal };
   }
@@ -227,7 +231,8 @@ export class Verifier {
   rulesFor(one: KnownCase): KnownPattern[] {
     const path = this.scenarios.pathOf(one);
     return this.listedFor(one).filter(
-      (pattern) => !isOfLine(pattern) && (isSpecific(pattern) || pattern.path === path),
+      (pattern) =>
+        !isOfLine(pattern) && (isRecognizableInAnyTest(pattern) || pattern.path === path),
     );
   }
 
@@ -256,7 +261,7 @@ export class Verifier {
     const { place, patterns, known } = this.knownFor(one, test);
     const result = await this.scenarios.run(one, test, known, signal, seed);
     const hasCrashed = isKilled(result) || result.failure?.finding?.rule === 'crash';
-    if (!hasCrashed || matchOf(patterns, result, place).isAccepted) return result;
+    if (!hasCrashed || matchKnownBugs(patterns, result, place).isAccepted) return result;
     return this.scenarios.run(one, test, known, signal, seed);
   }
 
@@ -272,8 +277,8 @@ export class Verifier {
 
   private knownFor(one: KnownCase, test: TestCase) {
     const place = testAt(this.scenarios.pathOf(one), test.name);
-    const patterns = patternsIn(this.listedFor(one), place);
-    const known = { rules: rulesAmong(patterns), lines: patterns.filter(isOfLine) };
+    const patterns = patternsApplyingIn(this.listedFor(one), place);
+    const known = { rules: patternsWithRules(patterns), lines: patterns.filter(isOfLine) };
     return { place, patterns, known };
   }
 
@@ -308,7 +313,7 @@ export class Verifier {
   /** A panic takes the function and line at which its scenario ends today. That place tells the panic from other assertions, in a list of any age. */
   private locate({ one, entry }: Listed, result: TestResult): void {
     const [listed, { finding }] = [patternOf(one), result.failure ?? {}];
-    if (finding?.site === undefined || !isOwnPanic(listed, finding)) return;
+    if (finding?.site === undefined || !isStillListedPanic(listed, finding)) return;
     const place = { site: finding.site, ...(finding.line && { line: finding.line }) };
     if (!matchesFinding({ ...listed, ...place, after: [] }, finding)) return;
     Object.assign(one, place);
@@ -328,7 +333,7 @@ export class Verifier {
         matchesFinding(form, line) || matchesFinding(tidy(form), tidy(line));
       return own.some(isSame) ? line : undefined;
     }
-    const acceptors = acceptorsOf([...own, ...this.listedFor(one)], findings);
+    const acceptors = acceptingPatternsOf([...own, ...this.listedFor(one)], findings);
     return findings.find((_, at) => acceptors[at].includes(own[0]));
   }
 }
@@ -339,5 +344,5 @@ function insteadOf({ failure, skipped, unreached }: TestResult): Stale {
     return { problem: `it is inconclusive: ${unreachedText(unreached)}` };
   if (failure === undefined) return { problem: 'it passes now', passes: true };
   if (failure.finding === undefined) return { problem: failure.message };
-  return { problem: `it now fails by ${detailedName(failure.finding)}` };
+  return { problem: `it now fails by ${findingNameWithDetails(failure.finding)}` };
 }

@@ -2,7 +2,12 @@
 
 import { strictnessLines, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import type { RandomRun } from '../../../fuzz/index.ts';
-import { type Replay, reproduceLine, type Tested, testedName } from '../../../sim/view/index.ts';
+import {
+  type Replay,
+  reproduceCommandLine,
+  type TestTargetOptions,
+  testedName,
+} from '../../../sim/view/index.ts';
 import {
   type CarriedRun,
   EVENTS_MAX,
@@ -73,7 +78,7 @@ export async function carriedRun(
   return {
     version: packageVersion(),
     implementation,
-    reproduce: reproduceLine(replay),
+    reproduce: reproduceCommandLine(replay),
     scenario: { ...scenario, text },
     recorded: isComputable && !isPreview ? null : recordedOf(result, nodes, window),
     ...(isPreview && { isPreview }),
@@ -85,7 +90,7 @@ export async function carriedRun(
 function withStrictness(
   text: string,
   test: TestCase,
-  { failOn, waive = [], stage }: Tested = {},
+  { failOn, waive = [], stage }: TestTargetOptions = {},
 ): string {
   const isOther = failOn !== undefined && failOn !== (test.failOn ?? 'convention');
   const added = strictnessLines({

@@ -4,7 +4,7 @@
 //
 // The packed scenario comes last, so a link that is cut off keeps its settings and its first lines.
 
-import { foldText, isNewer } from '../../../sim/index.ts';
+import { foldText, isNewerVersion } from '../../../sim/index.ts';
 import type { Scenario } from './carried.ts';
 import { deflate, inflate } from './deflate.ts';
 
@@ -99,7 +99,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
   });
   const [packed, made] = [word('run'), word('v')];
   const isVersion = made !== undefined && /^\d+\.\d+\.\d[\w.+-]{0,25}$/.test(made);
-  if (isVersion && isNewer(made, version)) {
+  if (isVersion && isNewerVersion(made, version)) {
     const sentence = `This link needs Whitewater ${made} or newer, and this is ${version}. Upgrade to open it.`;
     return { link: {}, problem: { kind: 'newer', sentence } };
   }
@@ -130,7 +130,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     return flawed('foreign', `This link does not contain a scenario. ${AGAIN}`);
   }
   // Links of 0.5.0 have no checksum.
-  const isChecked = query.has('check') || (isVersion && isNewer(made, '0.5.0'));
+  const isChecked = query.has('check') || (isVersion && isNewerVersion(made, '0.5.0'));
   if (link.scenario !== undefined && isChecked && word('check') !== checksumOf(link)) {
     return flawed(
       'cut-off',
@@ -138,7 +138,7 @@ export async function decodeLink(address: string, version: string): Promise<Deco
     );
   }
   // A scenario keeps its run from 0.5.0 on, but one that ships may have been rewritten.
-  const isKept = link.scenario !== undefined && isVersion && !isNewer('0.5.0', made);
+  const isKept = link.scenario !== undefined && isVersion && !isNewerVersion('0.5.0', made);
   if (made === undefined || made === version || isKept) return { link, problem: null };
   if (!isVersion) return flawed('cut-off', `This link has a damaged version. ${AGAIN}`);
   return flawed(

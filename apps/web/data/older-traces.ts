@@ -2,13 +2,13 @@
 // change, so this file alone reads them, and gives the viewer the same data as a new trace.
 
 import type { Failure } from '../../../dsl/index.ts';
-import { FATES, type MessageFate, type TraceEvent } from '../../../sim/index.ts';
+import { MESSAGE_FATE_TEXTS, type MessageFate, type TraceEvent } from '../../../sim/index.ts';
 
 export function completeEvent(event: TraceEvent): TraceEvent {
   const { kind, change, text } = event;
   if (event.fate === undefined && (kind === 'lose' || kind === 'hold' || kind === 'duplicate')) {
-    const fate = (Object.keys(FATES) as MessageFate[]).find((each) =>
-      text.endsWith(FATES[each].text),
+    const fate = (Object.keys(MESSAGE_FATE_TEXTS) as MessageFate[]).find((each) =>
+      text.endsWith(MESSAGE_FATE_TEXTS[each].text),
     );
     return fate === undefined ? event : { ...event, fate };
   }

@@ -1,8 +1,8 @@
 // Reads what `--trace-out` writes, line by line, so that a file can be of any length.
 
 import type { TestResult, Verdict } from '../../../dsl/index.ts';
-import { grouped, isNewer, NODES_MAX } from '../../../sim/index.ts';
-import { quoted, TRACE_FORMAT } from '../../../sim/view/index.ts';
+import { grouped, isNewerVersion, NODES_MAX } from '../../../sim/index.ts';
+import { shellQuoted, TRACE_FORMAT } from '../../../sim/view/index.ts';
 import { type CarriedRun, type Recorded, recordedOf, scenarioOf } from './carried.ts';
 import { decoderFor } from './encoding.ts';
 import { EventWindow } from './event-window.ts';
@@ -89,7 +89,7 @@ function isResult(line: Line): boolean {
 
 function headerOf(line: Line, number: number, ours: string): typeof HEADER {
   const made = /^[\w.+-]{1,30}$/.exec(fits(line, { version: '' }) ? line.version : '')?.[0];
-  if (made !== undefined && isNewer(made, ours)) {
+  if (made !== undefined && isNewerVersion(made, ours)) {
     throw new Error(
       `This trace needs Whitewater ${made} or newer, and this is ${ours}. Upgrade to open it.`,
     );
@@ -148,7 +148,10 @@ class TracedTest {
     return {
       version,
       implementation: end.implementation === null ? null : field('implementation', 'not recorded'),
-      reproduce: field('reproduce', `whitewater run ${quoted(file)} --seed ${quoted(seed)}`),
+      reproduce: field(
+        'reproduce',
+        `whitewater run ${shellQuoted(file)} --seed ${shellQuoted(seed)}`,
+      ),
       scenario: scenarioOf({ file, sources, index: field('index', 0) }, seed),
       recorded: recordedOf(result, nodes, this.window),
       notices,

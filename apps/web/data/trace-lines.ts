@@ -6,7 +6,7 @@ import {
   type Command,
   encodeCommand,
   endpointNamed,
-  FATES,
+  MESSAGE_FATE_TEXTS,
   requestNamed,
   type TraceEvent,
 } from '../../../sim/index.ts';
@@ -75,7 +75,8 @@ export function eventOf(line: Line): TraceEvent | undefined {
       request: requestNamed(renamed(String(request))) ?? null,
       message: message ? packetOf(message) : null,
       text,
-      ...(typeof line.fate === 'string' && Object.hasOwn(FATES, line.fate) && { fate: line.fate }),
+      ...(typeof line.fate === 'string' &&
+        Object.hasOwn(MESSAGE_FATE_TEXTS, line.fate) && { fate: line.fate }),
       ...((line.said === 'log' || line.said === 'view' || line.said === 'own') && {
         said: line.said,
       }),

@@ -13,7 +13,7 @@ import {
   type Highlight,
   highlightPattern,
   kindOfMatch,
-  namesIn,
+  completionNamesIn,
 } from '../../../dsl/index.ts';
 import { timeline } from '../state/versions.ts';
 
@@ -49,7 +49,10 @@ function completions({ state, pos, explicit }: CompletionContext): CompletionRes
   const before = state.sliceDoc(state.doc.lineAt(pos).from, pos);
   if (!endsInCode(before)) return null;
   const nodes = [...timeline.value.lanes.keys()];
-  const { word, candidates } = complete(before, { nodes, ...namesIn(state.doc.toString()) });
+  const { word, candidates } = complete(before, {
+    nodes,
+    ...completionNamesIn(state.doc.toString()),
+  });
   // After a complete word, Enter must start a new line.
   if (!explicit && (word === '' || candidates.includes(word))) return null;
   const options = candidates.map((label) => {

@@ -15,7 +15,7 @@ import {
 import type { Exploration } from '../../../sim/explore/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import type { Server, TraceEvent } from '../../../sim/index.ts';
-import { printable, replayLine, replayOf, testTitle } from '../../../sim/view/index.ts';
+import { printable, traceCommandLine, replayOf, testTitle } from '../../../sim/view/index.ts';
 import { GALLERY } from '../content/index.ts';
 import { narrate } from '../content/narration.ts';
 import { withNewEnding } from '../content/new-ending.ts';
@@ -61,7 +61,7 @@ export const service: Service = {
     const run: Run = {
       ...shown,
       narration: isNarrated ? narrate({ ...source, test: test.index }) : NO_NARRATION,
-      reproduce: replayLine(replayOf(result, test, tests, tested)),
+      reproduce: traceCommandLine(replayOf(result, test, tests, tested)),
       hasOwnSeed: test.seed !== null,
       tests: tests.map(({ name }) => printable(name)),
     };

@@ -1,6 +1,6 @@
 // The statements that make sense for a node, some links or a message at a moment of a run.
 
-import { defaultScope, nextLines } from '../../../sim/explore/index.ts';
+import { defaultScope, possibleNextStatements } from '../../../sim/explore/index.ts';
 import {
   endpointName,
   isClient,
@@ -68,7 +68,7 @@ function rowsFor(target: Target, world: World, gap: Gap, client: number): readon
     case 'next':
       return [
         [true, `explore ${defaultScope(world)}`, 'Tries every short sequence of such lines.'],
-        ...nextLines(world).map((line): Row => [true, line, '']),
+        ...possibleNextStatements(world).map((line): Row => [true, line, '']),
       ];
     case 'cluster':
       return [

@@ -16,16 +16,16 @@ import {
   type TraceEvent,
 } from '../../../sim/index.ts';
 import {
-  inFieldTerms,
-  logsBeside,
+  inStandardRaftTerms,
+  logLinesPerStep,
   logText,
-  openingOf,
+  reportOpeningOf,
   printable,
   reasonsOf,
   shortFormOf,
   type ShownStack,
   stacksOf,
-  stepsOf,
+  reportTimelineOf,
 } from '../../../sim/view/index.ts';
 import {
   answerRow,
@@ -138,7 +138,10 @@ export function explain(
     return [[clause(text, divergence?.event)]];
   };
   const { headline, comparison } = shortFormOf(failure);
-  const { sentence = '', facts: told } = openingOf(failure, { columns: Infinity, detail: 'all' });
+  const { sentence = '', facts: told } = reportOpeningOf(failure, {
+    columns: Infinity,
+    detail: 'all',
+  });
   const isCrash = property?.name === 'assertion' || (property ?? failure.level) === undefined;
   const hasOutput = isCrash && failure.observed.includes('\n');
   const isCompared = comparison === undefined || told.some(([label]) => label === 'compare');
@@ -164,7 +167,7 @@ export function explain(
   const { outcome, shown } = rows;
   const hasProbe = concernsProbe(failure, outcome);
   const steps = wayTo(failure, rows, hasProbe);
-  const logs = logsBeside(steps, events);
+  const logs = logLinesPerStep(steps, events);
   const culprit = culpritOf(events, outcome);
   return {
     headline,
@@ -230,7 +233,7 @@ function wayTo(failure: Failure, rows: DecisiveRows, hasProbe: boolean): Step[] 
     healing,
     shown === outcome ? -1 : shown,
   ].flatMap((row) => (row < 0 ? [] : stepAt(events[row])));
-  const own = stepsOf(failure).filter(({ event }) => {
+  const own = reportTimelineOf(failure).filter(({ event }) => {
     const row = event - (events.at(0)?.i ?? 0);
     const isLate = request !== undefined && outcome >= 0 && row > outcome;
     return !isLate && (hasProbe || !isProbe(events[row]?.request?.client ?? 0));
@@ -239,7 +242,7 @@ function wayTo(failure: Failure, rows: DecisiveRows, hasProbe: boolean): Step[] 
 }
 
 function stepAt(event: TraceEvent): Step {
-  return { event: event.i, tick: event.tick, text: inFieldTerms(sentenceOf(event)) };
+  return { event: event.i, tick: event.tick, text: inStandardRaftTerms(sentenceOf(event)) };
 }
 
 function culpritOf(events: readonly TraceEvent[], row: number): number {

@@ -1,8 +1,14 @@
 // Builds a timeline from the events of a run.
 
 import type { Configuration } from '../../../core/index.ts';
-import { askText, eventText, isClient, subjectOf, type TraceEvent } from '../../../sim/index.ts';
-import { HeartbeatFilter, inFieldTerms, printable } from '../../../sim/view/index.ts';
+import {
+  askText,
+  eventText,
+  isClient,
+  grammaticalSubjectOf,
+  type TraceEvent,
+} from '../../../sim/index.ts';
+import { HeartbeatFilter, inStandardRaftTerms, printable } from '../../../sim/view/index.ts';
 import { EVENTS_MAX } from '../data/index.ts';
 import { axisOf } from './beats.ts';
 import { ClusterHistory } from './cluster-history.ts';
@@ -151,7 +157,8 @@ function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
     return cause < skipped || cause >= event.i ? -1 : cause - skipped;
   };
   const textOf = (event: TraceEvent): string => {
-    const text = event.said === undefined ? inFieldTerms(eventText(event)) : eventText(event);
+    const text =
+      event.said === undefined ? inStandardRaftTerms(eventText(event)) : eventText(event);
     return printable(text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text);
   };
   return {
@@ -170,8 +177,9 @@ function columnsOf(events: readonly TraceEvent[], skipped: number): Events {
 function jointOf(event: TraceEvent): (typeof JOINTS)[number] {
   const { node, kind, message, said } = event;
   // A fault of a link names both of its ends.
-  if (node < 0 || (kind === 'fault' && subjectOf(event) === 'other')) return null;
-  if (message === null) return said === 'log' || subjectOf(event) === 'node' ? ' ' : ': ';
+  if (node < 0 || (kind === 'fault' && grammaticalSubjectOf(event) === 'other')) return null;
+  if (message === null)
+    return said === 'log' || grammaticalSubjectOf(event) === 'node' ? ' ' : ': ';
   if (kind === 'deliver') return ' gets ';
   return (kind === 'send' || kind === 'lose') && node === message.from ? ' sends ' : null;
 }

@@ -5,8 +5,8 @@ import {
   directionsOf,
   type Endpoint,
   faults,
-  heirsOf,
-  LATER,
+  linksInheritingFaults,
+  FUTURE_NODES,
   type Link as Direction,
   type PacketFilter,
   type Server,
@@ -15,22 +15,22 @@ import {
 } from '../../../sim/index.ts';
 import type { Link, Operand } from '../../syntax/ast.ts';
 import { eachLink } from './links.ts';
-import { coveredByEach, endpointsOf, type Scope } from '../scope.ts';
+import { faultTargetsOfEach, endpointsOf, type Scope } from '../scope.ts';
 
 /**
  * An undo record for one piece of state, such as a link's latency. It must be created before the statement
  * acts, because it captures the previous value. Copies of a run share it, so it must not hold on to a world.
  */
-export interface Change {
+export interface UndoRecord {
   /** Identifies the piece of state, so that overlapping faults on it can be matched up. */
   readonly key: unknown;
   /** Restores the previous value. The world is a parameter because each copy of the run has its own. */
   readonly undo: (world: World) => unknown;
   /**
-   * For a fault that also covers future nodes (`LATER`): returns the undo records for node `id`, which has
+   * For a fault that also covers future nodes (`FUTURE_NODES`): returns the undo records for node `id`, which has
    * joined and inherited the fault.
    */
-  readonly heirs?: ((id: Endpoint) => readonly Change[]) | undefined;
+  readonly heirs?: ((id: Endpoint) => readonly UndoRecord[]) | undefined;
   /** Records the fault's end in the hash and the trace, if `undo` does not. Called once for each statement. */
   readonly note?: (world: World, text: string) => void;
   /**
@@ -41,22 +41,22 @@ export interface Change {
 }
 
 /** Records in the hash and the trace that a timed fault has ended. */
-export function noteEnd(world: World, text: string): void {
+export function noteFaultEnd(world: World, text: string): void {
   world.noteFault(WORLD, 'end-fault', text);
 }
 
 /** Creates undo records by calling each of `changes` on each selected node. */
-export function ofNodes(
+export function undoOnNodes(
   selectors: readonly Operand[],
   scope: Scope,
-  ...changes: readonly ((server: Server) => Change | readonly Change[])[]
-): readonly Change[] {
-  const ids = coveredByEach(selectors, scope).flat();
+  ...changes: readonly ((server: Server) => UndoRecord | readonly UndoRecord[])[]
+): readonly UndoRecord[] {
+  const ids = faultTargetsOfEach(selectors, scope).flat();
   return ids.flatMap((id) => changes.flatMap((change) => change(scope.world.node(id))));
 }
 
 /** Undoes a crash by restarting the node, unless another statement has restarted or wiped it meanwhile. */
-export function downtime({ id, core, incarnation }: Server): readonly Change[] {
+export function undoCrash({ id, core, incarnation }: Server): readonly UndoRecord[] {
   if (core === null) return [];
   const undo = (world: World): void => {
     const server = world.node(id);
@@ -70,97 +70,123 @@ export function downtime({ id, core, incarnation }: Server): readonly Change[] {
   return [{ key: `crash ${id} ${incarnation}`, undo, beganAt }];
 }
 
-export function pausing({ id, isLive }: Server): readonly Change[] {
+export function undoPause({ id, isLive }: Server): readonly UndoRecord[] {
   return isLive ? [{ key: `pause ${id}`, undo: (world) => faults.resume(world, id) }] : [];
 }
 
-/** An undo record for a node's state. If `id` is `LATER`, each node that joins inherits a record. */
-function ofNode(what: string, id: Endpoint, undo: (world: World, id: Endpoint) => unknown): Change {
+/** An undo record for a node's state. If `id` is `FUTURE_NODES`, each node that joins inherits a record. */
+function nodeUndoRecord(
+  what: string,
+  id: Endpoint,
+  undo: (world: World, id: Endpoint) => unknown,
+): UndoRecord {
   return {
     key: `${what} ${id}`,
     undo: (world) => undo(world, id),
-    heirs: id === LATER ? (heir) => [ofNode(what, heir, undo)] : undefined,
+    heirs: id === FUTURE_NODES ? (heir) => [nodeUndoRecord(what, heir, undo)] : undefined,
   };
 }
 
-/** An undo record for one direction of a link. If an end is `LATER`, each node that joins inherits records. */
-function ofLink(
+/** An undo record for one direction of a link. If an end is `FUTURE_NODES`, each node that joins inherits records. */
+function linkUndoRecord(
   what: string,
   link: Direction,
   undo: (world: World, link: Direction) => unknown,
-  note: typeof noteEnd,
-): Change {
+  note: typeof noteFaultEnd,
+): UndoRecord {
   return {
     key: `${what} ${link.from} ${link.to}`,
     undo: (world) => undo(world, link),
-    heirs: (id) => heirsOf(link, id).map((heir) => ofLink(what, heir, undo, note)),
+    heirs: (id) =>
+      linksInheritingFaults(link, id).map((heir) => linkUndoRecord(what, heir, undo, note)),
     note,
   };
 }
 
-export function applyPause({ id, applier: { pausedSince } }: Server): Change {
-  return ofNode('pause apply', id, (world, node) =>
+export function undoApplyPause({ id, applier: { pausedSince } }: Server): UndoRecord {
+  return nodeUndoRecord('pause apply', id, (world, node) =>
     pausedSince < 0 ? faults.resumeApply(world, node, true) : faults.pauseApply(world, node),
   );
 }
 
-export function goroutinePause({ id, goroutines }: Server, place: string): Change {
+export function undoGoroutinePause({ id, goroutines }: Server, place: string): UndoRecord {
   const before = goroutines.wanted.get(place) ?? 'none';
-  return ofNode(`pause goroutines ${place}`, id, (world, node) =>
+  return nodeUndoRecord(`pause goroutines ${place}`, id, (world, node) =>
     faults.pauseGoroutines(world, node, place, before),
   );
 }
 
-export function applyLag({ id, applier: { lag } }: Server): Change {
-  return ofNode('lag', id, (world, node) => faults.lagApply(world, node, lag));
+export function undoApplyLag({ id, applier: { lag } }: Server): UndoRecord {
+  return nodeUndoRecord('lag', id, (world, node) => faults.lagApply(world, node, lag));
 }
 
-export function clockRate({ id, clock: { ratePercent } }: Server): Change {
-  return ofNode('clock', id, (world, node) => faults.setClockRate(world, node, ratePercent));
+export function undoClockRate({ id, clock: { ratePercent } }: Server): UndoRecord {
+  return nodeUndoRecord('clock', id, (world, node) =>
+    faults.setClockRate(world, node, ratePercent),
+  );
 }
 
-export function diskLatency({ id, disk: { latency } }: Server): Change {
-  return ofNode('slow', id, (world, node) => faults.slowDisk(world, node, latency));
+export function undoDiskLatency({ id, disk: { latency } }: Server): UndoRecord {
+  return nodeUndoRecord('slow', id, (world, node) => faults.slowDisk(world, node, latency));
 }
 
-export function diskSpace({ id, disk: { fullSince } }: Server): Change {
-  const change = ofNode('full', id, (world, node) => (world.node(node).disk.fullSince = fullSince));
-  return { ...change, note: noteEnd };
+export function undoFullDisk({ id, disk: { fullSince } }: Server): UndoRecord {
+  const change = nodeUndoRecord(
+    'full',
+    id,
+    (world, node) => (world.node(node).disk.fullSince = fullSince),
+  );
+  return { ...change, note: noteFaultEnd };
 }
 
-export function diskFailure({ id, disk: { failingSince } }: Server): Change {
-  return ofNode('fails', id, failingSince < 0 ? faults.acceptWrites : faults.failAllWrites);
+export function undoFailingDisk({ id, disk: { failingSince } }: Server): UndoRecord {
+  return nodeUndoRecord('fails', id, failingSince < 0 ? faults.acceptWrites : faults.failAllWrites);
 }
 
 /** Ends the `drop` or `hold` rule with this filter. */
-export function rule(filter: PacketFilter): Change {
+export function undoMessageRule(filter: PacketFilter): UndoRecord {
   return { key: filter, undo: (world) => faults.endRule(world, filter) };
 }
 
 /** Ends the extra latency of the messages that match the filter. */
-export function slowKind(filter: PacketFilter): Change {
-  return { key: filter, undo: ({ network }) => network.setDelayOf(filter, null), note: noteEnd };
+export function undoMessageDelay(filter: PacketFilter): UndoRecord {
+  return {
+    key: filter,
+    undo: ({ network }) => network.setDelayOf(filter, null),
+    note: noteFaultEnd,
+  };
 }
 
 /** Restores each link to its present state, cut or connected. */
-export function cuts(links: readonly Direction[], { world }: Scope): readonly Change[] {
+export function undoCuts(links: readonly Direction[], { world }: Scope): readonly UndoRecord[] {
   return links.map((link) =>
-    ofLink('cut', link, world.network.hasCut(link) ? cutAgain : mend, faults.noteEndOfCut),
+    linkUndoRecord(
+      'cut',
+      link,
+      world.network.hasCut(link) ? cutAgain : healLink,
+      faults.noteEndOfCut,
+    ),
   );
 }
 
 const cutAgain = ({ network, now }: World, { from, to }: Direction): void =>
   network.cut(from, to, now);
-const mend = ({ network, now }: World, { from, to }: Direction): void =>
+const healLink = ({ network, now }: World, { from, to }: Direction): void =>
   network.mendLink(from, to, now);
 
 /** Restores the latency, or a rate such as message loss, on the links `on`. Null means the whole network. */
-export function travel(what: Chance | 'delay', on: Link | null, scope: Scope): readonly Change[] {
+export function undoLinkSetting(
+  what: Chance | 'delay',
+  on: Link | null,
+  scope: Scope,
+): readonly UndoRecord[] {
   const { network } = scope.world;
   return (on === null ? [null] : coveredLinks(on, scope)).map((link) => {
     const restore = what === 'delay' ? network.saveDelay(link) : network.saveChance(link, what);
     const undo = (world: World, one?: Direction): void => restore(world.network, one);
-    return link === null ? { key: what, undo, note: noteEnd } : ofLink(what, link, undo, noteEnd);
+    return link === null
+      ? { key: what, undo, note: noteFaultEnd }
+      : linkUndoRecord(what, link, undo, noteFaultEnd);
   });
 }
 
@@ -188,7 +214,7 @@ export function linksAround(ids: readonly Endpoint[], { world }: Scope): readonl
   const all = faults.everyNode(world);
   return ids.flatMap((from) =>
     all.flatMap((to) =>
-      from === to && to !== LATER ? [] : directionsOf({ from, to, bothWays: true }),
+      from === to && to !== FUTURE_NODES ? [] : directionsOf({ from, to, bothWays: true }),
     ),
   );
 }

@@ -6,18 +6,18 @@ import {
   endpointName,
   isReported,
   type Server,
-  whyNode,
+  explainNodeState,
   whyNoLeader,
   type World,
 } from '../../../sim/index.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { noMatchSentence } from '../../conditions/paths.ts';
-import { operandText, resolved } from '../../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../../syntax/operands.ts';
 import type { Problem, Why } from '../results/result.ts';
-import { coveredBy, endpointsOf, namesAll, nodesOf, type Scope } from '../scope.ts';
+import { faultTargetsOf, endpointsOf, includesAllSelector, nodesOf, type Scope } from '../scope.ts';
 
 /** Calls `act` on every selected node. Returns a problem only if a selector matches no node. */
-export function always(
+export function actOnNodes(
   selectors: readonly Operand[],
   scope: Scope,
   act: (id: NodeId) => void,
@@ -37,13 +37,13 @@ export function eachNode(
   scope: Scope,
   state: string,
   act: (id: NodeId) => boolean,
-  why = (server: Server): Why => whyOfRole(scope.world, server),
+  why = (server: Server): Why => explainRole(scope.world, server),
 ): Problem | undefined {
   // Select all nodes first: crashing the leader must not change which nodes are `followers`.
   const selected = selectors.map((selector) => ({ selector, ids: nodesOf(selector, scope) }));
   let problem: Problem | undefined;
   for (const { selector, ids } of selected) {
-    if (ids.length === 0) problem ??= noMatch(selector, scope);
+    if (ids.length === 0) problem ??= noMatchProblem(selector, scope);
     for (const id of ids) {
       if (act(id)) continue;
       const name = endpointName(id);
@@ -63,26 +63,26 @@ export function eachNode(
 /**
  * Calls `act` on every selected node, and for `all` also on future nodes. For lasting faults and their repair.
  */
-export function cover(
+export function actOnPresentAndFutureNodes(
   selectors: readonly Operand[],
   scope: Scope,
   act: (id: NodeId) => void,
 ): Problem | undefined {
-  const problem = always(selectors, scope, act);
-  yetToJoin(selectors, scope).forEach(act);
+  const problem = actOnNodes(selectors, scope, act);
+  futureNodesOf(selectors, scope).forEach(act);
   return problem;
 }
 
 /** The nodes that a fault on `all` covers although they have not joined yet. Empty if no selector is `all`. */
-export function yetToJoin(selectors: readonly Operand[], scope: Scope): readonly NodeId[] {
-  const all = selectors.find((selector) => namesAll(selector, scope));
+export function futureNodesOf(selectors: readonly Operand[], scope: Scope): readonly NodeId[] {
+  const all = selectors.find((selector) => includesAllSelector(selector, scope));
   if (all === undefined) return [];
   const matched = new Set(nodesOf(all, scope));
-  return coveredBy(all, scope).filter((id) => !matched.has(id));
+  return faultTargetsOf(all, scope).filter((id) => !matched.has(id));
 }
 
 /** Like `eachNode`, for an operation that a node can reject. `errorOf` gives a running node's error code. */
-export function instruct(
+export function requestOnNodes(
   selectors: readonly Operand[],
   scope: Scope,
   state: string,
@@ -101,8 +101,8 @@ export function instruct(
 }
 
 /** Why a node is in its role. */
-export function whyOfRole(world: World, server: Server): Why {
-  return whyNode(world, server.id, 'role');
+export function explainRole(world: World, server: Server): Why {
+  return explainNodeState(world, server.id, 'role');
 }
 
 /** Completes the sentence "n0 is …", as with "down" or "a follower that knows no leader". */
@@ -114,10 +114,11 @@ function describeState(server: Server, { raft }: World): string {
   return `a ${server.state}${server.state === 'follower' ? knows : ''}`;
 }
 
-export function noMatch(selector: Operand, scope: Scope): Problem {
+export function noMatchProblem(selector: Operand, scope: Scope): Problem {
   const observed = noMatchSentence(selector, scope);
   const { world, variables } = scope;
-  const isLeader = operandText(resolved(selector, variables)).toLowerCase() === 'leader';
+  const isLeader =
+    operandText(withVariablesResolved(selector, variables)).toLowerCase() === 'leader';
   const reasons = (): Why => (isLeader ? whyNoLeader(world) : []);
   return {
     message: `this needs a node, but ${observed}`,
@@ -128,10 +129,10 @@ export function noMatch(selector: Operand, scope: Scope): Problem {
 }
 
 /** Returns a problem if a selector matches no node or client, in editions that treat this as a failure. */
-export function anyUnmatched(
+export function unmatchedSelectorProblem(
   selectors: readonly (Operand | null)[],
   scope: Scope,
 ): Problem | undefined {
   const empty = selectors.find((one) => one !== null && endpointsOf(one, scope).length === 0);
-  return empty && scope.world.edition.failsOnMissingLink ? noMatch(empty, scope) : undefined;
+  return empty && scope.world.edition.failsOnMissingLink ? noMatchProblem(empty, scope) : undefined;
 }

@@ -3,15 +3,15 @@
 import {
   type Endpoint,
   endpointNames,
-  LATER,
+  FUTURE_NODES,
   PACKET_KINDS,
   type PacketFilter,
 } from '../../../sim/index.ts';
 import type { Amount, Link, MessageFilter } from '../../syntax/ast.ts';
-import { noMatch } from './each-node.ts';
+import { noMatchProblem } from './each-node.ts';
 import type { Problem } from '../results/result.ts';
-import { coveredBy, coveredByEach, numberOf, rangeOf, type Scope } from '../scope.ts';
-import { entriesIn } from '../../syntax/filter.ts';
+import { faultTargetsOf, faultTargetsOfEach, numberOf, rangeOf, type Scope } from '../scope.ts';
+import { allowedEntryCounts } from '../../syntax/filter.ts';
 
 /** A link between two ends, one way or both ways. */
 interface SingleLink {
@@ -25,18 +25,18 @@ export function eachLink(
   link: Link,
   scope: Scope,
   act: (link: SingleLink) => void,
-  ends = coveredByEach([link.from, link.to], scope),
+  ends = faultTargetsOfEach([link.from, link.to], scope),
 ): Problem | undefined {
   const [from, to] = ends;
-  if (from.length === 0) return noMatch(link.from, scope);
-  if (to.length === 0) return noMatch(link.to, scope);
+  if (from.length === 0) return noMatchProblem(link.from, scope);
+  if (to.length === 0) return noMatchProblem(link.to, scope);
   if (new Set([...from, ...to]).size === 1 && scope.world.edition.failsOnMissingLink) {
     const observed = `both ends are ${endpointNames(from)}`;
     return { message: `this names no link: ${observed}`, expected: 'two different ends', observed };
   }
   for (const one of from) {
     for (const other of to) {
-      if (one !== other || one === LATER)
+      if (one !== other || one === FUTURE_NODES)
         act({ from: one, to: other, bothWays: link.way === '<->' });
     }
   }
@@ -44,7 +44,7 @@ export function eachLink(
 }
 
 /** Calls `act` for each matching link. If `link` is null, calls it once with null, for the whole network. */
-export function onNetwork(
+export function eachLinkOrWholeNetwork(
   link: Link | null,
   scope: Scope,
   act: (link: SingleLink | null) => void,
@@ -60,15 +60,15 @@ export function packetFilter(filter: MessageFilter, scope: Scope): PacketFilter 
   const term = filter.contents.find((content) => content.kind === 'term');
   return {
     term: term && rangeOf(term.terms, scope),
-    entries: entriesIn(filter.contents, (size) => numberOf(size, scope)),
+    entries: allowedEntryCounts(filter.contents, (size) => numberOf(size, scope)),
     kind: PACKET_KINDS.find((kind) => kind === name),
-    from: filter.from === null ? undefined : coveredBy(filter.from, scope),
-    to: filter.to === null ? undefined : coveredBy(filter.to, scope),
+    from: filter.from === null ? undefined : faultTargetsOf(filter.from, scope),
+    to: filter.to === null ? undefined : faultTargetsOf(filter.to, scope),
   };
 }
 
 /** The number of messages that a statement affects: 1 by default, and Infinity for `all`. */
-export function howMany(amount: Amount | null, scope: Scope): number {
+export function messageCountOf(amount: Amount | null, scope: Scope): number {
   if (amount?.kind === 'all') return Infinity;
   return amount === null || amount.count === null ? 1 : numberOf(amount.count, scope);
 }

@@ -5,7 +5,7 @@ import type { NodeId, RequestId } from '../../../core/index.ts';
 import {
   askText,
   endpointName,
-  type Incident,
+  type OrderIncident,
   type Lack,
   refusedText,
 } from '../../../sim/index.ts';
@@ -13,10 +13,14 @@ import type { Warnings } from '../../warnings/warnings.ts';
 import type { Statement, Predicate } from '../../syntax/ast.ts';
 import { textAt } from '../../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../../syntax/operand-checker.ts';
-import type { Place } from '../frames.ts';
-import { type LegalRefusal, legalRefusalOf, stands } from '../results/legal-refusals.ts';
+import type { StatementContext } from '../frames.ts';
+import {
+  type LegalRejection,
+  legalRejectionOf,
+  rejectionStillApplies,
+} from '../results/legal-refusals.ts';
 import { unsentProblem } from './unsent-orders.ts';
-import { errorOf, PendingRequests, refusalOf } from './pending.ts';
+import { errorOf, PendingRequests, rejectedRequestProblem } from './pending.ts';
 import { requiredPredicates } from '../results/required-predicates.ts';
 import type { Problem } from '../results/result.ts';
 import type { RunState } from '../run.ts';
@@ -27,20 +31,20 @@ import { numberOf, textOf } from '../scope.ts';
  * reported at the right line. Requests of recorded and random runs may fail, and are not tracked. Copies of a
  * run share the arrays, so those are replaced and never mutated.
  */
-export class Operations {
+export class RequestTracker {
   /** The last statement that did more than wait, check or show. */
   lastAction: Statement | null = null;
   private readonly state: RunState;
   private readonly warnings: Warnings;
   private pending = new PendingRequests();
   /** Transfers that have begun, and whose target has not led since. */
-  private transfers: readonly { readonly target: NodeId; readonly place: Place }[] = [];
+  private transfers: readonly { readonly target: NodeId; readonly place: StatementContext }[] = [];
   /**
    * By client: the last request that a leader legally rejected, until that client succeeds. Used by the suite.
    */
-  private refusals = new Map<number, LegalRefusal>();
+  private refusals = new Map<number, LegalRejection>();
   /** The statement behind each membership change and leadership transfer. */
-  private orders: readonly (RequestId & { readonly place: Place })[] = [];
+  private orders: readonly (RequestId & { readonly place: StatementContext })[] = [];
   /** How many entries of `incidents` have been checked. */
   private incidentsSeen = 0;
 
@@ -49,8 +53,8 @@ export class Operations {
     this.warnings = warnings;
   }
 
-  copyFor(state: RunState, warnings: Warnings): Operations {
-    const copy = new Operations(state, warnings);
+  copyFor(state: RunState, warnings: Warnings): RequestTracker {
+    const copy = new RequestTracker(state, warnings);
     copy.lastAction = this.lastAction;
     copy.pending = this.pending.copy();
     copy.orders = this.orders;
@@ -66,17 +70,19 @@ export class Operations {
     return this.pending.isEmpty && this.transfers.length === 0 && !hasNews;
   }
 
-  private get incidents(): readonly Incident[] {
+  private get incidents(): readonly OrderIncident[] {
     return this.state.world.carefulOperator?.incidents ?? [];
   }
 
   /** The reason to skip a suite test, if the library has rejected a request that Raft allows it to reject. */
   get lack(): Lack | undefined {
-    return [...this.refusals.values()].find((refusal) => stands(refusal, this.state.world))?.lack;
+    return [...this.refusals.values()].find((refusal) =>
+      rejectionStillApplies(refusal, this.state.world),
+    )?.lack;
   }
 
   /** Adds a request that a statement has just made. */
-  add(client: number, sequence: number, place: Place): void {
+  add(client: number, sequence: number, place: StatementContext): void {
     const { world, isPlan } = this.state;
     if (isPlan || place.isGenerated === true) return;
     this.pending.add(world, client, sequence, place);
@@ -92,11 +98,11 @@ export class Operations {
     });
   }
 
-  private placeOfOrder({ client, sequence }: RequestId): Place | undefined {
+  private placeOfOrder({ client, sequence }: RequestId): StatementContext | undefined {
     return this.orders.findLast((one) => one.client === client && one.sequence <= sequence)?.place;
   }
 
-  private checkIncidents(fail: (place: Place, problem: Problem) => void): void {
+  private checkIncidents(fail: (place: StatementContext, problem: Problem) => void): void {
     while (this.incidentsSeen < this.incidents.length) {
       const incident = this.incidents[this.incidentsSeen++];
       const place = this.placeOfOrder(incident.request);
@@ -112,7 +118,7 @@ export class Operations {
   }
 
   /** Examines the requests that have ended since the last call. */
-  check(fail: (place: Place, problem: Problem) => void): void {
+  check(fail: (place: StatementContext, problem: Problem) => void): void {
     const { world } = this.state;
     if (this.state.test.suite !== undefined) this.noteRepeatedRequests();
     this.checkIncidents(fail);
@@ -128,11 +134,15 @@ export class Operations {
         this.transfers = [...this.transfers, { target: ask.target, place }];
       if (error !== undefined) this.warnings.standIns.rejected(place, error, ended);
       if (error === undefined || this.allows(place, client, error)) return;
-      if (ended.outcome.status === 'unknown') this.warn(place, error, whyUnknown(ended, error));
+      if (ended.outcome.status === 'unknown')
+        this.warn(place, error, unknownOutcomeText(ended, error));
       else if (world.edition.failsOnRefusal) {
         const { action } = place.statement;
         const isClaim = action.kind === 'clientReads' && action.expecting !== null;
-        fail(place, { ...refusalOf(ended, error, asked), ...(isClaim && { evidence: 'outcome' }) });
+        fail(place, {
+          ...rejectedRequestProblem(ended, error, asked),
+          ...(isClaim && { evidence: 'outcome' }),
+        });
       }
     });
     this.transfers = this.transfers.filter(({ target }) => world.nodes[target]?.state !== 'leader');
@@ -150,12 +160,12 @@ export class Operations {
 
   private noteRefusal(
     client: number,
-    place: Place,
+    place: StatementContext,
     ask: Ask,
     { by, answer }: { readonly by: NodeId; readonly answer: Refusal },
   ): void {
     if (place.allowed?.includes(answer.reason) === true) return;
-    const refusal = legalRefusalOf(ask, by, answer, this.state.world);
+    const refusal = legalRejectionOf(ask, by, answer, this.state.world);
     if (refusal !== undefined) this.refusals.set(client, refusal);
   }
 
@@ -182,7 +192,7 @@ export class Operations {
   }
 
   /** A hint that shows how to expect or allow `error`, in case the rejection is intended. */
-  hintFor(error: string, place: Place): string {
+  hintFor(error: string, place: StatementContext): string {
     // `expect error` waits for the response, which a statement that runs in the middle of a tick cannot do.
     const canWait = place.statement.action.kind !== 'allowError' && place.isInside !== true;
     if (canWait && this.lastAction === place.statement) return this.hint('expect', error, place);
@@ -190,7 +200,11 @@ export class Operations {
     return canWait ? `${hint}; \`expect error ${error}\` would make the next lines wait` : hint;
   }
 
-  private hint(verb: 'allow' | 'expect', error: string, { statement, file }: Place): string {
+  private hint(
+    verb: 'allow' | 'expect',
+    error: string,
+    { statement, file }: StatementContext,
+  ): string {
     const { action } = statement;
     const { span } = 'statement' in action ? action.statement : statement;
     const text = textAt(this.state.test.sources.get(file) ?? '', span);
@@ -199,12 +213,12 @@ export class Operations {
     return `if that is intended, write \`${verb} error ${[...allowed, error].join(', ')}: ${operation}\``;
   }
 
-  private warn(place: Place, error: string, reason: string): void {
+  private warn(place: StatementContext, error: string, reason: string): void {
     this.warnings.addUnknown(place, reason, () => this.hint('allow', error, place));
   }
 
   /** Whether the statement allows an error, or the test requires it: `check client 1 got not-leader`. */
-  private allows(place: Place, client: number, error: string): boolean {
+  private allows(place: StatementContext, client: number, error: string): boolean {
     if (place.allowed?.includes(error) === true) return true;
     return requiredPredicates(this.state.test).some((predicate) => {
       if (
@@ -219,7 +233,7 @@ export class Operations {
   }
 }
 
-function whyUnknown({ endedAt, refusal }: Ended, error: string): string {
+function unknownOutcomeText({ endedAt, refusal }: Ended, error: string): string {
   const last =
     refusal === null || refusal.reason === error
       ? ''

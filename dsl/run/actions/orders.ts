@@ -8,16 +8,20 @@
 
 import type { MemberChange } from '../../../core/client/index.ts';
 import type { NodeId } from '../../../core/index.ts';
-import { CarefulOperator, operators, type Order } from '../../../sim/index.ts';
+import { CarefulOperator, operators, type OperatorOrder } from '../../../sim/index.ts';
 import type { Operand, Statement } from '../../syntax/ast.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../run.ts';
 import { oneNode } from './members.ts';
 
-const OVERLAP = 'change-in-progress';
+const OVERLAP_ERROR = 'change-in-progress';
 
 /** Submits a change or transfer through `node`, or else the leader. Returns the client that gets the response. */
-export function order(ask: Order['ask'], node: Operand | null, run: Run): number | Problem {
+export function submitOperatorRequest(
+  ask: OperatorOrder['ask'],
+  node: Operand | null,
+  run: Run,
+): number | Problem {
   const { world, place } = run;
   const through = node === null ? null : oneNode(node, run);
   if (typeof through === 'object' && through !== null) return through;
@@ -30,7 +34,7 @@ export function order(ask: Order['ask'], node: Operand | null, run: Run): number
       ? operators.changeMembers(world, ask.change, { through })
       : operators.transferLeadership(world, ask.target, { through });
   }
-  const overlaps = isRecorded ? allowed.includes(OVERLAP) : allowed.length > 0;
+  const overlaps = isRecorded ? allowed.includes(OVERLAP_ERROR) : allowed.length > 0;
   world.carefulOperator ??= new CarefulOperator(world);
   return world.carefulOperator.take({ ask, through, overlaps });
 }
@@ -44,12 +48,12 @@ export function changeMembers(
 ): number | Problem {
   const id = oneNode(node, run);
   return typeof id === 'number'
-    ? order({ kind: 'change', change: changeOf(id) }, through, run)
+    ? submitOperatorRequest({ kind: 'change', change: changeOf(id) }, through, run)
     : id;
 }
 
 /** Marks an author's change or transfer with `allow error`, so that it keeps its ordering in a recorded run. */
-export function asRecorded(statement: Statement): Statement {
+export function markedForRecording(statement: Statement): Statement {
   const { action, span } = statement;
   const allowing = (text: string, inner: Statement): Statement => ({
     span,
@@ -58,7 +62,9 @@ export function asRecorded(statement: Statement): Statement {
   if ('through' in action) return allowing('timed-out', statement);
   if (!('statement' in action) || action.kind === 'expectError') return statement;
   if (action.kind === 'allowError')
-    return 'through' in action.statement.action ? allowing(OVERLAP, action.statement) : statement;
-  const inner = asRecorded(action.statement);
+    return 'through' in action.statement.action
+      ? allowing(OVERLAP_ERROR, action.statement)
+      : statement;
+  const inner = markedForRecording(action.statement);
   return inner === action.statement ? statement : { span, action: { ...action, statement: inner } };
 }

@@ -2,12 +2,12 @@
 
 import type { Ended } from '../../../core/client/index.ts';
 import { askText, clientOf, endpointName, refusedText, type World } from '../../../sim/index.ts';
-import type { Place } from '../frames.ts';
+import type { StatementContext } from '../frames.ts';
 import type { Problem } from '../results/result.ts';
 
 /** A request that a statement has made. */
-export interface Asked {
-  readonly place: Place;
+export interface PendingRequest {
+  readonly place: StatementContext;
   /** The log index of the committed configuration when the request was made. */
   readonly configuration: number;
   /** Whether the operator may need two requests: one removes a wiped node, and the next adds it again. */
@@ -15,22 +15,22 @@ export interface Asked {
 }
 
 /** The pending requests of one client. */
-interface OfClient {
+interface ClientPendingRequests {
   /** How many entries of the client's `ended` list have been processed. */
   taken: number;
   /** The requests by sequence number. A retry has the same number as the original. */
-  readonly asked: Map<number, readonly Asked[]>;
+  readonly asked: Map<number, readonly PendingRequest[]>;
 }
 
 /** The pending requests of one run. `clients` has an entry only while that client has a pending request. */
 export class PendingRequests {
-  private readonly clients = new Map<number, OfClient>();
+  private readonly clients = new Map<number, ClientPendingRequests>();
 
   get isEmpty(): boolean {
     return this.clients.size === 0;
   }
 
-  list(): readonly (Asked & { readonly client: number })[] {
+  list(): readonly (PendingRequest & { readonly client: number })[] {
     return [...this.clientNumbers].flatMap((client) =>
       this.of(client).map((each) => ({ ...each, client })),
     );
@@ -40,13 +40,13 @@ export class PendingRequests {
     return this.clients.keys();
   }
 
-  of(client: number): readonly Asked[] {
+  of(client: number): readonly PendingRequest[] {
     return [...(this.clients.get(client)?.asked.values() ?? [])].flat();
   }
 
-  add(world: World, client: number, sequence: number, place: Place): void {
+  add(world: World, client: number, sequence: number, place: StatementContext): void {
     const taken = clientOf(world, client).ended.length;
-    const known: OfClient = this.clients.get(client) ?? { taken, asked: new Map() };
+    const known: ClientPendingRequests = this.clients.get(client) ?? { taken, asked: new Map() };
     const configuration = world.checker.committedConfiguration.index;
     const isRejoin =
       world.rejoining.has(client) || world.carefulOperator?.mayRejoin(client) === true;
@@ -56,7 +56,7 @@ export class PendingRequests {
   }
 
   /** Removes the requests that have ended, and passes each to `take`. */
-  takeEnded(world: World, take: (asked: Asked, ended: Ended) => void): void {
+  takeEnded(world: World, take: (asked: PendingRequest, ended: Ended) => void): void {
     for (const [number, known] of this.clients) {
       const client = clientOf(world, number);
       for (let ended; (ended = client.ended[known.taken]) !== undefined; known.taken += 1) {
@@ -65,7 +65,7 @@ export class PendingRequests {
         if (asked === undefined) continue;
         if (retries.length === 0) known.asked.delete(sequence);
         else known.asked.set(sequence, retries);
-        if (asked.isRejoin && isRemoval(ended)) known.asked.set(sequence + 1, [asked]);
+        if (asked.isRejoin && isSuccessfulRemoval(ended)) known.asked.set(sequence + 1, [asked]);
         else take(asked, ended);
       }
       if (known.asked.size === 0) this.clients.delete(number);
@@ -86,14 +86,14 @@ export class PendingRequests {
   }
 }
 
-function isRemoval({ operation: { ask }, outcome }: Ended): boolean {
+function isSuccessfulRemoval({ operation: { ask }, outcome }: Ended): boolean {
   return outcome.status === 'ok' && ask.kind === 'change' && ask.change.kind === 'remove';
 }
 
 /** The error that a request has ended with; undefined if it succeeded. */
 export function errorOf(
   { outcome, refusal }: Ended,
-  { configuration }: Pick<Asked, 'configuration'>,
+  { configuration }: Pick<PendingRequest, 'configuration'>,
   world: World,
 ): string | undefined {
   if (outcome.status !== 'ok') return outcome.reason;
@@ -103,7 +103,11 @@ export function errorOf(
   return refusal?.reason === 'no-change' && isUnchanged ? 'no-change' : undefined;
 }
 
-export function refusalOf(ended: Ended, error: string, { isRejoin }: Asked): Problem {
+export function rejectedRequestProblem(
+  ended: Ended,
+  error: string,
+  { isRejoin }: PendingRequest,
+): Problem {
   const { operation, outcome, refusal, answeredBy, endedAt } = ended;
   const reason =
     refusal?.reason === error

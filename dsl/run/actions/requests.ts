@@ -3,24 +3,29 @@
 import type { Ask } from '../../../core/client/index.ts';
 import { clientOf, submit, type World } from '../../../sim/index.ts';
 import type { NumberOperand, Operand } from '../../syntax/ast.ts';
-import { noMatch } from './each-node.ts';
+import { noMatchProblem } from './each-node.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../run.ts';
 import { nodesOf, numberOf } from '../scope.ts';
 
 /** The fields that all client statements share: the client, the node to ask, and whether to follow redirects. */
-export interface Request {
+export interface ClientRequestFields {
   readonly client: NumberOperand;
   readonly to: Operand | null;
   readonly redirects: boolean;
 }
 
 /** Queues a client request. Returns a problem if its target matches no node. */
-export function ask(request: Request, run: Run, asked: Ask, isPinned = false): Problem | undefined {
+export function submitClientRequest(
+  request: ClientRequestFields,
+  run: Run,
+  asked: Ask,
+  isPinned = false,
+): Problem | undefined {
   const { world } = run;
   const client = numberOf(request.client, run);
   const to = request.to === null ? null : nodesOf(request.to, run)[0];
-  if (request.to !== null && to === undefined) return noMatch(request.to, run);
+  if (request.to !== null && to === undefined) return noMatchProblem(request.to, run);
   const operation = { ask: asked, to: to ?? null, redirects: request.redirects };
   submit(world, client, isPinned ? { ...operation, isPinned } : operation);
   run.outcome.noteRequest(client, run.place);
@@ -28,7 +33,7 @@ export function ask(request: Request, run: Run, asked: Ask, isPinned = false): P
 }
 
 /** Locates the future outcome of a request: it will be at `ended + position` in the client's `ended` list. */
-export interface Awaited {
+export interface AwaitedResponse {
   readonly client: number;
   /** How many of the client's requests had ended when this one was made. */
   readonly ended: number;
@@ -40,7 +45,7 @@ export interface Awaited {
 }
 
 /** Locates the outcome of the client's next request, which ends after all queued ones unless it is a retry. */
-export function nextAnswer(client: number, world: World, isRetry = false): Awaited {
+export function locateNextResponse(client: number, world: World, isRetry = false): AwaitedResponse {
   const { ended, outstanding, queue } = clientOf(world, client);
   const running = outstanding === null ? 0 : 1;
   const position = running + (isRetry ? 0 : queue.length);

@@ -3,9 +3,9 @@
 import {
   askText,
   clientOf,
-  type Incident,
+  type OrderIncident,
   refusedText,
-  whyMembers,
+  explainMembership,
   whyStalled,
   type World,
 } from '../../../sim/index.ts';
@@ -16,12 +16,12 @@ import type { Problem } from '../results/result.ts';
  * the hint on how to let the line overlap with an earlier change.
  */
 export function unsentProblem(
-  { kind, request, earlier }: Incident,
+  { kind, request, earlier }: OrderIncident,
   world: World,
   overlapping: string,
 ): Problem | undefined {
   const ticks = world.settings.clientTimeout;
-  const why = () => [...whyMembers(world), ...whyStalled(world)];
+  const why = () => [...explainMembership(world), ...whyStalled(world)];
   if (kind === 'abandoned' && earlier !== undefined) {
     const observed = `\`${askText(earlier)}\` did not take effect within ${ticks} ticks`;
     return {

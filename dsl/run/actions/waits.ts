@@ -11,20 +11,20 @@ import {
   STOPPED_AT_REMOVAL,
   type World,
 } from '../../../sim/index.ts';
-import { holds, markEvents, observe } from '../../conditions/evaluate.ts';
-import { evidenceOfClaim } from '../../conditions/evidence.ts';
-import { pitfallsOf } from '../../conditions/pitfalls.ts';
-import { unexpected, why, whyUnanswered } from '../../conditions/why.ts';
+import { holds, snapshotEventCounts, describeObservedValues } from '../../conditions/evaluate.ts';
+import { evidenceOfAssertion } from '../../conditions/evidence.ts';
+import { pitfallHints } from '../../conditions/pitfalls.ts';
+import { describeUnexpectedValues, explainCondition, whyUnanswered } from '../../conditions/why.ts';
 import type { Condition, Operand } from '../../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../../syntax/limits.ts';
 import type { LaterMeanings } from '../../warnings/later-meanings.ts';
 import { errorOf } from './pending.ts';
-import type { Awaited } from './requests.ts';
+import type { AwaitedResponse } from './requests.ts';
 import { earlyEventHints } from '../results/early-events.ts';
 import type { Problem } from '../results/result.ts';
 import type { Run } from '../run.ts';
-import { boundOf } from '../scope.ts';
-import { NOTHING } from '../../syntax/vocabulary.ts';
+import { waitLimitOf } from '../scope.ts';
+import { UNSET_VALUE_WORDS } from '../../syntax/vocabulary.ts';
 
 /**
  * A blocked statement's poll function, called after every tick until it returns `over` or a problem. The world
@@ -39,8 +39,8 @@ export function untilTick(tick: number): Wait {
 /** Waits until a condition is true, for `within` ticks at most. */
 export function untilTrue(condition: Condition, within: Operand | null, run: Run): Wait {
   const { place, outcome } = run;
-  const most = within === null ? DEFAULT_WAIT_TICKS : boundOf(within, run);
-  const marks = markEvents(condition, run.world);
+  const most = within === null ? DEFAULT_WAIT_TICKS : waitLimitOf(within, run);
+  const marks = snapshotEventCounts(condition, run.world);
   const since = run.world.now;
   const { eventsBeforeAction } = run.state;
   const holdsIn = (world: World): boolean =>
@@ -60,24 +60,24 @@ export function untilTrue(condition: Condition, within: Operand | null, run: Run
     const hasDeadline = within !== null;
     return {
       ...(kind === 'eventually' && {
-        evidence: evidenceOfClaim(condition, { kind, scope, marks, hasDeadline, since }),
+        evidence: evidenceOfAssertion(condition, { kind, scope, marks, hasDeadline, since }),
       }),
       message: `this ${verdict}`,
       symptom: `\`${expected}\` ${verdict}`,
       expected,
-      observed: observe(condition, scope, marks).join('; '),
-      unexpected: unexpected(condition, false, scope, marks),
+      observed: describeObservedValues(condition, scope, marks).join('; '),
+      unexpected: describeUnexpectedValues(condition, false, scope, marks),
       why: [
         ...earlyEventHints(condition, expected, scope, marks, eventsBeforeAction),
-        ...pitfallsOf(condition, scope),
-        ...why(condition, false, scope, marks),
+        ...pitfallHints(condition, scope),
+        ...explainCondition(condition, false, scope, marks),
       ],
     };
   };
 }
 
 /** Waits until a request fails with an error. */
-export function untilRefused(error: string, awaited: Awaited): Wait {
+export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
   return untilAnswered(awaited, error, (answered, world) => {
     const { outcome } = answered;
     const refusal = errorOf(answered, awaited, world);
@@ -90,21 +90,22 @@ export function untilRefused(error: string, awaited: Awaited): Wait {
     return {
       message: `the request did not fail with ${error}`,
       expected: error,
-      observed: endingText(answered, world),
-      why: wasRedirected ? [REDIRECTED] : [],
+      observed: requestOutcomeText(answered, world),
+      why: wasRedirected ? [REDIRECT_HINT] : [],
       ...(refusal === undefined ? {} : { refusal }),
     };
   });
 }
 
 /** Waits until a read returns a value. */
-export function untilRead(value: string, awaited: Awaited): Wait {
+export function untilRead(value: string, awaited: AwaitedResponse): Wait {
   return untilAnswered(awaited, value, (answered, world) => {
     const { outcome, operation } = answered;
     const read = outcome.status === 'ok' ? outcome.value : undefined;
-    if (read === value || (read === '' && NOTHING.includes(value.toLowerCase()))) return 'over';
+    if (read === value || (read === '' && UNSET_VALUE_WORDS.includes(value.toLowerCase())))
+      return 'over';
     if (read === undefined) {
-      const observed = endingText(answered, world);
+      const observed = requestOutcomeText(answered, world);
       return {
         message: 'the read returned no value',
         expected: value,
@@ -125,7 +126,7 @@ export function untilRead(value: string, awaited: Awaited): Wait {
 }
 
 function untilAnswered(
-  { client, ended, position, since }: Awaited,
+  { client, ended, position, since }: AwaitedResponse,
   expected: string,
   check: (answered: Ended, world: World) => 'over' | Problem,
 ): Wait {
@@ -148,11 +149,11 @@ function untilAnswered(
   };
 }
 
-const REDIRECTED =
+const REDIRECT_HINT =
   'the client followed a redirect to the leader; to prevent that, write for example `client 1 sends foo to 2 without redirects`';
 
 /** Describes how a request ended, as in "c1.1 (foo) succeeded: n0, the leader, answered it". */
-function endingText({ request, operation, outcome }: Ended, world: World): string {
+function requestOutcomeText({ request, operation, outcome }: Ended, world: World): string {
   const what = `${requestName(request)} (${askText(operation.ask)})`;
   if (outcome.status !== 'ok') return `${what} ended with ${outcome.reason}`;
   const { likelyLeader } = clientOf(world, request.client);

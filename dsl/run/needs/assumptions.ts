@@ -4,7 +4,7 @@
 
 import type { Capability } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
-import { kinds, leavesOf } from '../../statements/kinds.ts';
+import { statementKinds, leavesOf } from '../../statements/kinds.ts';
 import type { Action, Statement, Predicate } from '../../syntax/ast.ts';
 
 type Comparison = Extract<Predicate, { kind: 'compare' }>;
@@ -12,19 +12,19 @@ type Comparison = Extract<Predicate, { kind: 'compare' }>;
 /** The lowest term that a leader can have if the adapter maps terms. See docs/reference/protocol.md. */
 const MAPPED_TERM_MIN = 100;
 /** Families of statements that can append a log entry. */
-const APPENDING: readonly string[] = ['clients', 'membership', 'random runs', 'recovery'];
+const APPENDING_FAMILIES: readonly string[] = ['clients', 'membership', 'random runs', 'recovery'];
 
 /** Returns the capabilities that each statement assumes. `statements` must be those of one test, in order. */
-export function assumptionsOf(statements: readonly Statement[]): readonly Capability[][] {
+export function assumedCapabilities(statements: readonly Statement[]): readonly Capability[][] {
   let mayHaveEntries = false;
   return statements.map(({ action }) => {
     const needs: Capability[] = [];
     const comparisons = comparisonsIn(action);
     const waits = action.kind === 'tickUntil' || action.kind === 'eventually';
-    mayHaveEntries ||= APPENDING.includes(kinds.get(action.kind)?.family ?? '');
-    if (waits && !mayHaveEntries && comparisons.some(isFirstCommit))
+    mayHaveEntries ||= APPENDING_FAMILIES.includes(statementKinds.get(action.kind)?.family ?? '');
+    if (waits && !mayHaveEntries && comparisons.some(expectsCommitIndexOne))
       needs.push('no-op', 'given-logs');
-    if (comparisons.some(namesPlainTerm)) needs.push('plain-terms');
+    if (comparisons.some(expectsUnmappedTerm)) needs.push('plain-terms');
     return needs;
   });
 }
@@ -37,7 +37,7 @@ function comparisonsIn(action: Action): Comparison[] {
 }
 
 /** Whether the comparison expects a commit index of exactly 1, as in `all.commitIndex is 1`. */
-function isFirstCommit({ names, comparison, right }: Comparison): boolean {
+function expectsCommitIndexOne({ names, comparison, right }: Comparison): boolean {
   const isOne = comparison === 'is' && right.kind === 'number' && right.value === 1;
   return isOne && nodeProperty(names[0]?.text ?? '')?.topic === 'commit';
 }
@@ -46,7 +46,7 @@ function isFirstCommit({ names, comparison, right }: Comparison): boolean {
  * Whether the comparison expects a term too small to be a mapped one, as in `0.term is 2` or
  * `0.log is [1 1 2]`.
  */
-function namesPlainTerm({ names, comparison, right }: Comparison): boolean {
+function expectsUnmappedTerm({ names, comparison, right }: Comparison): boolean {
   const name = nodeProperty(names[0]?.text ?? '')?.name;
   const last = right.kind === 'list' ? right.items.at(-1) : right;
   if ((name !== 'term' && name !== 'log') || comparison !== 'is') return false;

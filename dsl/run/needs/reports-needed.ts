@@ -1,18 +1,18 @@
 // Works out what an adapter must report (status, messages or writes) for words such as `leader`, `0.term` and
 // `vote-request` to be evaluated. What a statement needs in order to act is in its own `needs`.
 
-import type { Report } from '../../../sim/index.ts';
+import type { AdapterReport } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
 import type { Action, MessageFilter, Operand, Path, Predicate } from '../../syntax/ast.ts';
 import { traitsOf } from '../../syntax/traits.ts';
 
-const ROLES = /\b(?:leader|follower|candidate|read-only)s?$/i;
+const ROLE_PATTERN = /\b(?:leader|follower|candidate|read-only)s?$/i;
 
 /** Events that the host causes, so the adapter need not report anything for them. */
-const OWN_EVENTS: readonly string[] = ['node-crashed', 'node-started', 'read-requested'];
+const HOST_EVENTS: readonly string[] = ['node-crashed', 'node-started', 'read-requested'];
 
 /** The report from which each event is derived. Events that are not listed need `writes`. */
-const EVENTS: Readonly<Record<string, Report>> = {
+const REPORT_BY_EVENT: Readonly<Record<string, AdapterReport>> = {
   'campaign-started': 'status',
   'stepped-down': 'status',
   'leader-forgotten': 'status',
@@ -29,41 +29,46 @@ const EVENTS: Readonly<Record<string, Report>> = {
 };
 
 /** Client errors that the host infers from a node's state, and the report that each needs. */
-const ERRORS: Readonly<Record<string, Report>> = { 'not-leader': 'status', superseded: 'writes' };
+const REPORT_BY_ERROR: Readonly<Record<string, AdapterReport>> = {
+  'not-leader': 'status',
+  superseded: 'writes',
+};
 
 /**
  * The reports that a statement needs. Variables are not resolved, so a role in a variable shows only at run
  * time.
  */
-export function reportsNeeded(action: Action): readonly Report[] {
+export function reportsNeeded(action: Action): readonly AdapterReport[] {
   // The caller visits the statements inside a block separately.
   if (action.kind === 'repeat' || action.kind === 'define') return [];
   const selectors = [...traitsOf(action).nodes] as Operand[];
   return [
     ...(selectors.some(namesRole) ? (['status'] as const) : []),
-    ...(action.kind === 'expectError' ? ofError(action.error.text) : []),
+    ...(action.kind === 'expectError' ? reportsForError(action.error.text) : []),
     // `set` writes its property and does not read it, so that needs no report.
-    ...(action.kind === 'set' ? [] : partsOf(action).flatMap(ofPart)),
+    ...(action.kind === 'set' ? [] : syntaxNodesOf(action).flatMap(reportsForSyntaxNode)),
   ];
 }
 
 /** Every object in a tree of syntax. */
-export function partsOf(part: unknown): readonly object[] {
+export function syntaxNodesOf(part: unknown): readonly object[] {
   if (typeof part !== 'object' || part === null) return [];
   return [
     part,
-    ...Object.entries(part).flatMap(([name, inner]) => (name === 'span' ? [] : partsOf(inner))),
+    ...Object.entries(part).flatMap(([name, inner]) =>
+      name === 'span' ? [] : syntaxNodesOf(inner),
+    ),
   ];
 }
 
-function ofPart(part: object): readonly Report[] {
-  if ('contents' in part) return ofFilter(part as MessageFilter);
-  if ('stage' in part) return ofStage(part.stage);
-  if ('names' in part && part.names !== null) return ofPath(part as Path);
-  return ofPredicate(part as Predicate);
+function reportsForSyntaxNode(part: object): readonly AdapterReport[] {
+  if ('contents' in part) return reportsForFilter(part as MessageFilter);
+  if ('stage' in part) return reportsForEntryStage(part.stage);
+  if ('names' in part && part.names !== null) return reportsForProperty(part as Path);
+  return reportsForPredicate(part as Predicate);
 }
 
-function ofFilter({ message, contents }: MessageFilter): readonly Report[] {
+function reportsForFilter({ message, contents }: MessageFilter): readonly AdapterReport[] {
   const isOpaque = message === null || /^(?:client-|other)/i.test(message.text);
   return isOpaque && contents.length === 0 ? [] : ['messages'];
 }
@@ -72,12 +77,12 @@ function ofFilter({ message, contents }: MessageFilter): readonly Report[] {
  * The reports that `has …` needs. `has committed` needs none: without a reported log, applied counts as
  * committed.
  */
-function ofStage(stage: unknown): readonly Report[] {
+function reportsForEntryStage(stage: unknown): readonly AdapterReport[] {
   if (stage === 'acknowledged') return ['messages', 'writes'];
   return stage === null ? ['writes'] : [];
 }
 
-function ofPath(path: Path & { readonly right?: Operand }): readonly Report[] {
+function reportsForProperty(path: Path & { readonly right?: Operand }): readonly AdapterReport[] {
   if ('text' in path.selector && /^stateMachine$/i.test(path.selector.text)) return [];
   const property = nodeProperty(path.names.at(0)?.text ?? '');
   if (property === undefined || property.report === null) return [];
@@ -86,25 +91,26 @@ function ofPath(path: Path & { readonly right?: Operand }): readonly Report[] {
   return [property.report ?? 'writes'];
 }
 
-function ofPredicate(predicate: Predicate): readonly Report[] {
+function reportsForPredicate(predicate: Predicate): readonly AdapterReport[] {
   switch (predicate.kind) {
     case 'count':
     case 'numbered':
     case 'bounded': {
       const { role, which } = predicate;
-      return ROLES.test(role.text) || (which?.kind === 'are' && ROLES.test(which.state.text))
+      return ROLE_PATTERN.test(role.text) ||
+        (which?.kind === 'are' && ROLE_PATTERN.test(which.state.text))
         ? ['status']
         : [];
     }
     case 'event': {
       const event = predicate.name.text.toLowerCase();
-      return OWN_EVENTS.includes(event) ? [] : [EVENTS[event] ?? 'writes'];
+      return HOST_EVENTS.includes(event) ? [] : [REPORT_BY_EVENT[event] ?? 'writes'];
     }
     case 'client': {
       // The statement `client` has the same `kind` as this predicate, but no field `asked`.
       const { asked } = predicate as Partial<typeof predicate>;
       return asked?.kind === 'got' && asked.answer.kind === 'word'
-        ? ofError(asked.answer.text)
+        ? reportsForError(asked.answer.text)
         : [];
     }
     case 'follows':
@@ -116,11 +122,13 @@ function ofPredicate(predicate: Predicate): readonly Report[] {
   }
 }
 
-function ofError(name: string): readonly Report[] {
-  return Object.hasOwn(ERRORS, name.toLowerCase()) ? [ERRORS[name.toLowerCase()]] : [];
+function reportsForError(name: string): readonly AdapterReport[] {
+  return Object.hasOwn(REPORT_BY_ERROR, name.toLowerCase())
+    ? [REPORT_BY_ERROR[name.toLowerCase()]]
+    : [];
 }
 
 function namesRole(operand: Operand): boolean {
   if (operand.kind === 'set') return operand.items.some(namesRole);
-  return operand.kind === 'word' && ROLES.test(operand.text);
+  return operand.kind === 'word' && ROLE_PATTERN.test(operand.text);
 }

@@ -8,34 +8,39 @@ import {
   findProperty,
   type Gap,
   type Implementation,
-  isStageLack,
+  isSkippedForStage,
   type Lack,
-  lackOf,
-  lackOfSetting,
-  nextSteps,
+  firstUnmetRequirement,
+  whySettingUnsupported,
+  addableReports,
   NO_OPERATIONS,
-  type Report,
-  REPORTS,
-  reportsLess,
+  type AdapterReport,
+  ADAPTER_REPORTS,
+  omitsSomeReport,
   type Requirement,
   skipGap,
-  stageLack,
+  stageSkipReason,
   withReport,
   type World,
 } from '../../../sim/index.ts';
 import { nodeProperty } from '../../conditions/properties.ts';
-import { kinds, leavesOf } from '../../statements/kinds.ts';
+import { statementKinds, leavesOf } from '../../statements/kinds.ts';
 import type { Action, Predicate, Statement } from '../../syntax/ast.ts';
 import type { Span } from '../../syntax/diagnostics.ts';
-import { reachable } from '../../syntax/each-statement.ts';
+import { reachableStatements } from '../../syntax/each-statement.ts';
 import { operandText } from '../../syntax/operands.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 import { nodeIndex } from '../../syntax/vocabulary.ts';
-import { assumptionsOf } from './assumptions.ts';
+import { assumedCapabilities } from './assumptions.ts';
 import { reportsNeeded } from './reports-needed.ts';
 import { type ClusterSetup, clusterSetup } from '../setup.ts';
-import { lackOfReads, lackOfRestarts, OWN_MACHINE, serverLackOf } from './server-lacks.ts';
-import { stageLackOfAction, stageLackOfTest } from './stage-lacks.ts';
+import {
+  whyReadUnsupported,
+  whyRestartUnsupported,
+  NO_STATE_MACHINE_CONTROL,
+  whyUnsupportedOnServer,
+} from './server-lacks.ts';
+import { whyActionExceedsStage, whyTestExceedsStage } from './stage-lacks.ts';
 
 type Edition = World['edition'];
 
@@ -43,16 +48,17 @@ type Edition = World['edition'];
  * Yields each feature that the test needs and the implementation lacks, in source order. A recorded run
  * (`isPlan`) skips unsupported statements, so only its stage, `needs` lines and initial logs count.
  */
-export function* lacksFor(
+export function* missingFeaturesFor(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
   edition = editionOf(test),
 ): Generator<Lack & { readonly line: number }, undefined> {
-  const missing = (needs: readonly Requirement[]) => needs.map((need) => lackOf([need], about));
+  const missing = (needs: readonly Requirement[]) =>
+    needs.map((need) => firstUnmetRequirement([need], about));
   const at = ({ line }: Span, lacks: readonly (Lack | undefined)[]) =>
     lacks.flatMap((lack) => (lack === undefined ? [] : { ...lack, line }));
-  yield* at(test.clusterSpan, [stageLackOfTest(test, about)]);
+  yield* at(test.clusterSpan, [whyTestExceedsStage(test, about)]);
   for (const { text, span } of test.needs)
     yield* at(span, missing([text.toLowerCase() as Requirement]));
   if (isPlan) {
@@ -65,13 +71,13 @@ export function* lacksFor(
   if (test.expectedViolation !== null)
     yield* at(
       test.expectedViolation.span,
-      missing(isOutcome(test.expectedViolation.name) ? [] : REPORTS),
+      missing(isUserVisibleProperty(test.expectedViolation.name) ? [] : ADAPTER_REPORTS),
     );
-  yield* at(test.clusterSpan, [lackOfSetup(setupFor(test, about), about)]);
-  const statements = reachable(test.statements, test.define).filter(
+  yield* at(test.clusterSpan, [whySetupUnsupported(setupFor(test, about), about)]);
+  const statements = reachableStatements(test.statements, test.define).filter(
     ({ action }) => action.kind !== 'check' || action.isForCore !== true,
   );
-  const assumptions = assumptionsOf(statements);
+  const assumptions = assumedCapabilities(statements);
   let mayBeDown = false;
   for (const [offset, { action, span }] of statements.entries()) {
     mayBeDown ||= ['crash', 'shutDown', 'wipe'].includes(action.kind);
@@ -81,13 +87,13 @@ export function* lacksFor(
       (need) => need !== 'changing-options' || !mayBeDown,
     );
     yield* at(span, [
-      stageLackOfAction(action, about, mayBeDown),
-      ...missing(needs).map((lack) => withAdvice(lack, action)),
-      withPortableWait(lackOfTerms(action, about), statements, offset),
-      lackOfOperations(action, about),
-      serverLackOf(action, about) ??
-        lackOfReads(action, about) ??
-        lackOfRestarts(action, about, mayBeDown),
+      whyActionExceedsStage(action, about, mayBeDown),
+      ...missing(needs).map((lack) => withWorkaround(lack, action)),
+      withLearnerWaitHint(whyConditionUnsupported(action, about), statements, offset),
+      whyCustomOperationUnsupported(action, about),
+      whyUnsupportedOnServer(action, about) ??
+        whyReadUnsupported(action, about) ??
+        whyRestartUnsupported(action, about, mayBeDown),
       ...missing(assumptions[offset]),
     ]);
   }
@@ -97,24 +103,24 @@ export function* lacksFor(
  * The reason to give for skipping a test. A limit of the stage comes first, because no change to the adapter
  * would help.
  */
-export function firstLackFor(...given: Parameters<typeof lacksFor>) {
-  const lacks = lacksFor(...given);
+export function skipReasonFor(...given: Parameters<typeof missingFeaturesFor>) {
+  const lacks = missingFeaturesFor(...given);
   if (given[1].stage === undefined) return lacks.next().value;
   const all = [...lacks];
-  return all.find(isStageLack) ?? all.at(0);
+  return all.find(isSkippedForStage) ?? all.at(0);
 }
 
 function editionOf({ edition }: TestCase): Edition {
   return EDITIONS[edition ?? DEFAULT_EDITION];
 }
 
-function withAdvice(lack: Lack | undefined, action: Action): Lack | undefined {
-  const advice = lack && adviceFor(lack, action);
+function withWorkaround(lack: Lack | undefined, action: Action): Lack | undefined {
+  const advice = lack && workaroundFor(lack, action);
   if (lack === undefined || advice === undefined) return lack;
   return { ...lack, reason: `${lack.reason}; ${advice}`, general: lack.reason };
 }
 
-function adviceFor({ code }: Lack, action: Action): string | undefined {
+function workaroundFor({ code }: Lack, action: Action): string | undefined {
   if (code === 'needs-reads' && action.kind === 'clientReads' && action.how === null)
     return 'to read through the log, begin the file with `edition 0.9`, or add `--edition 0.9`';
   // Most tests set a timer only to choose their leader, so suggest `elect` instead.
@@ -128,7 +134,7 @@ function adviceFor({ code }: Lack, action: Action): string | undefined {
  * Adds a hint to wait with `follow leader`, because no adapter reports the event `learner-caught-up`. `offset`
  * is the position of the statement that uses the event.
  */
-function withPortableWait(
+function withLearnerWaitHint(
   lack: Lack | undefined,
   statements: readonly Statement[],
   offset: number,
@@ -140,7 +146,7 @@ function withPortableWait(
   return { ...lack, reason: `${lack.reason}; ${advice}`, general: lack.reason };
 }
 
-function isOutcome(property: string): boolean {
+function isUserVisibleProperty(property: string): boolean {
   return findProperty(property)?.level === 'harm';
 }
 
@@ -151,7 +157,9 @@ export function setupFor(test: TestCase, about: Implementation | undefined): Clu
   const setupWith = (options: typeof cluster.options): ClusterSetup =>
     clusterSetup({ cluster: { ...cluster, options }, variables });
   return setupWith(
-    cluster.options.filter((one) => !isOptional(one) || !lackOfSetup(setupWith([one]), about)),
+    cluster.options.filter(
+      (one) => !isOptional(one) || !whySetupUnsupported(setupWith([one]), about),
+    ),
   );
 }
 
@@ -162,35 +170,40 @@ function isOptional(option: TestCase['cluster']['options'][number]): boolean {
 /** A test without the options and statements that an implementation cannot carry out. */
 export function withoutLacks(test: TestCase, about: Implementation): TestCase {
   const { cluster, statements } = test;
-  const lacks = optionLacks(test, about);
+  const lacks = unsupportedClusterOptions(test, about);
   const options = cluster.options.filter((_, offset) => lacks[offset] === undefined);
   return {
     ...test,
     cluster: { ...cluster, options },
     statements: statements.filter(
-      ({ action }) => lackForStatement(action, about, editionOf(test)) === undefined,
+      ({ action }) => whyGeneratedUnsupported(action, about, editionOf(test)) === undefined,
     ),
   };
 }
 
 /** Lists the unsupported options and statements that `withoutLacks` removes, for the report's "not checked". */
-export function gapsWithoutLacks(test: TestCase, about: Implementation): readonly Gap[] {
+export function uncheckedAsUnsupported(test: TestCase, about: Implementation): readonly Gap[] {
   const statements = test.statements.flatMap(
-    ({ action }) => lackForStatement(action, about, editionOf(test)) ?? [],
+    ({ action }) => whyGeneratedUnsupported(action, about, editionOf(test)) ?? [],
   );
   return [
-    ...optionLacks(test, about).flatMap((lack) => (lack ? skipGap('options', lack) : [])),
+    ...unsupportedClusterOptions(test, about).flatMap((lack) =>
+      lack ? skipGap('options', lack) : [],
+    ),
     ...statements.map((lack) => skipGap('statements', lack)),
   ];
 }
 
 /** For each option of the `cluster of` line: why it is unsupported, or undefined if it is supported. */
-function optionLacks({ cluster, variables, edition }: TestCase, about: Implementation) {
+function unsupportedClusterOptions(
+  { cluster, variables, edition }: TestCase,
+  about: Implementation,
+) {
   const { fitsClusters, fitsTimeouts = false } = EDITIONS[edition ?? DEFAULT_EDITION];
   return cluster.options.map((option) =>
     option.kind === 'learners' && !fitsClusters
       ? undefined
-      : lackOfSetup(
+      : whySetupUnsupported(
           clusterSetup({ cluster: { ...cluster, options: [option] }, variables }),
           about,
           fitsTimeouts,
@@ -202,7 +215,7 @@ function optionLacks({ cluster, variables, edition }: TestCase, about: Implement
  * What an implementation lacks for a statement of a random or recorded run. Behind an adapter, such runs leave out
  * the stale reads that the generator draws: nothing checks those, and the hashes of released editions depend on that.
  */
-export function lackForStatement(
+export function whyGeneratedUnsupported(
   action: Action,
   about: Implementation,
   edition: Edition,
@@ -211,8 +224,8 @@ export function lackForStatement(
   const isUnchecked =
     action.kind === 'clientReads' && action.how?.kind === 'stale' && action.expecting === null;
   return (
-    lackForWritten(action, about, edition, mayBeDown) ??
-    (isUnchecked ? lackOf(['inner-state'], about) : undefined)
+    whyUserLineUnsupported(action, about, edition, mayBeDown) ??
+    (isUnchecked ? firstUnmetRequirement(['inner-state'], about) : undefined)
   );
 }
 
@@ -220,7 +233,7 @@ export function lackForStatement(
  * Why the implementation cannot run a user's statement, or undefined if it can. If a node `mayBeDown`, setting
  * an option is allowed, because the option can take effect at the restart.
  */
-export function lackForWritten(
+export function whyUserLineUnsupported(
   action: Action,
   about: Implementation,
   edition: Edition,
@@ -228,50 +241,63 @@ export function lackForWritten(
 ): Lack | undefined {
   const needs = needsOf(action, about, edition);
   return (
-    stageLackOfAction(action, about, mayBeDown) ??
-    lackOfOperations(action, about) ??
-    serverLackOf(action, about) ??
-    lackOf(mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs, about)
+    whyActionExceedsStage(action, about, mayBeDown) ??
+    whyCustomOperationUnsupported(action, about) ??
+    whyUnsupportedOnServer(action, about) ??
+    firstUnmetRequirement(
+      mayBeDown ? needs.filter((need) => need !== 'changing-options') : needs,
+      about,
+    )
   );
 }
 
-function lackOfOperations({ kind }: Action, { operations }: Implementation): Lack | undefined {
+function whyCustomOperationUnsupported(
+  { kind }: Action,
+  { operations }: Implementation,
+): Lack | undefined {
   return kind === 'callOperation' && operations === undefined ? NO_OPERATIONS : undefined;
 }
 
 function needsOf(action: Action, about: Implementation, edition: Edition): readonly Requirement[] {
-  const own = kinds.get(action.kind)?.needs?.(action, about, edition) ?? [];
-  return reportsLess(about) ? [...own, ...reportsNeeded(action)] : own;
+  const own = statementKinds.get(action.kind)?.needs?.(action, about, edition) ?? [];
+  return omitsSomeReport(about) ? [...own, ...reportsNeeded(action)] : own;
 }
 
 /** The one additional adapter report, such as `status`, that would let the test run, if there is one. */
-export function stepFor(
+export function reportThatEnablesTest(
   test: TestCase,
   about: Implementation,
   isPlan: boolean,
   edition: Edition,
-): Report | undefined {
-  return nextSteps(about).find(
-    (report) => lacksFor(test, withReport(about, report), isPlan, edition).next().done,
+): AdapterReport | undefined {
+  return addableReports(about).find(
+    (report) => missingFeaturesFor(test, withReport(about, report), isPlan, edition).next().done,
   );
 }
 
-function lackOfSetup(setup: ClusterSetup, about: Implementation, scales = true): Lack | undefined {
+function whySetupUnsupported(
+  setup: ClusterSetup,
+  about: Implementation,
+  scales = true,
+): Lack | undefined {
   const { learners = 0, options = {}, logs = [] } = setup;
   return (
-    lackOf(learners > 0 ? ['learners'] : [], about) ??
-    lackOfOption(options, about, scales) ??
-    (about.server && setup.sessionsMax !== undefined ? OWN_MACHINE : undefined) ??
-    stageLack(about, logs.length > 0 ? 'restarts' : undefined) ??
-    lackOf(logs.length > 0 ? ['given-logs'] : [], about) ??
-    lackOf(setup.hasDurableMachines === true ? ['durable-state-machine'] : [], about) ??
+    firstUnmetRequirement(learners > 0 ? ['learners'] : [], about) ??
+    whyOptionsUnsupported(options, about, scales) ??
+    (about.server && setup.sessionsMax !== undefined ? NO_STATE_MACHINE_CONTROL : undefined) ??
+    stageSkipReason(about, logs.length > 0 ? 'restarts' : undefined) ??
+    firstUnmetRequirement(logs.length > 0 ? ['given-logs'] : [], about) ??
+    firstUnmetRequirement(
+      setup.hasDurableMachines === true ? ['durable-state-machine'] : [],
+      about,
+    ) ??
     [...(setup.ownSettings ?? [])]
-      .map(([name, value]) => lackOfSetting(about, name, value))
+      .map(([name, value]) => whySettingUnsupported(about, name, value))
       .find(Boolean)
   );
 }
 
-function lackOfOption(
+function whyOptionsUnsupported(
   options: Partial<Options>,
   about: Implementation,
   scales: boolean,
@@ -293,7 +319,7 @@ function lackOfOption(
 }
 
 /** Finds an event or property in the statement's conditions that the implementation does not report. */
-function lackOfTerms(action: Action, about: Implementation): Lack | undefined {
+function whyConditionUnsupported(action: Action, about: Implementation): Lack | undefined {
   for (const leaf of leavesOf(action)) {
     const predicate = 'value' in leaf ? (leaf.value as Predicate) : undefined;
     if (predicate?.kind === 'event') {
@@ -303,7 +329,8 @@ function lackOfTerms(action: Action, about: Implementation): Lack | undefined {
       }
     } else if (predicate?.kind === 'compare' || predicate?.kind === 'among') {
       const needs = nodeProperty(predicate.names[0]?.text ?? '')?.needs;
-      if (needs !== undefined && !about.can.has(needs)) return lackOf([needs], about);
+      if (needs !== undefined && !about.can.has(needs))
+        return firstUnmetRequirement([needs], about);
     }
   }
   return undefined;

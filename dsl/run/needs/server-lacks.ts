@@ -2,23 +2,26 @@
 
 import type { Implementation, Lack, WholeServer } from '../../../sim/index.ts';
 import type { Action } from '../../syntax/ast.ts';
-import { topicsOf } from './stage-lacks.ts';
+import { stageTopicsOf } from './stage-lacks.ts';
 
-export const OWN_MACHINE: Lack = {
+export const NO_STATE_MACHINE_CONTROL: Lack = {
   code: 'server-machine',
   reason: 'a test cannot control the state machine of a server',
 };
 
-export function serverLackOf(action: Action, { server }: Implementation): Lack | undefined {
-  return server && lackOf(action, server);
+export function whyUnsupportedOnServer(
+  action: Action,
+  { server }: Implementation,
+): Lack | undefined {
+  return server && missingServerFeature(action, server);
 }
 
 /**
  * Skips a test that expects linearizable reads from a server that reads locally. Random runs do send such
  * reads, but leave them out of the checked history.
  */
-export function lackOfReads(action: Action, about: Implementation): Lack | undefined {
-  if ('statement' in action) return lackOfReads(action.statement.action, about);
+export function whyReadUnsupported(action: Action, about: Implementation): Lack | undefined {
+  if ('statement' in action) return whyReadUnsupported(action.statement.action, about);
   if (
     about.server?.reads !== 'local' ||
     action.kind !== 'clientReads' ||
@@ -29,12 +32,12 @@ export function lackOfReads(action: Action, about: Implementation): Lack | undef
 }
 
 /** Skips a restart on a server that has no disk. `mayBeDown`: whether an earlier line may have crashed a node. */
-export function lackOfRestarts(
+export function whyRestartUnsupported(
   action: Action,
   about: Implementation,
   mayBeDown: boolean,
 ): Lack | undefined {
-  if (about.server?.inMemory !== true || !topicsOf(action, mayBeDown).includes('restarts'))
+  if (about.server?.inMemory !== true || !stageTopicsOf(action, mayBeDown).includes('restarts'))
     return undefined;
   return {
     code: 'server-in-memory',
@@ -42,8 +45,8 @@ export function lackOfRestarts(
   };
 }
 
-function lackOf(action: Action, server: WholeServer): Lack | undefined {
-  if ('statement' in action) return lackOf(action.statement.action, server);
+function missingServerFeature(action: Action, server: WholeServer): Lack | undefined {
+  if ('statement' in action) return missingServerFeature(action.statement.action, server);
   switch (action.kind) {
     case 'clientAppends':
     case 'clientCas':
@@ -52,7 +55,7 @@ function lackOf(action: Action, server: WholeServer): Lack | undefined {
     case 'pauseApply':
     case 'applyNext':
     case 'applyLags':
-      return OWN_MACHINE;
+      return NO_STATE_MACHINE_CONTROL;
     case 'clientReads':
       if (action.how?.kind !== 'stale' || server.reads === 'local') return undefined;
       return { code: 'server-stale-reads', reason: 'it has no stale reads' };

@@ -5,46 +5,46 @@ import {
   type Implementation,
   isEarlierStage,
   type Lack,
-  lackOf,
-  laterStageLack,
-  stageLack,
+  firstUnmetRequirement,
+  laterStageSkipReason,
+  stageSkipReason,
   type StageTopic,
 } from '../../../sim/index.ts';
 import type { Action } from '../../syntax/ast.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
-import { causes } from './departures.ts';
+import { causesFault } from './departures.ts';
 
 /** What keeps a whole test from running at the stage of an implementation. */
-export function stageLackOfTest(test: TestCase, about: Implementation): Lack | undefined {
+export function whyTestExceedsStage(test: TestCase, about: Implementation): Lack | undefined {
   const { stage } = about;
   if (stage === undefined) return undefined;
   if (test.stage !== undefined && isEarlierStage(stage, test.stage))
-    return laterStageLack(test.stage, 'the test has a `stage` line');
+    return laterStageSkipReason(test.stage, 'the test has a `stage` line');
   if (test.stage === undefined && test.isSaved === true)
-    return laterStageLack(undefined, 'this failure was found without a stage');
+    return laterStageSkipReason(undefined, 'this failure was found without a stage');
   // The stage `elections` has no client writes, so only the status shows whether anybody leads.
-  return stage === 'elections' ? lackOf(['status'], about) : undefined;
+  return stage === 'elections' ? firstUnmetRequirement(['status'], about) : undefined;
 }
 
 /**
  * Why a statement needs a later stage, if it does. `mayBeDown`: whether an earlier line may have crashed a
  * node.
  */
-export function stageLackOfAction(
+export function whyActionExceedsStage(
   action: Action,
   about: Implementation,
   mayBeDown: boolean,
 ): Lack | undefined {
   if (about.stage === undefined) return undefined;
-  return topicsOf(action, mayBeDown)
-    .map((topic) => stageLack(about, topic))
+  return stageTopicsOf(action, mayBeDown)
+    .map((topic) => stageSkipReason(about, topic))
     .find(Boolean);
 }
 
-export function topicsOf(action: Action, mayBeDown: boolean): readonly StageTopic[] {
-  if ('statement' in action) return topicsOf(action.statement.action, mayBeDown);
-  if (causes(action, 'clients')) return ['clients'];
-  if (causes(action, 'disk-faults')) return ['disks'];
+export function stageTopicsOf(action: Action, mayBeDown: boolean): readonly StageTopic[] {
+  if ('statement' in action) return stageTopicsOf(action.statement.action, mayBeDown);
+  if (causesFault(action, 'clients')) return ['clients'];
+  if (causesFault(action, 'disk-faults')) return ['disks'];
   switch (action.kind) {
     case 'crash':
       if (action.how !== null) return ['disks'];

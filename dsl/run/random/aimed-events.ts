@@ -6,7 +6,7 @@
 
 import type { NodeEvent } from '../../../sim/index.ts';
 import type { Statement } from '../../syntax/ast.ts';
-import type { Place } from '../frames.ts';
+import type { StatementContext } from '../frames.ts';
 import type { RunState } from '../run.ts';
 
 /** The events during one statement of a random run. */
@@ -34,7 +34,7 @@ export class AimedEvents {
    * The `when` statements that react to the oldest event that the generator has not seen. Each gets
    * the source position of the statement that began the random run.
    */
-  answerNext({ frames, world, test }: RunState): readonly Place[] {
+  answerNext({ frames, world, test }: RunState): readonly StatementContext[] {
     const event = this.events[this.seenCount];
     this.seenCount += 1;
     const random = frames.top?.random;

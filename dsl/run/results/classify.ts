@@ -13,14 +13,14 @@ import type { TestCase } from '../../syntax/test-case.ts';
 import type { Failure, Problem, Verdict } from './result.ts';
 
 /** How a test has failed. `id` is the violated property, if there is one. */
-interface Failing extends Pick<Failure, 'file' | 'span' | 'statement'> {
+interface UnclassifiedFailure extends Pick<Failure, 'file' | 'span' | 'statement'> {
   readonly verdict: Verdict;
   readonly id: PropertyId | undefined;
   readonly problem: Problem;
 }
 
-export function classify(
-  failing: Failing,
+export function classifyFailure(
+  failing: UnclassifiedFailure,
   test: TestCase,
   after: readonly Tolerated[],
 ): Pick<Failure, 'level' | 'evidence' | 'finding' | 'after'> {
@@ -63,7 +63,7 @@ export function verdictOf({ property, rule, about }: Violation, { raft }: World)
  * Returns n if the failed line is the nth with this text in its test. Unlike a line number, n survives most
  * edits.
  */
-function occurrenceOf({ file, span, statement }: Failing, test: TestCase): number {
+function occurrenceOf({ file, span, statement }: UnclassifiedFailure, test: TestCase): number {
   const first = file === test.file && test.line <= span.line ? test.line : 1;
   const lines = (test.sources.get(file) ?? '').split(/\r\n|\n|\r/).slice(first - 1, span.line - 1);
   return 1 + lines.filter((line) => line.split('#', 1)[0].trim() === statement).length;

@@ -2,7 +2,7 @@
 
 import type { World } from '../../../sim/index.ts';
 import { holds } from '../../conditions/evaluate.ts';
-import type { EventMarks } from '../../conditions/predicate-kind.ts';
+import type { EventCountBaseline } from '../../conditions/predicate-kind.ts';
 import type { Condition } from '../../syntax/ast.ts';
 import type { Scope } from '../scope.ts';
 
@@ -21,7 +21,7 @@ export function earlyEventHints(
   condition: Condition,
   text: string,
   scope: Scope,
-  marks: EventMarks,
+  marks: EventCountBaseline,
   beforeAction: EventTallies = [],
 ): readonly string[] {
   const earlier = new Map(

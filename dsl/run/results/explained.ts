@@ -1,18 +1,18 @@
 // Collects the explanations of a problem for its `Failure`, both as sentences and as data.
 
 import {
-  harmless,
+  sanitizedLine,
   lastRefusalIn,
   type PropertyId,
   reasonText,
   subjectsOf,
-  told,
+  renderClause,
   whyStalled,
   type World,
 } from '../../../sim/index.ts';
 import type { Failure, Problem } from './result.ts';
 
-export function explained(
+export function explanationOf(
   problem: Problem,
   hints: readonly string[],
   world: World,
@@ -26,8 +26,8 @@ export function explained(
   const isOfProgress = property === undefined || property === 'convergence';
   const found = [
     ...signs,
-    ...missingSync(world, property),
-    ...(isOfProgress ? withRefusal(reasons, world) : reasons),
+    ...missingFsyncHints(world, property),
+    ...(isOfProgress ? withLastRejection(reasons, world) : reasons),
     ...hints,
   ];
   // The same fact about several nodes can give the same sentence.
@@ -37,7 +37,9 @@ export function explained(
   return {
     why: [...new Set(texts)],
     reasons: all.map((each) =>
-      typeof each === 'string' ? [{ code: 'remark', nodes: [], text: each }] : each.map(told),
+      typeof each === 'string'
+        ? [{ code: 'remark', nodes: [], text: each }]
+        : each.map(renderClause),
     ),
     about: {
       ...about,
@@ -48,7 +50,7 @@ export function explained(
   };
 }
 
-function missingSync(
+function missingFsyncHints(
   { raft: { about }, nodes }: World,
   property: PropertyId | undefined,
 ): string[] {
@@ -64,13 +66,13 @@ function missingSync(
  * Adds the last rejection of a client to the reasons: first if a leader sent it, and otherwise last, because
  * followers reject requests routinely.
  */
-function withRefusal<Reason>(
+function withLastRejection<Reason>(
   reasons: readonly Reason[],
   world: World,
 ): readonly (Reason | string)[] {
   const refusal = lastRefusalIn(world);
   if (refusal === undefined) return reasons;
   const { id, asLeader, tick, words } = refusal;
-  const text = `n${id} last refused a client in tick ${tick}${asLeader ? ', as the leader' : ''}: ${harmless(words, 300)}`;
+  const text = `n${id} last refused a client in tick ${tick}${asLeader ? ', as the leader' : ''}: ${sanitizedLine(words, 300)}`;
   return asLeader ? [text, ...reasons] : [...reasons, text];
 }

@@ -41,10 +41,10 @@ export function firstDifference(
 }
 
 /** Equal lines that are kept around a difference. */
-const CONTEXT = 3;
+const DIFF_CONTEXT_LINES = 3;
 
 /** The largest table for a diff. Beyond it, all old lines are shown as removed and all new ones as added. */
-const PAIRS_MAX = 1_000_000;
+const DIFF_TABLE_CELLS_MAX = 1_000_000;
 
 /**
  * Golden lines and shown lines in one list. Golden lines that were not shown begin with `- `, and new lines with `+ `. Equal lines
@@ -59,14 +59,14 @@ export function goldenDifference(
   let same = 0;
   while (same < Math.min(before.length, after.length) && before[same] === after[same]) same += 1;
   const head = before.slice(0, same).map((line) => `  ${line}`);
-  return nearDifferences([...head, ...merged(before.slice(same), after.slice(same))]);
+  return trimDiffContext([...head, ...lineDiff(before.slice(same), after.slice(same))]);
 }
 
 /** Merges two lists along their longest common subsequence. */
-function merged(before: readonly string[], after: readonly string[]): readonly string[] {
+function lineDiff(before: readonly string[], after: readonly string[]): readonly string[] {
   const width = after.length + 1;
   const all = [...before.map((line) => `- ${line}`), ...after.map((line) => `+ ${line}`)];
-  if (before.length * after.length > PAIRS_MAX) return all;
+  if (before.length * after.length > DIFF_TABLE_CELLS_MAX) return all;
   // For each pair of positions, the length of the longest common subsequence of what follows.
   const lengths = new Int32Array((before.length + 1) * width);
   for (let one = before.length - 1; one >= 0; one -= 1) {
@@ -104,9 +104,11 @@ function merged(before: readonly string[], after: readonly string[]): readonly s
 }
 
 /** Omits equal lines that are far from every difference. */
-function nearDifferences(lines: readonly string[]): readonly string[] {
+function trimDiffContext(lines: readonly string[]): readonly string[] {
   const isNear = (at: number): boolean =>
-    lines.slice(Math.max(0, at - CONTEXT), at + CONTEXT + 1).some((line) => !line.startsWith('  '));
+    lines
+      .slice(Math.max(0, at - DIFF_CONTEXT_LINES), at + DIFF_CONTEXT_LINES + 1)
+      .some((line) => !line.startsWith('  '));
   const kept: string[] = [];
   for (const [at, line] of lines.entries()) {
     if (isNear(at)) kept.push(line);

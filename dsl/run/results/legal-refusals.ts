@@ -7,13 +7,13 @@ import type { NodeId } from '../../../core/index.ts';
 import type { Lack, World } from '../../../sim/index.ts';
 
 /** A rejection that Raft allows: the leader that sent it, and the reason to give for skipping the test. */
-export interface LegalRefusal {
+export interface LegalRejection {
   readonly by: NodeId;
   readonly lack: Lack;
 }
 
 /** A leader may reject its own removal, because the operator can transfer leadership first (thesis 4.2.2). */
-const OWN_REMOVAL: Lack = {
+const REJECTS_OWN_REMOVAL: Lack = {
   code: 'refuses-own-removal',
   reason: 'its leader refuses to remove itself',
 };
@@ -22,7 +22,7 @@ const OWN_REMOVAL: Lack = {
  * A leader may reject a transfer to a lagging follower. In the thesis (3.10), the leader first brings the
  * target up to date, but the operator can wait for that instead.
  */
-const LAGGING_TARGET: Lack = {
+const REJECTS_LAGGING_TARGET: Lack = {
   code: 'refuses-lagging-target',
   reason: 'its leader rejects a leadership transfer to a follower that is behind',
 };
@@ -31,31 +31,31 @@ const LAGGING_TARGET: Lack = {
  * Classifies a rejection as legal, or returns undefined. Reads the nodes' state, so call it in the response's
  * tick.
  */
-export function legalRefusalOf(
+export function legalRejectionOf(
   ask: Ask,
   by: NodeId,
   { reason }: Refusal,
   world: World,
-): LegalRefusal | undefined {
+): LegalRejection | undefined {
   const leader = world.nodes.at(by)?.core;
   if (reason !== 'refused' || leader?.role.kind !== 'leader') return undefined;
   if (ask.kind === 'change')
-    return takesVoteOf(by, ask.change) ? { by, lack: OWN_REMOVAL } : undefined;
+    return removesVoter(by, ask.change) ? { by, lack: REJECTS_OWN_REMOVAL } : undefined;
   const target = ask.kind === 'transfer' ? world.nodes.at(ask.target)?.core : undefined;
   const isBehind = (target?.log.lastIndex ?? Infinity) < leader.log.lastIndex;
-  return isBehind ? { by, lack: LAGGING_TARGET } : undefined;
+  return isBehind ? { by, lack: REJECTS_LAGGING_TARGET } : undefined;
 }
 
 /**
  * Whether the rejection still applies. A leader that rejected its own removal may have accepted a retry since.
  */
-export function stands({ by, lack }: LegalRefusal, { nodes }: World): boolean {
+export function rejectionStillApplies({ by, lack }: LegalRejection, { nodes }: World): boolean {
   const votersOf = ({ core }: World['nodes'][number]) => core?.configuration.voters ?? [];
   const hasBegun = nodes.map(votersOf).some((ids) => ids.length > 0 && !ids.includes(by));
-  return lack !== OWN_REMOVAL || !hasBegun;
+  return lack !== REJECTS_OWN_REMOVAL || !hasBegun;
 }
 
-function takesVoteOf(id: NodeId, change: MemberChange): boolean {
+function removesVoter(id: NodeId, change: MemberChange): boolean {
   if (change.kind === 'set') return change.joint !== 'leave' && !change.voters.includes(id);
   return ['remove', 'demote', 'replace'].includes(change.kind) && change.node === id;
 }

@@ -11,49 +11,54 @@ import {
   ImplementationFailure,
   IS_PLANTED,
   type Lack,
-  lackIn,
+  skipReasonOfError,
   nameOf,
   openOperationNotes,
   OwnCodeFailure,
   type PropertyId,
   propertyOf,
-  type Report,
+  type AdapterReport,
   skipGap,
   stateRows,
   Unsupported,
   type Violation,
   serverGaps,
-  withDeclaration,
-  wordedFor,
+  withDeclarationHint,
+  withServerWording,
   type World,
 } from '../../../sim/index.ts';
-import { noteOf } from '../../warnings/warning.ts';
+import { warningAsNote } from '../../warnings/warning.ts';
 import { Warnings } from '../../warnings/warnings.ts';
 import type { GoldenLine } from '../../syntax/ast.ts';
 import { type Span, textAt } from '../../syntax/diagnostics.ts';
-import { classify, verdictOf } from './classify.ts';
-import { explained } from './explained.ts';
-import type { Place } from '../frames.ts';
+import { classifyFailure, verdictOf } from './classify.ts';
+import { explanationOf } from './explained.ts';
+import type { StatementContext } from '../frames.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
-import { Operations } from '../actions/operations.ts';
+import { RequestTracker } from '../actions/operations.ts';
 import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } from './result.ts';
 import type { RunState } from '../run.ts';
 import { goldenShows } from '../shows.ts';
-import { consequenceOf, isOfClaim, unreachedText, warnOfClaim } from './suite-lines.ts';
+import {
+  consequenceOfFailedLine,
+  isAssertionWarning,
+  unreachedText,
+  warnOfFailedAssertion,
+} from './suite-lines.ts';
 import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts';
 import { hasAppliedWrite, suggestedStage } from './suggested-stage.ts';
 
-const OF_ADAPTER = 'this is a fault of the adapter, and says nothing about the library';
-const BUSY_LOOP = 'a Raft that polls in a busy loop cannot be simulated';
-const SILENT =
+const ADAPTER_FAULT_HINT = 'this is a fault of the adapter, and says nothing about the library';
+const BUSY_LOOP_HINT = 'a Raft that polls in a busy loop cannot be simulated';
+const HUNG_ADAPTER_HINT =
   'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
 
 /** A linked list of client requests, newest first, each with the statement that made it. */
-interface Requested {
+interface RequestListNode {
   readonly client: number;
   readonly sequence: number;
-  readonly place: Place;
-  readonly before: Requested | null;
+  readonly place: StatementContext;
+  readonly before: RequestListNode | null;
 }
 
 /**
@@ -76,19 +81,19 @@ export class Outcome {
   verdict: Verdict = 'passed';
   failure: Failure | null = null;
   warnings: Warnings;
-  operations: Operations;
+  operations: RequestTracker;
   unreached: Unreached | undefined;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
   private output: { line: number; text: readonly string[] }[] = [];
   private golden: GoldenUpdate[] = [];
   /** A linked list, which copies of the run can share. */
-  private lastRequest: Requested | null = null;
+  private lastRequest: RequestListNode | null = null;
 
   constructor(state: RunState) {
     this.state = state;
     this.warnings = new Warnings(state);
-    this.operations = new Operations(state, this.warnings);
+    this.operations = new RequestTracker(state, this.warnings);
   }
 
   copyFor(state: RunState): Outcome {
@@ -113,12 +118,12 @@ export class Outcome {
   }
 
   /** The source text of a span. */
-  textOf(span: Span, { file }: Pick<Place, 'file'>): string {
+  textOf(span: Span, { file }: Pick<StatementContext, 'file'>): string {
     return textAt(this.state.test.sources.get(file) ?? '', span);
   }
 
   /** Ends the test with a failure. In the suite, a failed line may instead give a warning or a skip. */
-  fail(verdict: Verdict, place: Place | null, problem: Problem): void {
+  fail(verdict: Verdict, place: StatementContext | null, problem: Problem): void {
     if (verdict === 'failed' && place !== null && this.downgradeInSuite(place, problem)) return;
     const unreported =
       verdict === 'failed' &&
@@ -136,7 +141,10 @@ export class Outcome {
    * In a suite test, turns a failed line into a warning, a skip or an inconclusive result. Returns whether it
    * did.
    */
-  private downgradeInSuite({ file, statement: { span } }: Place, problem: Problem): boolean {
+  private downgradeInSuite(
+    { file, statement: { span } }: StatementContext,
+    problem: Problem,
+  ): boolean {
     const { test, world } = this.state;
     if (test.suite === undefined || this.failure !== null) return false;
     // Once the rest of the test is skipped, earlier watches and requests may fail only for lack of those
@@ -144,14 +152,14 @@ export class Outcome {
     if (this.unreached !== undefined || this.skipped !== undefined) return true;
     const at = { file, line: span.line, statement: this.textOf(span, { file }) };
     const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
-    const { finding } = classify(failing, test, world.tolerated);
+    const { finding } = classifyFailure(failing, test, world.tolerated);
     const { lack } = this.operations;
-    const consequence = consequenceOf(this.state, problem, finding, lack);
+    const consequence = consequenceOfFailedLine(this.state, problem, finding, lack);
     if (consequence === 'skips' && lack) this.skip({ ...lack, line: at.line });
-    else if (consequence === 'warns') warnOfClaim(this.state, at, problem);
+    else if (consequence === 'warns') warnOfFailedAssertion(this.state, at, problem);
     else if (consequence === 'leaves-out' || problem.evidence === undefined) {
       const { message, observed } = problem;
-      this.unreached = { ...at, message, observed, why: explained(problem, [], world).why };
+      this.unreached = { ...at, message, observed, why: explanationOf(problem, [], world).why };
       if (consequence === 'fails') return false;
       const note = `the lines below were left out after ${unreachedText(this.unreached)}`;
       world.remark('note', note);
@@ -164,7 +172,7 @@ export class Outcome {
    * Fails the test because a statement cannot be executed. Recorded and random runs skip the statement
    * instead.
    */
-  failOrSkip(place: Place, problem: Problem): void {
+  failOrSkip(place: StatementContext, problem: Problem): void {
     const { isPlan, world } = this.state;
     if (isPlan || place.isGenerated === true) world.remark('note', `skipped: ${problem.message}`);
     else this.fail('failed', place, problem);
@@ -174,12 +182,12 @@ export class Outcome {
    * Handles an unsupported statement. Random and recorded runs skip the statement, an open run fails, and any
    * other test is skipped as a whole.
    */
-  lack(place: Place, lack: Lack): void {
+  lack(place: StatementContext, lack: Lack): void {
     const { reason } = lack;
     const { isPlan, world, test, options } = this.state;
     if (isPlan || place.isGenerated === true || options.skipsLacks === true) {
       world.remark('note', `skipped: ${reason}`);
-      world.noteGap(skipGap('statements', wordedFor(this.state.world.raft.about, lack)));
+      world.noteGap(skipGap('statements', withServerWording(this.state.world.raft.about, lack)));
       return;
     }
     if (options.open === true) {
@@ -192,8 +200,8 @@ export class Outcome {
   }
 
   /** Ends the test because the implementation cannot do what it needs. */
-  skip(given: Lack & { readonly line: number }, runsWith?: Report): void {
-    const lack = wordedFor(this.state.world.raft.about, given);
+  skip(given: Lack & { readonly line: number }, runsWith?: AdapterReport): void {
+    const lack = withServerWording(this.state.world.raft.about, given);
     this.hasEnded = true;
     // A skip must not hide a line that has failed before it.
     if (this.failure !== null) return;
@@ -203,7 +211,7 @@ export class Outcome {
       return;
     }
     this.skipped = {
-      reason: withDeclaration(lack.reason, lack.code),
+      reason: withDeclarationHint(lack.reason, lack.code),
       line: lack.line,
       ...(runsWith && { runsWith }),
     };
@@ -232,7 +240,7 @@ export class Outcome {
   }
 
   /** Ends the test at one of its limits. */
-  exceed(place: Place | null, unit: 'statements' | 'ticks'): void {
+  exceed(place: StatementContext | null, unit: 'statements' | 'ticks'): void {
     const most = grouped(this.state.test.limits[unit]);
     this.fail('broken', place, {
       headline: 'Limit reached',
@@ -249,7 +257,7 @@ export class Outcome {
     if (error instanceof CannotContinue && error !== this.state.world.startFailure)
       return this.abandon(error.lack);
     if (error instanceof Unsupported) {
-      return this.skip({ ...lackIn(error), line: this.state.test.clusterSpan.line });
+      return this.skip({ ...skipReasonOfError(error), line: this.state.test.clusterSpan.line });
     }
     const observed = error instanceof Error ? error.message : String(error);
     const isCustom = error instanceof OwnCodeFailure;
@@ -279,7 +287,7 @@ export class Outcome {
     if (lastLines !== undefined) world.trace?.saidLast(lastLines.node, lastLines.lines);
     if (isOfAdapter) {
       this.failure = null;
-      const problem = { message, expected: '', observed: lastOutput, why: [OF_ADAPTER] };
+      const problem = { message, expected: '', observed: lastOutput, why: [ADAPTER_FAULT_HINT] };
       const headline = 'Error in the adapter';
       return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
@@ -299,7 +307,7 @@ export class Outcome {
     const silence = {
       ...problem,
       headline: 'No answer from the adapter',
-      why: [SILENT, BUSY_LOOP],
+      why: [HUNG_ADAPTER_HINT, BUSY_LOOP_HINT],
     };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) }, { world });
@@ -310,7 +318,11 @@ export class Outcome {
   }
 
   /** Keeps what a `show` prints. If its golden lines differ, that is reported, but the test continues. */
-  show(lines: readonly string[], golden: readonly GoldenLine[] | null, place: Place): void {
+  show(
+    lines: readonly string[],
+    golden: readonly GoldenLine[] | null,
+    place: StatementContext,
+  ): void {
     const { span } = place.statement;
     this.output.push({ line: span.line, text: lines });
     if (golden === null) return;
@@ -338,7 +350,7 @@ export class Outcome {
   /** Remembers the statement that has just made a request. */
   noteRequest(
     client: number,
-    place: Place,
+    place: StatementContext,
     sequence = clientOf(this.state.world, client).newestSequence,
   ): void {
     this.operations.add(client, sequence, place);
@@ -346,7 +358,7 @@ export class Outcome {
   }
 
   /** Like `noteRequest`, for an operator's request, which may still be queued behind earlier ones. */
-  noteOrder(client: number, place: Place): void {
+  noteOrder(client: number, place: StatementContext): void {
     const waiting = this.state.world.carefulOperator?.waiting;
     const order = waiting?.find(({ request }) => request.client === client);
     this.noteRequest(client, place, order?.request.sequence);
@@ -385,7 +397,7 @@ export class Outcome {
     verdict: Verdict,
     id: PropertyId,
     problem: Problem,
-    { place, world }: { readonly place?: Place | null; readonly world?: World } = {},
+    { place, world }: { readonly place?: StatementContext | null; readonly world?: World } = {},
   ): void {
     const { name, statement, source } = propertyOf(id);
     const expected = this.expectedViolation();
@@ -458,7 +470,7 @@ export class Outcome {
         ...this.hostNotes(),
         ...(verdict === 'failed' ? this.operations.unsentNotes() : []),
         ...(this.failure?.finding?.rule === 'operation-hangs' ? [] : openOperationNotes(world)),
-        ...noted.map((warning) => noteOf(warning, test)),
+        ...noted.map((warning) => warningAsNote(warning, test)),
       ],
     };
   }
@@ -506,7 +518,7 @@ export class Outcome {
   /** Keeps the first failure, with everything a report needs. */
   private recordFailure(
     verdict: Verdict,
-    place: Place | null,
+    place: StatementContext | null,
     problem: Problem,
     {
       id,
@@ -528,9 +540,9 @@ export class Outcome {
     this.verdict = verdict;
     const statement = this.textOf(span, { file });
     const stacks = world.trace?.stacks.ofViolation(problem.node) ?? [];
-    const hasPassed = !this.unreached && !this.state.world.warnings.some(isOfClaim);
+    const hasPassed = !this.unreached && !this.state.world.warnings.some(isAssertionWarning);
     this.failure = {
-      ...classify({ verdict, id, problem, file, span, statement }, test, world.tolerated),
+      ...classifyFailure({ verdict, id, problem, file, span, statement }, test, world.tolerated),
       file,
       span,
       statement,
@@ -540,7 +552,7 @@ export class Outcome {
       message,
       expected,
       observed,
-      ...explained(problem, hints, world, id),
+      ...explanationOf(problem, hints, world, id),
       ...(refusal === undefined ? {} : { refusal }),
       state: stateRows(world),
       ...(property === undefined ? {} : { property }),
@@ -556,7 +568,7 @@ export class Outcome {
   }
 
   /** The statement of the request that a violation is about. */
-  private placeOfRequest({ request }: Violation): Place | undefined {
+  private placeOfRequest({ request }: Violation): StatementContext | undefined {
     if (request === undefined) return undefined;
     for (let known = this.lastRequest; known !== null; known = known.before) {
       const isSame = known.client === request.client && known.sequence === request.sequence;

@@ -1,10 +1,10 @@
 // Collects what a test explicitly expects, so that an expected outcome gets no warning.
 
 import type { Condition, Predicate } from '../../syntax/ast.ts';
-import { reachable } from '../../syntax/each-statement.ts';
+import { reachableStatements } from '../../syntax/each-statement.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 
-const required = new WeakMap<TestCase, readonly Predicate[]>();
+const requiredPredicatesCache = new WeakMap<TestCase, readonly Predicate[]>();
 
 /** The predicates about clients, events and properties that the checks and waits of a test want to be true. */
 export function requiredPredicates(test: TestCase): readonly Predicate[] {
@@ -14,10 +14,10 @@ export function requiredPredicates(test: TestCase): readonly Predicate[] {
     return kind === 'client' || kind === 'event' || kind === 'compare' ? [condition] : [];
   };
   const predicates =
-    required.get(test) ??
-    reachable(test.statements, test.define).flatMap(({ action }) =>
+    requiredPredicatesCache.get(test) ??
+    reachableStatements(test.statements, test.define).flatMap(({ action }) =>
       action.kind === 'check' || 'within' in action ? affirmed(action.condition) : [],
     );
-  required.set(test, predicates);
+  requiredPredicatesCache.set(test, predicates);
   return predicates;
 }

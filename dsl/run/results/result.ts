@@ -12,14 +12,14 @@ import type {
   Panic,
   ReportedAt,
   Reason,
-  Report,
+  AdapterReport,
   RuleWarning,
   Stage,
   StageSuggestion,
   StateRow,
   Step,
   Subjects,
-  ToldClause,
+  RenderedClause,
   Tolerated,
   TraceEvent,
 } from '../../../sim/index.ts';
@@ -106,7 +106,7 @@ export interface Failure {
   /** Reasons, the most important first. */
   readonly why: readonly string[];
   /** `why` as data: each reason's clauses, with a code, nodes and an event. Hints have the code `remark`. */
-  readonly reasons?: readonly (readonly ToldClause[])[];
+  readonly reasons?: readonly (readonly RenderedClause[])[];
   /** The nodes, the entry and the term that the failure is about. */
   readonly about?: Subjects;
   /** If a condition failed: the message with that condition in place of `this`. */
@@ -262,7 +262,7 @@ export interface TestResult {
     readonly reason: string;
     readonly line: number;
     /** The one further report of the adapter with which the test would run, if there is one. */
-    readonly runsWith?: Report;
+    readonly runsWith?: AdapterReport;
     /** Only if the run had begun and could not continue: the tick in which it ended. */
     readonly tick?: number;
   };

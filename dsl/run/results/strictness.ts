@@ -15,13 +15,13 @@ import {
   type Strictness,
   waiverProblem,
 } from '../../../sim/index.ts';
-import { type Hint, nearestHint } from '../../syntax/diagnostics.ts';
+import { type Hint, spellingHint } from '../../syntax/diagnostics.ts';
 
 /**
  * Merges two settings: `first.failOn` wins, the waivers add up, and the earlier stage applies. Omits empty
  * fields.
  */
-export function joinedStrictness(first: Strictness, second: Strictness = {}): Strictness {
+export function mergeStrictness(first: Strictness, second: Strictness = {}): Strictness {
   const failOn = first.failOn ?? second.failOn;
   const waive = [...new Set([...(first.waive ?? []), ...(second.waive ?? [])])].sort();
   const { stage } = isEarlierStage(second.stage, first.stage) ? second : first;
@@ -33,7 +33,7 @@ export function joinedStrictness(first: Strictness, second: Strictness = {}): St
 }
 
 /** The weakest evidence that fails unless the user chooses. */
-export function usualFailOn(
+export function defaultFailOn(
   about: Implementation | undefined,
   stage: Stage | undefined,
 ): EvidenceKind {
@@ -45,10 +45,10 @@ export function usualFailOn(
  * default.
  */
 export function recordedStrictness(given: Strictness, about?: Implementation): Strictness {
-  const usual = usualFailOn(about, given.stage);
+  const usual = defaultFailOn(about, given.stage);
   const { failOn = usual, waive, stage } = given;
   const isPlain = failOn === 'convention' && usual === 'convention';
-  return joinedStrictness({ failOn: isPlain ? undefined : failOn, waive, stage });
+  return mergeStrictness({ failOn: isPlain ? undefined : failOn, waive, stage });
 }
 
 /** Prints the settings as header lines of a scenario. */
@@ -79,14 +79,14 @@ export function waiverMistake(code: string): { message: string; hint: Hint } | u
   const text = 'a failure names its rule, and `run --coverage` lists all rules';
   return {
     message,
-    hint: nearestHint(code.replace(/.*\//, ''), codes) ?? { text, replacements: [] },
+    hint: spellingHint(code.replace(/.*\//, ''), codes) ?? { text, replacements: [] },
   };
 }
 
 /** Why a value is no stage, and what to write instead. Undefined if it is one, or if none is given. */
 export function stageMistake(value: unknown): { message: string; hints: string[] } | undefined {
   if (value === undefined || isStage(value)) return undefined;
-  const meant = typeof value === 'string' ? nearestHint(value, [...STAGES])?.text : undefined;
+  const meant = typeof value === 'string' ? spellingHint(value, [...STAGES])?.text : undefined;
   const all = `the stages are ${STAGES.join(', ')}; a complete Raft needs none`;
   return {
     message: `there is no stage ${JSON.stringify(value)}`,

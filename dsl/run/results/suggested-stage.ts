@@ -3,8 +3,8 @@
 import {
   electionsSuggestion,
   findRule,
-  isBeyond,
-  isOfStub,
+  isTopicBeyondStage,
+  isNotImplementedMessage,
   isReported,
   type StageSuggestion,
   topicOfRule,
@@ -19,12 +19,13 @@ import type { Failure } from './result.ts';
 export function suggestedStage(world: World, failure: Failure): StageSuggestion | undefined {
   const { about, library } = world.raft;
   if (library === undefined) return undefined;
-  if (!isBeyond(about, 'clients') && neverWrites(world, failure))
+  if (!isTopicBeyondStage(about, 'clients') && seemsToLackReplication(world, failure))
     return electionsSuggestion(isReported(about, 'status'));
   // A server that is tested with power cuts does write files. If it loses data, it lacks an fsync, not
   // persistence.
   if (about.server !== undefined && about.unseenSyncs === undefined) return undefined;
-  if (isBeyond(about, 'durability') || !needsDisk(world, failure)) return undefined;
+  if (isTopicBeyondStage(about, 'durability') || !involvesPersistence(world, failure))
+    return undefined;
   const observed = isReported(about, 'writes')
     ? world.nodes.every(({ disk }) => disk.term === 0) && 'no node has ever stored a term'
     : world.nodes.every(({ disk }) => disk.state === undefined) &&
@@ -46,7 +47,7 @@ export function hasAppliedWrite({ raft, checks, nodes }: World): boolean {
   return nodes.some(({ core }) => core !== null && core.lastApplied > 0);
 }
 
-function neverWrites(world: World, failure: Failure): boolean {
+function seemsToLackReplication(world: World, failure: Failure): boolean {
   const { checks, clients, network, nodes, now, raft } = world;
   const leader = world.leader();
   if (clients.size === 0 || (leader === undefined && isReported(raft.about, 'status')))
@@ -58,7 +59,7 @@ function neverWrites(world: World, failure: Failure): boolean {
   if (hasCommand) return false;
   const rule = failure.finding?.rule;
   if (rule === 'no-write' || failure.refusal === 'refused') return true;
-  if (rule === 'crash') return isOfStub(`${failure.message} ${failure.observed}`);
+  if (rule === 'crash') return isNotImplementedMessage(`${failure.message} ${failure.observed}`);
   if (leader === undefined) return false;
   // Otherwise, require that a line failed with a request still pending under a stable leader and no faults.
   const calmTicks = now - Math.max(world.lastFaultAt, leader.roleSince);
@@ -72,7 +73,7 @@ function neverWrites(world: World, failure: Failure): boolean {
 }
 
 /** Whether a node has restarted, or the failure is about what it should have stored. */
-function needsDisk({ nodes }: World, { finding }: Failure): boolean {
+function involvesPersistence({ nodes }: World, { finding }: Failure): boolean {
   if (nodes.some(({ incarnation }) => incarnation > 1)) return true;
   const rule = findRule(finding?.rule);
   return rule !== undefined && topicOfRule(rule) === 'durability';

@@ -3,7 +3,7 @@
 // test.
 
 import {
-  fails,
+  isFailingEvidence,
   type Finding,
   type Lack,
   matchesFinding,
@@ -12,13 +12,13 @@ import {
 import type { Problem, TestResult, Unreached } from './result.ts';
 import type { RunState } from '../run.ts';
 
-type Line = Pick<Unreached, 'file' | 'line' | 'statement'>;
+type FailedLine = Pick<Unreached, 'file' | 'line' | 'statement'>;
 
 /**
  * Whether a failed line fails the test, skips it, gives a warning, or leaves out the lines below it. `lack` is
  * set if the library has legally rejected one of the test's requests.
  */
-export function consequenceOf(
+export function consequenceOfFailedLine(
   { test, world }: RunState,
   { evidence }: Problem,
   finding: Finding | undefined,
@@ -32,14 +32,14 @@ export function consequenceOf(
   if (lack !== undefined) return 'skips';
   if (world.failOn === 'convention') return 'fails';
   if (evidence === undefined) return 'leaves-out';
-  if (!fails(evidence, world.failOn)) return 'warns';
+  if (!isFailingEvidence(evidence, world.failOn)) return 'warns';
   // An assertion about logs may depend on an earlier one about roles or terms, which has failed with a
   // warning. A user-visible outcome never does.
-  return evidence === 'act' && world.warnings.some(isOfClaim) ? 'leaves-out' : 'fails';
+  return evidence === 'act' && world.warnings.some(isAssertionWarning) ? 'leaves-out' : 'fails';
 }
 
 /** Records a failed assertion as a warning. The trace gets every one, and the result the first of each kind. */
-export function warnOfClaim({ world }: RunState, at: Line, problem: Problem): void {
+export function warnOfFailedAssertion({ world }: RunState, at: FailedLine, problem: Problem): void {
   const { evidence = 'convention' } = problem;
   const rule = evidence === 'convention' ? 'status-claim' : 'log-claim';
   const message = `line ${at.line}, \`${at.statement}\`: ${problem.message} (${problem.observed})`;
@@ -67,12 +67,12 @@ export function isInconclusive({ unreached, verdict }: TestResult): boolean {
 /**
  * Whether the result depends on the suite's leniency, so that a plain `run` of the test would end differently.
  */
-export function isOnlyOfSuite(result: TestResult): boolean {
+export function dependsOnSuiteLeniency(result: TestResult): boolean {
   const { unreached, verdict, warnings = [], gaps = [] } = result;
   if (gaps.some(({ code }) => /^test\/(refuses|model)-/.test(code))) return true;
-  return warnings.some(isOfClaim) || (unreached !== undefined && verdict !== 'failed');
+  return warnings.some(isAssertionWarning) || (unreached !== undefined && verdict !== 'failed');
 }
 
-export function isOfClaim({ property }: RuleWarning): boolean {
+export function isAssertionWarning({ property }: RuleWarning): boolean {
   return property === 'statement';
 }

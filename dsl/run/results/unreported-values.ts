@@ -2,26 +2,27 @@
 // time.
 
 import type { World } from '../../../sim/index.ts';
-import { isOwn } from '../../conditions/own-values.ts';
+import { isAdapterValuePath } from '../../conditions/own-values.ts';
 import type { Path, Statement } from '../../syntax/ast.ts';
 import { suggestion } from '../../syntax/diagnostics.ts';
-import { reachable } from '../../syntax/each-statement.ts';
+import { reachableStatements } from '../../syntax/each-statement.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
-import type { Place } from '../frames.ts';
-import { partsOf } from '../needs/reports-needed.ts';
+import type { StatementContext } from '../frames.ts';
+import { syntaxNodesOf } from '../needs/reports-needed.ts';
 import type { Problem } from './result.ts';
 
-const HOW =
+const NO_OWN_VALUES_HINT =
   'its nodes have reported none; give them the method `own`, as the README of their kit shows';
-const FROM_START = 'if it is only set later, report it from the start, as null or an empty text';
+const REPORT_FROM_START_HINT =
+  'if it is only set later, report it from the start, as null or an empty text';
 
 /** The problem of a statement that reads a name which no node has reported so far. */
 export function unreportedValueIn({ action }: Statement, { raft }: World): Problem | undefined {
   const names = raft.library?.own?.names;
   if (names === undefined) return undefined;
-  const name = partsOf(action)
+  const name = syntaxNodesOf(action)
     .filter((part): part is Path => 'selector' in part && 'names' in part && part.names !== null)
-    .flatMap((path) => (isOwn(path) ? (path.names.at(1) ?? []) : []))
+    .flatMap((path) => (isAdapterValuePath(path) ? (path.names.at(1) ?? []) : []))
     .find(({ text }) => !names.has(text));
   if (name === undefined) return undefined;
   const hint = suggestion(name.text, [...names].sort());
@@ -30,7 +31,10 @@ export function unreportedValueIn({ action }: Statement, { raft }: World): Probl
     message: `no node has reported a value named \`${name.text}\` in this run`,
     expected: '',
     observed: '',
-    why: names.size === 0 ? [HOW] : [...(hint === undefined ? [] : [hint]), FROM_START],
+    why:
+      names.size === 0
+        ? [NO_OWN_VALUES_HINT]
+        : [...(hint === undefined ? [] : [hint]), REPORT_FROM_START_HINT],
   };
 }
 
@@ -41,17 +45,18 @@ export function unreportedValueIn({ action }: Statement, { raft }: World): Probl
 export function firstUnreportedValue(
   test: TestCase,
   world: World,
-): { place: Place; problem: Problem } | undefined {
+): { place: StatementContext; problem: Problem } | undefined {
   const { statements, define, variables, sources } = test;
   if (![...sources.values()].some((text) => /\bown\s*\./i.test(text))) return undefined;
-  const all = reachable(statements, define);
+  const all = reachableStatements(statements, define);
   const definitions = all.flatMap(({ action }) =>
     action.kind === 'call' ? (define(action.name.text) ?? []) : [],
   );
   for (const statement of all) {
     const problem = statement.action.kind !== 'repeat' && unreportedValueIn(statement, world);
     if (!problem) continue;
-    const { file } = definitions.find(({ body }) => reachable(body).includes(statement)) ?? test;
+    const { file } =
+      definitions.find(({ body }) => reachableStatements(body).includes(statement)) ?? test;
     return { place: { statement, file, variables }, problem };
   }
   return undefined;

@@ -1,21 +1,24 @@
 // Ambiguity rules for numbers that can be a node, a count, a tick or an index, and for lists that can be one
 // group or several.
 
-import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
 
 const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
-const isNode = (number: string, { context }: Suspect): boolean =>
+const mayBeNodeId = (number: string, { context }: PhraseInContext): boolean =>
   context.nodes === 0 || Number(number) < context.nodes;
 
 /** Splits a `partition` statement into its groups and its `for …` suffix. Other statements have no groups. */
-function groupsOf({ standard }: Suspect): { groups: readonly string[]; rest: string } {
+function partitionGroupsOf({ standard }: PhraseInContext): {
+  groups: readonly string[];
+  rest: string;
+} {
   const [, groups = '', rest = ''] = /^partition (.*?)( for .*)?$/.exec(standard) ?? [];
   return { groups: groups === '' ? [] : groups.split(' | '), rest };
 }
 
 /** Flags `split 2/3`, whose numbers can be node ids or group sizes. */
-function sizes(suspect: Suspect): Meanings | false {
-  const { groups, rest } = groupsOf(suspect);
+function nodesOrSizesAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
+  const { groups, rest } = partitionGroupsOf(suspect);
   const numbers = numbersIn(groups.join(' '));
   const isSplit = suspect.words.includes('split');
   const isEachAlone = groups.length === numbers.length || (isSplit && groups.length === 1);
@@ -39,8 +42,8 @@ function sizes(suspect: Suspect): Meanings | false {
 }
 
 /** Flags `partition 0, 1 and 2`, whose nodes can form one group or several. */
-function oneGroup(suspect: Suspect, list: string): Meanings | false {
-  const { groups, rest } = groupsOf(suspect);
+function groupingAmbiguity(suspect: PhraseInContext, list: string): PossibleMeanings | false {
+  const { groups, rest } = partitionGroupsOf(suspect);
   if (groups.length !== 1 || !/ (?:and|&|,) /.test(list)) return false;
   const splitAt = (sign: RegExp): string =>
     suspect.withPhrase(`partition ${list.replace(sign, ' | ')}${rest}`);
@@ -51,7 +54,7 @@ function oneGroup(suspect: Suspect, list: string): Meanings | false {
   };
 }
 
-export const COUNTS: readonly Suspicion[] = [
+export const NUMBER_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'TERM',
     /^(\d+) (are|aren't|have|do|don't|lead|follow|agree|hear|see|store|hold|lack|contain|include|become|remain|stay)\b(.*)/,
@@ -111,7 +114,7 @@ export const COUNTS: readonly Suspicion[] = [
         },
       },
   ],
-  ...['STATEMENT', 'USUAL'].map((phrase): Suspicion => [
+  ...['STATEMENT', 'USUAL'].map((phrase): AmbiguityRule => [
     phrase,
     /(?:^|: )(?:reconfigure|change|set) (?:[a-z=]+ )*(?<!node )([1-9]\d*)$/,
     (suspect, number) =>
@@ -128,18 +131,18 @@ export const COUNTS: readonly Suspicion[] = [
   [
     'STATEMENT',
     /^(?!partition [\d |]+(?: for .*)?$)(?!.*(?:node|server|[[{(])).*\b(?:partition|split)\b/,
-    sizes,
+    nodesOrSizesAmbiguity,
   ],
   [
     'STATEMENT',
     /^(?:network )?(?:partition|split|separate) (?!.*(?:\b(?:from|vs|away|off)\b|[|/[{(]))(.*?)(?: for .*)?$/,
-    oneGroup,
+    groupingAmbiguity,
   ],
   [
     'STATEMENT',
     /^partition .* from |^split .* from /,
     (suspect) => {
-      const { groups, rest } = groupsOf(suspect);
+      const { groups, rest } = partitionGroupsOf(suspect);
       const named = groups.join(' ').split(' ');
       const isFew = named.every((one) => /\d|^leader$/.test(one));
       return (
@@ -194,7 +197,7 @@ export const COUNTS: readonly Suspicion[] = [
     (suspect, from, to, only) =>
       /^delay [\d.]+(?: for .*)?$/.test(suspect.standard) &&
       !suspect.words.includes('latency') &&
-      isNode(only ?? to, suspect) && {
+      mayBeNodeId(only ?? to, suspect) && {
         because: 'a number here can be a node or a number of ticks',
         parsedRemark: 'for ticks',
         others: {
@@ -231,7 +234,8 @@ export const COUNTS: readonly Suspicion[] = [
     (suspect, rest, number) => {
       const isTick = suspect.standard.startsWith('at tick');
       if (isTick && !suspect.standard.includes(': snapshot')) return false;
-      if (!isTick && suspect.conditionUse !== undefined && !isNode(number, suspect)) return false;
+      if (!isTick && suspect.conditionUse !== undefined && !mayBeNodeId(number, suspect))
+        return false;
       const node = /snapshot (.*)/.exec(suspect.standard)?.[1] ?? '';
       return {
         because: `\`at ${number}\` can be a tick, or else a node or an index`,

@@ -2,21 +2,21 @@
 // statement that is not known to be harmless counts as a fault.
 
 /** The condition that `a new leader` translates to. Any earlier change of leader satisfies it too. */
-export const NEW_LEADER = 'old-leader not in leader and leader hears a quorum';
+export const NEW_LEADER_CONDITION = 'old-leader not in leader and leader hears a quorum';
 
 const PASSES_TIME = /^(?:tick|eventually|aim|settle|deliver|elect|expect|shut)\b| expecting /;
-const HARMLESS =
+const NON_FAULT_STATEMENT =
   /^(?:#|(?:check|always|never|let|mark|show|client|keep|snapshot|compact|repeat|end|settle|deliver|tick(?! .* times$)|eventually|aim|seed|cluster|edition|test)\b|(?:expect|allow) [^:]*: client )/;
 /** Statements that are no faults before time has passed, because they only set up the first election. */
-const PREPARES = /^(?:set|setting|elect|campaign|nominate|time out)\b/;
+const SETS_UP_FIRST_ELECTION = /^(?:set|setting|elect|campaign|nominate|time out)\b/;
 /** Statements that can cause any number of faults and elections. */
-const OPAQUE = /^(?:\?|(?:run random|explore|chaos|every|whenever)\b)/;
+const MAY_CAUSE_ANY_FAULT = /^(?:\?|(?:run random|explore|chaos|every|whenever)\b)/;
 
 /** The placeholder for an earlier line whose effect is unknown, such as a call of a definition. */
-export const UNKNOWN = '?';
+export const UNKNOWN_STATEMENT = '?';
 
 /** What may have happened in a test before a statement. */
-export interface Course {
+export interface FaultHistory {
   /** The last fault statement. Empty if there is none, or if a wait for a new leader has followed it. */
   readonly fault: string;
   /** Whether no time has passed since the last fault. */
@@ -25,15 +25,16 @@ export interface Course {
   readonly leaderMayHaveChanged: boolean;
 }
 
-export function courseOf(above: readonly string[]): Course {
+export function estimateFaultHistory(above: readonly string[]): FaultHistory {
   let fault = '';
   let hasTimePassed = false;
   let isFaultFresh = false;
   let hasFaultActed = false;
   let leaderMayHaveChanged = isInBlock(above);
   for (const line of above) {
-    if (!HARMLESS.test(line) && (hasTimePassed || !PREPARES.test(line))) {
-      leaderMayHaveChanged ||= hasFaultActed || OPAQUE.test(line) || line.startsWith('elect');
+    if (!NON_FAULT_STATEMENT.test(line) && (hasTimePassed || !SETS_UP_FIRST_ELECTION.test(line))) {
+      leaderMayHaveChanged ||=
+        hasFaultActed || MAY_CAUSE_ANY_FAULT.test(line) || line.startsWith('elect');
       if (hasTimePassed || leaderMayHaveChanged) fault = line;
       isFaultFresh = true;
     }
@@ -41,7 +42,7 @@ export function courseOf(above: readonly string[]): Course {
     hasFaultActed ||= isFaultFresh;
     hasTimePassed = true;
     isFaultFresh = false;
-    if (line.includes(NEW_LEADER)) {
+    if (line.includes(NEW_LEADER_CONDITION)) {
       fault = '';
       leaderMayHaveChanged = true;
     }
@@ -50,12 +51,12 @@ export function courseOf(above: readonly string[]): Course {
 }
 
 /** Whether a node may have stopped after a client sent a command. */
-export function mayStopAfter(command: string, above: readonly string[]): boolean {
+export function mayCrashAfterCommand(command: string, above: readonly string[]): boolean {
   const sent = above.findIndex((line) => line.startsWith('client') && line.includes(command));
   return above.some((line, at) => {
     const stops = /\b(?:crash|wipe|shut down|recover|fails)\b/.test(line);
     const isDelayed = /: | before | fails /.test(line);
-    return OPAQUE.test(line) || (stops && (at > sent || isDelayed));
+    return MAY_CAUSE_ANY_FAULT.test(line) || (stops && (at > sent || isDelayed));
   });
 }
 

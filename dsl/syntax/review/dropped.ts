@@ -1,19 +1,19 @@
 // Ambiguity rules for words that the standard form drops although they can matter, such as `random` in
 // `crash a random follower`.
 
-import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
 
 /** Whether the statement takes its node out of service, so that the next `a follower` picks another node. */
-const takesOut = ({ step }: Suspect): boolean =>
+const disablesItsNode = ({ step }: PhraseInContext): boolean =>
   /(?:^|: )(?:crash|pause|isolate|wipe) /.test(step.standard);
 
 /** Matches the arguments that limit a network fault to certain links, nodes or kinds of messages. */
-const OF_SOME =
+const TARGETED_FAULT_ARGUMENTS =
   /(?:.*(?:->|\b(?:from|between|with|without)\b|\bto \S+ by\b|-re(?:quest|sponse)|timeout-now)| (?!messages|packets|traffic|network|down)\S+ by\b)/
     .source;
 
 /** Flags `members` in a file that has learners, because the word is translated to the voters only. */
-export function withLearners(suspect: Suspect): Meanings | false {
+export function learnersAsMembersAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   return (
     suspect.standard.endsWith('voters') &&
     suspect.surroundings.mentions(/learner|non-?voter|demote|promote/) && {
@@ -27,7 +27,7 @@ export function withLearners(suspect: Suspect): Meanings | false {
   );
 }
 
-export const DROPPED: readonly Suspicion[] = [
+export const DROPPED_WORD_RULES: readonly AmbiguityRule[] = [
   [
     'ROLE',
     /^new leader/,
@@ -87,7 +87,7 @@ export const DROPPED: readonly Suspicion[] = [
     /\b(random|another|any)\b/,
     (suspect, word) =>
       suspect.standard.includes('follower') &&
-      (word === 'random' || !takesOut(suspect)) && {
+      (word === 'random' || !disablesItsNode(suspect)) && {
         because: `\`${suspect.standard}\` always picks by the lowest number, so \`${word}\` has no effect`,
         parsedRemark:
           word === 'any' ? 'for one' : 'if that will do, and otherwise name the node by its number',
@@ -116,7 +116,7 @@ export const DROPPED: readonly Suspicion[] = [
   [
     'TERM',
     /\bmembers?$|\bin cluster$|^cluster (?:has \S+ (?:nodes|members)|(?:\. )?size)/,
-    withLearners,
+    learnersAsMembersAmbiguity,
   ],
   [
     'TERM',
@@ -294,7 +294,7 @@ export const DROPPED: readonly Suspicion[] = [
     (suspect, fault) => {
       const verb = fault === 'delay' ? '(?:delay|slow|latency)' : fault;
       return (
-        suspect.surroundings.mentions(new RegExp(`\\b${verb}\\w*${OF_SOME}`)) && {
+        suspect.surroundings.mentions(new RegExp(`\\b${verb}\\w*${TARGETED_FAULT_ARGUMENTS}`)) && {
           because: 'this leaves what was set for single links or kinds of messages',
           parsedRemark: 'to keep that',
           others: { [suspect.withPhrase('calm')]: 'to end all faults' },

@@ -1,26 +1,26 @@
 // Ambiguity rules for wordings that get a second meaning once nodes join or leave, or writes are queued.
 // Edition 1.1 rejects them, and older editions warn.
 
-import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
 
 const MEMBERS = '{voters learners}';
 const CHANGES_VOTERS = /(?:^|: )(?:add|promote|demote|remove|replace|reconfigure) /;
-const MAKES_OUTSIDER = /(?:^|: )(?:remove|replace|reconfigure|recover|attach) /;
+const CREATES_NON_MEMBER = /(?:^|: )(?:remove|replace|reconfigure|recover|attach) /;
 
 /**
  * Whether a non-member, such as a removed node, may be running while the condition is evaluated. `always`,
  * `never` and `when` stay active, so later lines count for them too.
  */
-function mayHaveOutsiders(suspect: Suspect): boolean {
-  if (suspect.above().some((line) => MAKES_OUTSIDER.test(line))) return true;
+function mayHaveNonMembers(suspect: PhraseInContext): boolean {
+  if (suspect.above().some((line) => CREATES_NON_MEMBER.test(line))) return true;
   const isWatch = ['always', 'never', 'when'].includes(suspect.conditionUse ?? '');
-  return isWatch && suspect.surroundings.mentions(MAKES_OUTSIDER);
+  return isWatch && suspect.surroundings.mentions(CREATES_NON_MEMBER);
 }
 
 /** Flags `all members` or `wait for convergence` where the standard form would include non-members. */
-function withOutsiders(suspect: Suspect, members: string): Meanings | false {
+function nonMemberAmbiguity(suspect: PhraseInContext, members: string): PossibleMeanings | false {
   return (
-    mayHaveOutsiders(suspect) && {
+    mayHaveNonMembers(suspect) && {
       because: 'this would include nodes that are not members, such as a removed one',
       parsedRemark: 'to include them',
       others: { [suspect.withPhrase(members)]: 'for the members' },
@@ -43,9 +43,9 @@ function waitingWriters(above: readonly string[]): readonly string[] {
 }
 
 /** Flags `wait for replication` while a write may not have reached the leader, since the wait would miss it. */
-function withQueuedWrites(suspect: Suspect): Meanings | false {
+function queuedWriteAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const answers = waitingWriters(suspect.above()).map((client) => `client ${client} is answered`);
-  const nodes = mayHaveOutsiders(suspect) ? MEMBERS : 'all';
+  const nodes = mayHaveNonMembers(suspect) ? MEMBERS : 'all';
   return (
     answers.length > 0 && {
       because: 'this does not wait for a write that has not reached the leader yet',
@@ -59,7 +59,7 @@ function withQueuedWrites(suspect: Suspect): Meanings | false {
 }
 
 /** Flags `2.state is learner`, which can ask about the node's own configuration or the committed one. */
-function ownView(suspect: Suspect): Meanings | false {
+function localConfigAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const [, node] = /^(.+?) (?:not )?in (?:voters|learners)/.exec(suspect.standard) ?? [];
   if (node === undefined) return false;
   const own = suspect.standard
@@ -73,7 +73,7 @@ function ownView(suspect: Suspect): Meanings | false {
 }
 
 /** Flags `event snapshot-installed on {3 4}`, which can mean on either node or on both. */
-function eventOnSeveral(suspect: Suspect): Meanings | false {
+function eventOnSetAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const { standard, conditionUse, condition } = suspect;
   const [, event, set] = /^(event \S+) on \{(\S+(?: \S+)+)\}$/.exec(standard) ?? [];
   if (event === undefined || (conditionUse !== 'check' && conditionUse !== 'wait')) return false;
@@ -92,7 +92,7 @@ function eventOnSeveral(suspect: Suspect): Meanings | false {
 }
 
 /** Flags `event stepped-down on leader`: after the event, `leader` no longer selects that node. */
-function eventThatEndsRole(suspect: Suspect): Meanings | false {
+function roleEndingEventAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const [, event, role] = /^(event \S+) on (\w+)$/.exec(suspect.standard) ?? [];
   const ends =
     role === 'leader' ? /stepped-down|node-crashed/ : /elected|campaign-started|node-crashed/;
@@ -113,14 +113,14 @@ function eventThatEndsRole(suspect: Suspect): Meanings | false {
   };
 }
 
-export const UNCLEAR_GROUPS: readonly Suspicion[] = [
+export const GROUP_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'ROLE',
     /\b(?:members?|cluster)\b/,
     (suspect) => {
       const { standard } = suspect;
-      if (standard === 'all') return withOutsiders(suspect, MEMBERS);
-      return standard === 'running' && withOutsiders(suspect, '{leader followers}');
+      if (standard === 'all') return nonMemberAmbiguity(suspect, MEMBERS);
+      return standard === 'running' && nonMemberAmbiguity(suspect, '{leader followers}');
     },
   ],
   [
@@ -128,19 +128,19 @@ export const UNCLEAR_GROUPS: readonly Suspicion[] = [
     /\bmembers? (?:has|have|is|are|up|running|alive)\b/,
     (suspect) =>
       /\bnodes? (?:ha|is|are)/.test(suspect.standard) &&
-      withOutsiders(suspect, suspect.standard.replace(/\bnode/, 'voter')),
+      nonMemberAmbiguity(suspect, suspect.standard.replace(/\bnode/, 'voter')),
   ],
   [
     'TERM',
     /\breplication$/,
-    (suspect) => suspect.standard === 'all follow leader' && withQueuedWrites(suspect),
+    (suspect) => suspect.standard === 'all follow leader' && queuedWriteAmbiguity(suspect),
   ],
   [
     'TERM',
     /^(?!.*\b(?:all|every\w*|each)\b)/,
     (suspect) =>
       /^all[ .]/.test(suspect.standard) &&
-      withOutsiders(suspect, suspect.standard.replaceAll(/\ball(?=[ .])/g, MEMBERS)),
+      nonMemberAmbiguity(suspect, suspect.standard.replaceAll(/\ball(?=[ .])/g, MEMBERS)),
   ],
   [
     'TERM',
@@ -156,7 +156,7 @@ export const UNCLEAR_GROUPS: readonly Suspicion[] = [
         },
       },
   ],
-  ['TERM', /\. state\b/, ownView],
-  ['TERM', /\b(?:event|snapshot)\b/, eventOnSeveral],
-  ['TERM', /\bevent\b/, eventThatEndsRole],
+  ['TERM', /\. state\b/, localConfigAmbiguity],
+  ['TERM', /\b(?:event|snapshot)\b/, eventOnSetAmbiguity],
+  ['TERM', /\bevent\b/, roleEndingEventAmbiguity],
 ];

@@ -3,16 +3,16 @@
 // meanings apart.
 
 import { nodeProperty } from '../../conditions/properties.ts';
-import { courseOf, mayStopAfter, NEW_LEADER } from './course.ts';
-import { withLearners } from './dropped.ts';
-import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
-import { earlier } from './tenses.ts';
+import { estimateFaultHistory, mayCrashAfterCommand, NEW_LEADER_CONDITION } from './course.ts';
+import { learnersAsMembersAmbiguity } from './dropped.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import { pastTenseAmbiguity } from './tenses.ts';
 
 /** Faults that disable the leader, so that any leader that hears a quorum afterwards must be a new one. */
 const TAKES_LEADER_OUT = /^(?:crash|isolate|pause|wipe|shut down) leader$/;
 
 /** Flags `never leader changes` and `check no new leader`, which miss a leader that is deposed and re-elected. */
-function sameLeader(suspect: Suspect): Meanings {
+function unchangedLeaderAmbiguity(suspect: PhraseInContext): PossibleMeanings {
   const { conditionUse, words, standard } = suspect;
   const isOfChange = words.includes('change');
   const change = isOfChange ? 'no leader or event elected' : 'event elected';
@@ -23,18 +23,19 @@ function sameLeader(suspect: Suspect): Meanings {
     parsedRemark: 'if only a successor with a quorum counts',
     others:
       conditionUse === 'always' || conditionUse === 'never'
-        ? { [suspect.withPhrase(standard.replace(NEW_LEADER, `(${change})`))]: meant }
+        ? { [suspect.withPhrase(standard.replace(NEW_LEADER_CONDITION, `(${change})`))]: meant }
         : { [suspect.withPhrase(`never ${change}${wait}`)]: `above the faults ${meant}` },
   };
 }
 
 /** Flags `wait for a new leader` if an earlier change of leader could already satisfy the wait. */
-function newLeader(suspect: Suspect): Meanings | false {
+function newLeaderAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const { conditionUse, words, standard } = suspect;
-  const { fault, leaderMayHaveChanged } = courseOf(suspect.above());
+  const { fault, leaderMayHaveChanged } = estimateFaultHistory(suspect.above());
   const repeats = standard.startsWith('whenever');
   if (TAKES_LEADER_OUT.test(fault) && !repeats) return false;
-  const asking = (term: string): string => suspect.withPhrase(standard.replace(NEW_LEADER, term));
+  const asking = (term: string): string =>
+    suspect.withPhrase(standard.replace(NEW_LEADER_CONDITION, term));
   const parsedRemark = 'for any change of leader since the test began';
   if (/\bamong (?:others|rest)\b/.test(words))
     return {
@@ -55,7 +56,7 @@ function newLeader(suspect: Suspect): Meanings | false {
 }
 
 /** The client of each earlier request. Unlike `context.clients`, this includes requests after a colon. */
-function clientsAbove(suspect: Suspect): string[] {
+function clientsOfEarlierRequests(suspect: PhraseInContext): string[] {
   return suspect.above().flatMap((line) => {
     const [request, client = '0'] = /(?:^|: )client (?:(\d+) (?=[a-z]))?/.exec(line) ?? [];
     return request === undefined ? [] : client;
@@ -63,11 +64,13 @@ function clientsAbove(suspect: Suspect): string[] {
 }
 
 /** Flags `all clients are done` if its standard form would leave out a client that has made a request. */
-function everyClient(suspect: Suspect): Meanings | false {
+function skippedClientAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
   const { standard, step, context } = suspect;
   const [term, outcome] = /client \d+ ((?:is not|is|got) [\w-]+)/.exec(standard) ?? [];
   if (term === undefined) return false;
-  const skipped = [...new Set(clientsAbove(suspect))].filter((one) => !context.clients.has(one));
+  const skipped = [...new Set(clientsOfEarlierRequests(suspect))].filter(
+    (one) => !context.clients.has(one),
+  );
   const terms = [term, ...skipped.map((client) => `client ${client} ${outcome}`)];
   return (
     skipped.length > 0 && {
@@ -81,22 +84,22 @@ function everyClient(suspect: Suspect): Meanings | false {
   );
 }
 
-export const MISREADINGS: readonly Suspicion[] = [
+export const MISLEADING_WORDING_RULES: readonly AmbiguityRule[] = [
   [
     'STEP',
     /\b(?:new|different|another) leader|\bleader .*(?:change|among)/,
     (suspect) => {
       const { conditionUse, condition } = suspect;
-      if (!condition.includes(NEW_LEADER)) return false;
+      if (!condition.includes(NEW_LEADER_CONDITION)) return false;
       const isDenied = conditionUse === 'never' || /not \([^)]*old-leader not in/.test(condition);
-      return isDenied ? sameLeader(suspect) : newLeader(suspect);
+      return isDenied ? unchangedLeaderAmbiguity(suspect) : newLeaderAmbiguity(suspect);
     },
   ],
   [
     'TERM',
     /\bnew leader\b/,
     (suspect) =>
-      !suspect.condition.includes(NEW_LEADER) &&
+      !suspect.condition.includes(NEW_LEADER_CONDITION) &&
       !suspect.standard.includes('.state is not') && {
         because: '`new` would be ignored, so a node that has led all along would count',
         parsedRemark: 'for any leader',
@@ -112,7 +115,7 @@ export const MISREADINGS: readonly Suspicion[] = [
     (suspect) => {
       const { conditionUse, condition, standard } = suspect;
       if (conditionUse !== 'wait' || !/^(?:exactly )?one leader$/.test(condition)) return false;
-      const { fault } = courseOf(suspect.above());
+      const { fault } = estimateFaultHistory(suspect.above());
       return (
         !/^(?:$|crash|wipe|shut down|step down|restart|heal|calm)/.test(fault) && {
           because: 'a leader from before the fault would end this wait without an election',
@@ -129,7 +132,7 @@ export const MISREADINGS: readonly Suspicion[] = [
     'ROLE',
     /^(?:old|previous|former|deposed) leader/,
     (suspect) => {
-      const { fault, isFaultFresh } = courseOf(suspect.above());
+      const { fault, isFaultFresh } = estimateFaultHistory(suspect.above());
       // Only flag a line that resolves `old-leader` at once. A wait or a trigger resolves it after the
       // election too.
       const isNow =
@@ -190,10 +193,10 @@ export const MISREADINGS: readonly Suspicion[] = [
       return (
         command !== undefined &&
         suspect.conditionUse === 'check' &&
-        mayStopAfter(command, suspect.above()) && {
+        mayCrashAfterCommand(command, suspect.above()) && {
           because: `a node that stops forgets what it has ${stage}`,
           parsedRemark: 'for what the nodes know now',
-          others: earlier(suspect, stage).others,
+          others: pastTenseAmbiguity(suspect, stage).others,
         }
       );
     },
@@ -238,7 +241,7 @@ export const MISREADINGS: readonly Suspicion[] = [
     /^/,
     (suspect) => {
       const { standard, step } = suspect;
-      const last = clientsAbove(suspect).at(-1) ?? standard;
+      const last = clientsOfEarlierRequests(suspect).at(-1) ?? standard;
       const other = step.standard.replace(`client ${standard} `, `client ${last} `);
       return (
         last !== standard && {
@@ -249,9 +252,9 @@ export const MISREADINGS: readonly Suspicion[] = [
       );
     },
   ],
-  ['FACTOR', /^(?:all|both|every|each) (?:client|write|read|request)/, everyClient],
-  ['STEP', /^(?:wait for|await) (?:all|both|every|each) \S+$/, everyClient],
-  ['TERM', /\bin config(?:uration)?$/, withLearners],
+  ['FACTOR', /^(?:all|both|every|each) (?:client|write|read|request)/, skippedClientAmbiguity],
+  ['STEP', /^(?:wait for|await) (?:all|both|every|each) \S+$/, skippedClientAmbiguity],
+  ['TERM', /\bin config(?:uration)?$/, learnersAsMembersAmbiguity],
   [
     'TERM',
     /\b(?:(true|yes|enabled)|false|no|disabled)$/,

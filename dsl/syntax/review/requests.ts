@@ -3,21 +3,25 @@
 
 import type { Statement } from '../ast.ts';
 import { printStatements } from '../printer.ts';
-import { NOTHING, REQUEST_ERRORS } from '../vocabulary.ts';
+import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../vocabulary.ts';
 import { isKnownWord } from '../wordings/readings.ts';
-import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
 
 const textOf = (request: Statement | undefined): string =>
   request === undefined ? '' : printStatements([request])[0];
 
 /** The client that a phrase is about, and its last request. */
-function lastRequest({ standard, context }: Suspect): { client: string; request: string } {
+function lastRequest({ standard, context }: PhraseInContext): { client: string; request: string } {
   const [, client = ''] = /\bclient (\d+)/.exec(standard) ?? [];
   return { client, request: textOf(context.clients.get(client)) };
 }
 
 /** The ambiguity of a word that was parsed as data, but may be meant as English. The hint suggests quotes. */
-function asData(suspect: Suspect, word: string, because: string): Meanings {
+function wordAsDataAmbiguity(
+  suspect: PhraseInContext,
+  word: string,
+  because: string,
+): PossibleMeanings {
   const quoted = suspect.standard.replace(
     new RegExp(`(?<= )${word}(?= (?:to|from) |$)`, 'im'),
     '"$&"',
@@ -30,13 +34,14 @@ function asData(suspect: Suspect, word: string, because: string): Meanings {
   };
 }
 
-const MESSAGE =
+const RAFT_MESSAGE_WORD =
   /^(?:heartbeat|snapshot|vote|pre-?vote|append|ack|entries|request-?vote|install-?snapshot|timeout-?now|append-?entries|.*-(?:request|response))s?$/;
 const isVerb = (word: string): boolean =>
   word.length > 3 && (/(?:ed|ly|[^aiosu]s)$/.test(word) || isKnownWord(word));
-const NO_VALUE = /^(?:null|none|undefined|unset|missing|absent|empty|set|lost|\w{2,}ed|written)$/;
+const UNLIKELY_VALUE_WORD =
+  /^(?:null|none|undefined|unset|missing|absent|empty|set|lost|\w{2,}ed|written)$/;
 
-export const REQUESTS: readonly Suspicion[] = [
+export const REQUEST_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'TERM',
     /^[^"]* ([a-z][a-z-]*)(?: (?:on|at|in) .*| everywhere)?$/,
@@ -45,8 +50,10 @@ export const REQUESTS: readonly Suspicion[] = [
         /(?:stateMachine\.(?!data )\S+ (is)(?: not)?|client \d+ got) ([a-z][a-z-]*)$/.exec(
           suspect.standard,
         ) ?? [];
-      if (word === '' || [...NOTHING, ...REQUEST_ERRORS, 'ok'].includes(word)) return false;
-      if (suspect.isStandardForm && verb !== undefined && !NO_VALUE.test(word)) return false;
+      if (word === '' || [...UNSET_VALUE_WORDS, ...REQUEST_ERRORS, 'ok'].includes(word))
+        return false;
+      if (suspect.isStandardForm && verb !== undefined && !UNLIKELY_VALUE_WORD.test(word))
+        return false;
       const isKey = suspect.context.isKey(word);
       if (!isKey && suspect.surroundings.isValue(word)) return false;
       if (isKey && suspect.isStandardForm) return false;
@@ -57,7 +64,7 @@ export const REQUESTS: readonly Suspicion[] = [
           : 'nothing';
       const because = `\`${word}\` is taken for a value, but ${isKey ? 'it is a key, too' : 'no client writes it'}`;
       const other = suspect.withPhrase(suspect.standard.replace(/\S+$/, meant));
-      return { ...asData(suspect, word, because), others: { [other]: '' } };
+      return { ...wordAsDataAmbiguity(suspect, word, because), others: { [other]: '' } };
     },
   ],
   [
@@ -78,15 +85,17 @@ export const REQUESTS: readonly Suspicion[] = [
       suspect.standard.toLowerCase().endsWith(` = ${word}`) &&
       isVerb(word) &&
       !/^(?:true|false)$/.test(word) &&
-      asData(suspect, word, `\`${word}\` is taken for the value of the write`),
+      wordAsDataAmbiguity(suspect, word, `\`${word}\` is taken for the value of the write`),
   ],
   [
     'STATEMENT',
     /\b(?:sends?|submits?|proposes?) (?:(\S+) (?:,|and|then) )?([a-z][a-z-]*)(?: (?:to|from|on) .*)?$/,
     (suspect, before, word) =>
       suspect.standard.includes(' sends ') &&
-      (before === undefined ? MESSAGE.test(word) && !/^c/.test(suspect.words) : isVerb(word)) &&
-      asData(suspect, word, `\`${word}\` is taken for a command of a client`),
+      (before === undefined
+        ? RAFT_MESSAGE_WORD.test(word) && !/^c/.test(suspect.words)
+        : isVerb(word)) &&
+      wordAsDataAmbiguity(suspect, word, `\`${word}\` is taken for a command of a client`),
   ],
   [
     'STATEMENT',

@@ -5,111 +5,137 @@ import type { IToken } from 'chevrotain';
 import { predicatesOf } from '../../conditions/condition.ts';
 import { firstWords } from '../../statements/kinds.ts';
 import type { Statement } from '../ast.ts';
-import { reachable } from '../each-statement.ts';
+import { reachableStatements } from '../each-statement.ts';
 import { operandText } from '../operands.ts';
 import { lineText } from '../parser.ts';
 import { printStatements } from '../printer.ts';
-import { type Context, type Reading, textOfWords, wordsOf } from '../wordings/matcher.ts';
+import {
+  type WordingContext,
+  type PhraseReading,
+  textOfWords,
+  wordsOf,
+} from '../wordings/matcher.ts';
 import type { LineReading } from '../wordings/readings.ts';
-import { unclear } from '../wordings/wording.ts';
-import { COUNTS } from './counts.ts';
-import { UNKNOWN } from './course.ts';
-import { DROPPED } from './dropped.ts';
-import { UNCLEAR_GROUPS } from './groups.ts';
-import { MISREADINGS } from './misreadings.ts';
-import { REQUESTS } from './requests.ts';
-import { ABOVE_MAX, type Surroundings } from './surroundings.ts';
-import type { LaterRejection, Meanings, Passage, Suspect, Suspicion } from './suspicion.ts';
-import { TENSES } from './tenses.ts';
+import { rejectWithChoices } from '../wordings/wording.ts';
+import { NUMBER_AMBIGUITY_RULES } from './counts.ts';
+import { UNKNOWN_STATEMENT } from './course.ts';
+import { DROPPED_WORD_RULES } from './dropped.ts';
+import { GROUP_AMBIGUITY_RULES } from './groups.ts';
+import { MISLEADING_WORDING_RULES } from './misreadings.ts';
+import { REQUEST_AMBIGUITY_RULES } from './requests.ts';
+import { PRECEDING_LINES_MAX, type SurroundingLines } from './surroundings.ts';
+import type {
+  RejectingEditionFlag,
+  PossibleMeanings,
+  TranslatedWords,
+  PhraseInContext,
+  AmbiguityRule,
+} from './suspicion.ts';
+import { TENSE_AMBIGUITY_RULES } from './tenses.ts';
 
 /** All ambiguity rules. The first match wins, so rules that are errors in more editions come first. */
-const SUSPICIONS = [
-  ...COUNTS,
-  ...REQUESTS,
-  ...TENSES,
-  ...DROPPED,
-  ...MISREADINGS,
-  ...UNCLEAR_GROUPS,
+const AMBIGUITY_RULES = [
+  ...NUMBER_AMBIGUITY_RULES,
+  ...REQUEST_AMBIGUITY_RULES,
+  ...TENSE_AMBIGUITY_RULES,
+  ...DROPPED_WORD_RULES,
+  ...MISLEADING_WORDING_RULES,
+  ...GROUP_AMBIGUITY_RULES,
 ];
 
-const OPENERS: ReadonlySet<string> = new Set([...firstWords, 'end']);
+const STATEMENT_FIRST_WORDS: ReadonlySet<string> = new Set([...firstWords, 'end']);
 
 /** Lines with more tokens are not checked for ambiguity. They are too long for alternative wordings as well. */
 const TOKENS_MAX = 200;
 
 /** A parsed line with the context that the ambiguity rules need. */
-export interface Reviewed {
+export interface LineUnderReview {
   readonly tokens: readonly IToken[];
   readonly statements: readonly Statement[];
   /** The line's translation into standard form. Absent if the line was written in standard form. */
   readonly reading: LineReading | undefined;
-  readonly context: Context;
+  readonly context: WordingContext;
   readonly isInTest: boolean;
-  readonly surroundings: Surroundings;
+  readonly surroundings: SurroundingLines;
 }
 
 /** Why a line is ambiguous, how it was parsed, and an unambiguous replacement for each meaning. */
-export interface Review {
+export interface AmbiguityFinding {
   readonly because: string;
   readonly readAs: string;
-  readonly choices: readonly Reading[];
-  readonly rejectedBy: LaterRejection | undefined;
+  readonly choices: readonly PhraseReading[];
+  readonly rejectedBy: RejectingEditionFlag | undefined;
 }
 
 /** Translates a text into standard form. Returns undefined if it is invalid or has several readings. */
-type UsualOf = (text: string) => string | undefined;
+type ToStandardForm = (text: string) => string | undefined;
 
-interface Found extends Passage {
+interface MatchedPhrase extends TranslatedWords {
   readonly phrase: string;
-  readonly step: Passage;
+  readonly step: TranslatedWords;
 }
 
 /**
  * Returns the first ambiguity of a line, if any. `reread` translates an alternative wording into standard
  * form.
  */
-export function review(reviewed: Reviewed, reread: UsualOf): Review | undefined {
+export function findAmbiguity(
+  reviewed: LineUnderReview,
+  reread: ToStandardForm,
+): AmbiguityFinding | undefined {
   const { tokens, statements, reading, context } = reviewed;
   if (tokens.length > TOKENS_MAX) return undefined;
-  if (reading === undefined && !statements.some(isReviewedAsWritten)) return undefined;
+  if (reading === undefined && !statements.some(mayBeAmbiguousInStandardForm)) return undefined;
   const text = lineText(tokens);
   const standard = reading?.text ?? printStatements(statements).join('\n');
   const line = { words: textOfWords(wordsOf(text)), standard };
-  const parts = reading === undefined ? [] : partsOf(reading, reading, line);
-  const found: readonly Found[] = [
-    ...(parts.some(({ phrase }) => phrase === 'FACTOR') ? [] : termsOf(reviewed, text, line)),
+  const parts = reading === undefined ? [] : matchedPhrasesOf(reading, reading, line);
+  const found: readonly MatchedPhrase[] = [
+    ...(parts.some(({ phrase }) => phrase === 'FACTOR')
+      ? []
+      : predicatePhrasesOf(reviewed, text, line)),
     ...(reading === undefined ? [{ ...line, phrase: 'USUAL', step: line }] : parts),
     ...(reading === undefined ? [] : [{ ...line, phrase: 'WHOLE', step: line }]),
   ];
-  const toStandardForm: UsualOf = (text) => context.standard(text) ?? reread(text);
-  for (const suspicion of SUSPICIONS) {
+  const toStandardForm: ToStandardForm = (text) => context.standard(text) ?? reread(text);
+  for (const suspicion of AMBIGUITY_RULES) {
     const [phrase, words, meaningsOf] = suspicion;
     for (const one of found) {
       const match = one.phrase === phrase && words.exec(one.words);
       const meanings =
-        match && meaningsOf(suspectOf(one, line, reviewed, toStandardForm), ...match.slice(1));
+        match &&
+        meaningsOf(phraseInContext(one, line, reviewed, toStandardForm), ...match.slice(1));
       if (meanings)
-        return reviewOf(meanings, standard, toStandardForm, laterRejectionOf(suspicion));
+        return toAmbiguityFinding(
+          meanings,
+          standard,
+          toStandardForm,
+          rejectingEditionFlagOf(suspicion),
+        );
     }
   }
   return undefined;
 }
 
-function laterRejectionOf(suspicion: Suspicion): LaterRejection | undefined {
-  if (UNCLEAR_GROUPS.includes(suspicion)) return 'rejectsUnclearGroups';
-  return MISREADINGS.includes(suspicion) ? 'rejectsMisreadings' : undefined;
+function rejectingEditionFlagOf(suspicion: AmbiguityRule): RejectingEditionFlag | undefined {
+  if (GROUP_AMBIGUITY_RULES.includes(suspicion)) return 'rejectsUnclearGroups';
+  return MISLEADING_WORDING_RULES.includes(suspicion) ? 'rejectsMisreadings' : undefined;
 }
 
 /** Whether the rules here apply to a statement in standard form. Other statements rely on their own `check`. */
-function isReviewedAsWritten({ action }: Statement): boolean {
-  if ('statement' in action && isReviewedAsWritten(action.statement)) return true;
+function mayBeAmbiguousInStandardForm({ action }: Statement): boolean {
+  if ('statement' in action && mayBeAmbiguousInStandardForm(action.statement)) return true;
   if (action.kind === 'clientReads') return /^(?:\d+|nothing|stale)$/.test(operandText(action.key));
   return 'condition' in action || action.kind === 'reconfigure';
 }
 
 /** The phrases of a reading, inner ones first. */
-function partsOf({ parts }: Reading, whole: LineReading, around: Passage): Found[] {
-  const found: Found[] = [];
+function matchedPhrasesOf(
+  { parts }: PhraseReading,
+  whole: LineReading,
+  around: TranslatedWords,
+): MatchedPhrase[] {
+  const found: MatchedPhrase[] = [];
   for (let part = parts; part !== undefined; part = part.before) {
     const { phrase, at, reading } = part;
     const passage = {
@@ -117,15 +143,19 @@ function partsOf({ parts }: Reading, whole: LineReading, around: Passage): Found
       standard: reading.text,
     };
     const step = phrase === 'STEP' ? passage : around;
-    found.unshift(...partsOf(reading, whole, step), { ...passage, phrase, step });
+    found.unshift(...matchedPhrasesOf(reading, whole, step), { ...passage, phrase, step });
   }
   return found;
 }
 
 /** Extracts the predicates of a line as `TERM` phrases, for conditions that no wording has split into phrases. */
-function termsOf({ statements, tokens }: Reviewed, text: string, step: Passage): Found[] {
+function predicatePhrasesOf(
+  { statements, tokens }: LineUnderReview,
+  text: string,
+  step: TranslatedWords,
+): MatchedPhrase[] {
   const offset = tokens[0].startColumn ?? 1;
-  return reachable(statements)
+  return reachableStatements(statements)
     .flatMap(({ action }) => ('condition' in action ? predicatesOf(action.condition) : []))
     .map((condition) => {
       const { span } = condition;
@@ -135,7 +165,7 @@ function termsOf({ statements, tokens }: Reviewed, text: string, step: Passage):
     });
 }
 
-const ASKERS = [
+const CONDITION_USE_PATTERNS = [
   ['during', /^repeat .*\ntick\ncheck (.*)/],
   ['when', /^when(?:ever)? ([^:]*)/],
   ['check', /(?:^|\n|: )check (.*)/],
@@ -144,15 +174,16 @@ const ASKERS = [
   ['never', /(?:^|: )never (.*)/],
 ] as const;
 
-function suspectOf(
-  found: Found,
-  line: Passage,
-  reviewed: Reviewed,
-  toStandardForm: UsualOf,
-): Suspect {
+function phraseInContext(
+  found: MatchedPhrase,
+  line: TranslatedWords,
+  reviewed: LineUnderReview,
+  toStandardForm: ToStandardForm,
+): PhraseInContext {
   const { step, standard } = found;
   const { reading, tokens } = reviewed;
-  const [conditionUse, form] = ASKERS.find(([, form]) => form.test(step.standard)) ?? [];
+  const [conditionUse, form] =
+    CONDITION_USE_PATTERNS.find(([, form]) => form.test(step.standard)) ?? [];
   const withStatement = (text: string): string => line.standard.replace(step.standard, () => text);
   return {
     // V8 is many times slower if a literal with further fields begins with a spread.
@@ -180,23 +211,28 @@ function withWordsReplaced(line: string, words: string, text: string): string {
 }
 
 /** The test's earlier statements in standard form. They are parsed again, because the REPL keeps only a few. */
-function statementsAbove({ surroundings, tokens }: Reviewed, toStandardForm: UsualOf): string[] {
+function statementsAbove(
+  { surroundings, tokens }: LineUnderReview,
+  toStandardForm: ToStandardForm,
+): string[] {
   const lines = surroundings.above(tokens[0].startLine ?? 1);
   const statements = lines
     .map((line) => line.trim())
     .filter((line) => !/^(?:$|>|\/\/)/.test(line))
     .flatMap((line) => (toStandardForm(line) ?? line).split('\n'))
     .filter((standard) => !standard.startsWith('#'))
-    .map((standard) => (OPENERS.has(standard.split(' ')[0]) ? standard : UNKNOWN));
-  return lines.length === ABOVE_MAX ? [UNKNOWN, ...statements] : statements;
+    .map((standard) =>
+      STATEMENT_FIRST_WORDS.has(standard.split(' ')[0]) ? standard : UNKNOWN_STATEMENT,
+    );
+  return lines.length === PRECEDING_LINES_MAX ? [UNKNOWN_STATEMENT, ...statements] : statements;
 }
 
-function reviewOf(
-  { because, parsedRemark, parsedLine, others }: Meanings,
+function toAmbiguityFinding(
+  { because, parsedRemark, parsedLine, others }: PossibleMeanings,
   readAs: string,
-  toStandardForm: UsualOf,
-  rejectedBy: LaterRejection | undefined,
-): Review {
+  toStandardForm: ToStandardForm,
+  rejectedBy: RejectingEditionFlag | undefined,
+): AmbiguityFinding {
   const choices = new Map([[parsedLine ?? readAs, parsedRemark]]);
   for (const [text, remark] of Object.entries(others)) {
     const standard = toStandardForm(text);
@@ -206,7 +242,7 @@ function reviewOf(
   // List the likeliest meaning first. For the rules of later editions, that is not the one that was parsed.
   const [old, ...rest] = choices;
   const sorted = rejectedBy !== undefined ? [...rest, old] : [old, ...rest];
-  const question = unclear(because, {});
+  const question = rejectWithChoices(because, {});
   return {
     because,
     readAs,

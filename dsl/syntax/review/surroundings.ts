@@ -2,17 +2,18 @@
 // are not parsed yet, and the REPL keeps few earlier statements. All results are computed lazily.
 
 /** Matches a request verb and the rest of its line, which holds the values that the client sends. */
-const SENT =
+const REQUEST_WITH_VALUES =
   /\b(?:writes?|wrote|sets?|puts?|sends?|cas|appends?|proposes?|submits?|stores?|assigns?|swaps?|compare-and-\w+|client(?! \d))\b.*/g;
-const CONDITION = /^\s*(?:check|assert|expect|verify|ensure|eventually|always|never|wait|tick)\b/;
+const CONDITION_LINE =
+  /^\s*(?:check|assert|expect|verify|ensure|eventually|always|never|wait|tick)\b/;
 /** Lines after which a certain node leads. */
 const CHOOSES_LEADER =
   /\b(?:elect|transfer|campaign|nominate)|\b(?:make|given|until|till|wait|await|eventually)\b.*\blead/;
-const CRASHES = /\b(?:crash|kill|stop|fail|die|shut|terminate|halt|down|off)/;
+const CRASH_VERB = /\b(?:crash|kill|stop|fail|die|shut|terminate|halt|down|off)/;
 /** The most preceding lines that an ambiguity rule looks at. */
-export const ABOVE_MAX = 200;
+export const PRECEDING_LINES_MAX = 200;
 
-export class Surroundings {
+export class SurroundingLines {
   private readonly text: () => string;
   private known: readonly string[] | undefined;
   private values: ReadonlySet<string> | undefined;
@@ -34,8 +35,8 @@ export class Surroundings {
     if (this.mentions(/^\s*(?:for|define|use)\b|\brandom\b/)) return true;
     this.values ??= new Set(
       this.lines
-        .filter((line) => !CONDITION.test(line))
-        .flatMap((line) => line.match(SENT) ?? [])
+        .filter((line) => !CONDITION_LINE.test(line))
+        .flatMap((line) => line.match(REQUEST_WITH_VALUES) ?? [])
         .flatMap((rest) => rest.split(/[^\p{L}\d_-]+/u)),
     );
     return this.values.has(word);
@@ -51,16 +52,16 @@ export class Surroundings {
    * node.
    */
   crashesOnly(role: string, line: number): boolean {
-    const crashes = this.above(line).filter((text) => CRASHES.test(text));
+    const crashes = this.above(line).filter((text) => CRASH_VERB.test(text));
     return (
       crashes.every((text) => text.includes(role)) ||
       (crashes.length === 1 && crashes[0].match(/\d+/g)?.length === 1)
     );
   }
 
-  /** The lines of the same test that precede a line, up to `ABOVE_MAX` of them. */
+  /** The lines of the same test that precede a line, up to `PRECEDING_LINES_MAX` of them. */
   above(line: number): readonly string[] {
-    const above = this.lines.slice(Math.max(0, line - 1 - ABOVE_MAX), line - 1);
+    const above = this.lines.slice(Math.max(0, line - 1 - PRECEDING_LINES_MAX), line - 1);
     const begin = above.findLastIndex((text) => /\bcluster of\b|^\s*(?:test|cluster)\b/.test(text));
     return above.slice(begin + 1);
   }

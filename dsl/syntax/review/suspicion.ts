@@ -1,20 +1,20 @@
 // The types with which ambiguity rules are declared.
 
-import type { Context } from '../wordings/matcher.ts';
+import type { WordingContext } from '../wordings/matcher.ts';
 import type { LineReading } from '../wordings/readings.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { SurroundingLines } from './surroundings.ts';
 
 /** A piece of a line, as written and in standard form. `words` is in lower case, spaced evenly, without `the`. */
-export interface Passage {
+export interface TranslatedWords {
   readonly words: string;
   readonly standard: string;
 }
 
 /** The phrase that an ambiguity rule examines, with its statement, line and file. */
-export interface Suspect extends Passage {
+export interface PhraseInContext extends TranslatedWords {
   /** The statement that contains the phrase. One line can have several statements. */
-  readonly step: Passage;
-  readonly line: Passage;
+  readonly step: TranslatedWords;
+  readonly line: TranslatedWords;
   /** How the statement uses its condition. `during` checks it in every tick for some time. */
   readonly conditionUse: 'check' | 'during' | 'wait' | 'always' | 'never' | 'when' | undefined;
   /** The statement's whole condition in standard form, or empty if it has none. */
@@ -24,8 +24,8 @@ export interface Suspect extends Passage {
   readonly isStandardForm: boolean;
   readonly isInTest: boolean;
   readonly lineNumber: number;
-  readonly context: Context;
-  readonly surroundings: Surroundings;
+  readonly context: WordingContext;
+  readonly surroundings: SurroundingLines;
   /** The test's earlier statements in standard form, with `UNKNOWN` for lines whose effect is not known. */
   above(): readonly string[];
   /** The whole line in standard form, with this phrase replaced by `text`. */
@@ -35,7 +35,7 @@ export interface Suspect extends Passage {
 }
 
 /** What an ambiguity rule reports: the reason, and the meanings for the hint "write `A` for …, or `B` for …". */
-export interface Meanings {
+export interface PossibleMeanings {
   readonly because: string;
   /** How the hint describes the meaning that was parsed, such as "for that node". */
   readonly parsedRemark: string;
@@ -52,11 +52,11 @@ export interface Meanings {
  * `phrase` names a phrase of `wordings/`, such as `TERM` for a predicate. `USUAL` stands for a whole line in
  * standard form, and `WHOLE` for a whole line in an alternative wording.
  */
-export type Suspicion = readonly [
+export type AmbiguityRule = readonly [
   phrase: string,
   words: RegExp,
-  meanings: (suspect: Suspect, ...groups: string[]) => Meanings | false,
+  meanings: (suspect: PhraseInContext, ...groups: string[]) => PossibleMeanings | false,
 ];
 
 /** The edition flag that makes an ambiguity an error. Editions without it only warn, even with `--strict`. */
-export type LaterRejection = 'rejectsMisreadings' | 'rejectsUnclearGroups';
+export type RejectingEditionFlag = 'rejectsMisreadings' | 'rejectsUnclearGroups';

@@ -1,19 +1,23 @@
 // Ambiguity rules for tenses, such as `check 0 stays leader`: the words are about the past or future, but the
 // statement evaluates its condition at another time.
 
-import type { Meanings, Suspect, Suspicion } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
 
-const NEGATIVE = /\b(?:not|no|nobody|none|neither|cannot|never|leaderless)\b|n't\b/;
-const isNegative = ({ words }: { readonly words: string }): boolean => NEGATIVE.test(words);
+const NEGATION_WORD = /\b(?:not|no|nobody|none|neither|cannot|never|leaderless)\b|n't\b/;
+const hasNegation = ({ words }: { readonly words: string }): boolean => NEGATION_WORD.test(words);
 /** Whether the phrase asks for a new leader, which other rules cover. */
-const isOfNewLeader = ({ standard }: Suspect): boolean =>
+const asksForNewLeader = ({ standard }: PhraseInContext): boolean =>
   standard.includes('old-leader not in leader');
 
 /**
  * Flags a word about the future in a `check`. Suggests `always` if `lasts` is set, and otherwise
  * `eventually`.
  */
-function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false {
+function futureTenseAmbiguity(
+  suspect: PhraseInContext,
+  word: string,
+  lasts: boolean,
+): PossibleMeanings | false {
   const { conditionUse, condition } = suspect;
   const other = `${lasts ? 'always' : 'eventually'} ${condition}`;
   return (
@@ -26,17 +30,17 @@ function later(suspect: Suspect, word: string, lasts: boolean): Meanings | false
 }
 
 /** Flags a word about the past in a `check`, and suggests an earlier `always` or `eventually`. */
-export function earlier(suspect: Suspect, word: string): Meanings {
+export function pastTenseAmbiguity(suspect: PhraseInContext, word: string): PossibleMeanings {
   return {
     because: `\`${word}\` is about the past, but \`check\` looks only at this moment`,
     parsedRemark: 'for now',
-    others: isNegative(suspect.line)
+    others: hasNegation(suspect.line)
       ? { [`always ${suspect.condition}`]: 'above the lines that it should watch' }
       : { [`eventually ${suspect.condition}`]: 'at the place where it should happen' },
   };
 }
 
-export const TENSES: readonly Suspicion[] = [
+export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
   [
     'TERM',
     /\bstep(?:s|ped)? down$/,
@@ -59,7 +63,7 @@ export const TENSES: readonly Suspicion[] = [
       suspect.conditionUse === 'check' && {
         because: 'a node remembers only its vote in its current term',
         parsedRemark: 'for that vote',
-        others: earlier(suspect, 'voted').others,
+        others: pastTenseAmbiguity(suspect, 'voted').others,
       },
   ],
   [
@@ -78,11 +82,15 @@ export const TENSES: readonly Suspicion[] = [
     'WHOLE',
     /\b(?:(did|was)|(will|can|could|should|must))(?: ?not|n't)\b/,
     (suspect, past, future) => {
-      if (suspect.moved !== 'denial' || suspect.conditionUse !== 'check' || isOfNewLeader(suspect))
+      if (
+        suspect.moved !== 'denial' ||
+        suspect.conditionUse !== 'check' ||
+        asksForNewLeader(suspect)
+      )
         return false;
       return past === undefined
-        ? later(suspect, `${future} not`, true)
-        : earlier(suspect, `${past} not`);
+        ? futureTenseAmbiguity(suspect, `${future} not`, true)
+        : pastTenseAmbiguity(suspect, `${past} not`);
     },
   ],
   [
@@ -108,7 +116,7 @@ export const TENSES: readonly Suspicion[] = [
       const isCompound = joins && / (?:and|or|but|,) /.test(suspect.words);
       return (
         suspect.moved === 'adverb' &&
-        (isNegative({ words: before }) || isCompound) && {
+        (hasNegation({ words: before }) || isCompound) && {
           because: `it is open which part of the line \`${adverb}\` belongs to`,
           parsedRemark: 'for all of it, and otherwise give each part a line',
           others: {},
@@ -128,7 +136,7 @@ export const TENSES: readonly Suspicion[] = [
               [`${suspect.line.standard}\nalways ${suspect.condition}`]: 'if it must last',
             },
           }
-        : later(suspect, word, true),
+        : futureTenseAmbiguity(suspect, word, true),
   ],
   [
     'TERM',
@@ -141,27 +149,29 @@ export const TENSES: readonly Suspicion[] = [
         others: {},
       },
   ],
-  ['TERM', /\b(never)\b/, (suspect, word) => later(suspect, word, true)],
+  ['TERM', /\b(never)\b/, (suspect, word) => futureTenseAmbiguity(suspect, word, true)],
   [
     'TERM',
     /\b(will|shall|(?<!ha(?:s|ve) )becomes?|catch(?:es)? up|converges?|recovers|stabilizes?|changes|emerges|reach(?:es)?(?= \d)|installs?|succeeds?|times? out|completes|finish(?:es)?)\b/,
     (suspect, word) =>
       suspect.moved !== 'denial' &&
       !/\b(?:after|in) \S+ ticks?\b/.test(suspect.step.words) &&
-      later(suspect, word, isNegative(suspect.step)),
+      futureTenseAmbiguity(suspect, word, hasNegation(suspect.step)),
   ],
   [
     'TERM',
     /\bleader (has been elected)$/,
     (suspect, words) =>
-      suspect.conditionUse === 'check' && !isOfNewLeader(suspect) && earlier(suspect, words),
+      suspect.conditionUse === 'check' &&
+      !asksForNewLeader(suspect) &&
+      pastTenseAmbiguity(suspect, words),
   ],
   [
     'STEP',
     /^(?!.*\b(?:eventually|wait|await|until|till)\b)(?:.*\b(?:within|in) (\S+)\b)?/,
     (suspect, ticks) =>
       suspect.conditionUse === 'wait' &&
-      isNegative(suspect) && {
+      hasNegation(suspect) && {
         because: 'this can mean at some moment, or for the whole time',
         parsedRemark: 'for some moment',
         others: {

@@ -3,10 +3,15 @@
 
 import { nodeProperty, WORLD_PROPERTIES } from '../../conditions/properties.ts';
 import { EVENTS, STATES } from '../vocabulary.ts';
-import { anyName, namesIn, oneWord, type PhraseBook } from './matcher.ts';
-import { unclear } from './wording.ts';
+import {
+  multiWordNamePhrase,
+  synonymLookup,
+  singleWordPhrase,
+  type PhraseDeclarations,
+} from './matcher.ts';
+import { rejectWithChoices } from './wording.ts';
 
-const PROPERTIES = namesIn({
+const PROPERTY_SYNONYMS = synonymLookup({
   state: 'role status',
   leader: 'leaderid currentleader knownleader',
   commitIndex: 'committedindex lastcommitted committed',
@@ -20,20 +25,20 @@ const PROPERTIES = namesIn({
   leaseReads: 'lease leaderlease',
 });
 
-const WORLD = namesIn({
+const WORLD_PROPERTY_SYNONYMS = synonymLookup({
   ...Object.fromEntries(WORLD_PROPERTIES.map(({ name }) => [name, ''])),
   'network.latency': 'latency delay networkdelay messagedelay',
   'disk.latency': 'diskdelay',
   'snapshot.every': 'snapshotthreshold snapshotinterval snapshotsevery',
 });
 
-const OTHER_STATES = namesIn({
+const STATE_SYNONYMS = synonymLookup({
   ...Object.fromEntries(STATES.map((state) => [state, ''])),
   leader: 'leading',
   down: 'dead crashed stopped offline',
 });
 
-const OTHER_EVENTS = namesIn({
+const EVENT_SYNONYMS = synonymLookup({
   ...Object.fromEntries(EVENTS.map((event) => [event, ''])),
   'stepped-down': 'stepdown',
   'campaign-started': 'electionstarted',
@@ -41,7 +46,7 @@ const OTHER_EVENTS = namesIn({
 });
 
 /** Expands a predicate on a set into a disjunction: `{0 1} has x` gives `(0 has x or 1 has x)`. */
-function ofAny(term: string, before: string): string | undefined {
+function expandSetToDisjunction(term: string, before: string): string | undefined {
   const [, nodes, rest] = /^\{([^}]+)\}(.*)$/.exec(term) ?? [];
   if (nodes === undefined) return undefined;
   return `${before}(${nodes
@@ -53,7 +58,7 @@ function ofAny(term: string, before: string): string | undefined {
 const SHOULD = '[should/must/will/shall] [still/now/also]';
 const NOT_BE = '(should/must/will/shall not be/become | is/are [still] not | is/are no longer)';
 
-export const CONDITION_PHRASES: PhraseBook = {
+export const CONDITION_PHRASES: PhraseDeclarations = {
   /** Verbs that translate to `is` or `is not`. */
   BE: {
     [`${NOT_BE} | isn't/aren't/!=/!==/≠ | does/do not equal/become | not [to] be/equal | < >`]:
@@ -95,22 +100,22 @@ export const CONDITION_PHRASES: PhraseBook = {
     '[both] (ID | ROLE) | follower/learner/voter ID': 'ID ROLE',
     '[both] [MACHINES | followers] (MEMBERS | BRACES)': '{MEMBERS BRACES}',
     nodes: 'all',
-    'others | other nodes | rest': unclear('this does not say which nodes', {
+    'others | other nodes | rest': rejectWithChoices('this does not say which nodes', {
       running: 'for all that are up',
     }),
     marked: 'marked',
   },
-  STATE: anyName(OTHER_STATES),
-  EVENT: anyName(OTHER_EVENTS),
-  PROPERTY: anyName(
+  STATE: multiWordNamePhrase(STATE_SYNONYMS),
+  EVENT: multiWordNamePhrase(EVENT_SYNONYMS),
+  PROPERTY: multiWordNamePhrase(
     (name) =>
-      (nodeProperty(name) ?? nodeProperty(name.replace(/s$/, '')))?.name ?? PROPERTIES(name),
+      (nodeProperty(name) ?? nodeProperty(name.replace(/s$/, '')))?.name ?? PROPERTY_SYNONYMS(name),
   ),
-  WORLD: anyName(WORLD),
+  WORLD: multiWordNamePhrase(WORLD_PROPERTY_SYNONYMS),
   OF: { '. | OWN': '' },
-  OWN: oneWord(({ lower }) => (lower === "'s" ? '' : undefined)),
+  OWN: singleWordPhrase(({ lower }) => (lower === "'s" ? '' : undefined)),
 
-  USED: oneWord(({ text }, line) => {
+  USED: singleWordPhrase(({ text }, line) => {
     const key = text.replace(/^["']|["']$/g, '');
     return line.isKey(key) ? key : undefined;
   }),
@@ -137,7 +142,7 @@ export const CONDITION_PHRASES: PhraseBook = {
       if (['leader', 'state', 'learners'].includes(PROPERTY)) return undefined;
       // Suggest `settledConfig`, because `config` includes a change that may never be committed.
       const property = PROPERTY === 'config' ? 'settledConfig' : PROPERTY;
-      return unclear('a property belongs to a node, such as `leader` or `0`', {
+      return rejectWithChoices('a property belongs to a node, such as `leader` or `0`', {
         [`leader.${property}`]: 'to ask the leader',
         [`all.${property}`]: 'to ask every node',
         ...(words.startsWith('config') && { 'leader.config': 'if an uncommitted change counts' }),
@@ -161,8 +166,8 @@ export const CONDITION_PHRASES: PhraseBook = {
 
   FACTOR: {
     TERM: 'TERM',
-    '([at least] one | any/either/some) of TERM': ({ TERM }) => ofAny(TERM, ''),
-    '(none of | neither [of]) TERM': ({ TERM }) => ofAny(TERM, 'not '),
+    '([at least] one | any/either/some) of TERM': ({ TERM }) => expandSetToDisjunction(TERM, ''),
+    '(none of | neither [of]) TERM': ({ TERM }) => expandSetToDisjunction(TERM, 'not '),
     'each/all/both of TERM': 'TERM',
     'CLIENTS OUTCOME': ({ CLIENTS, OUTCOME }) =>
       `(${CLIENTS.split(' ')

@@ -2,10 +2,10 @@
 // rewrites them as `expect error KIND: …`.
 
 import { REQUEST_ERRORS } from '../vocabulary.ts';
-import { type Meaning, unclear, type Wordings } from './wording.ts';
+import { type WordingTranslation, rejectWithChoices, type Wordings } from './wording.ts';
 
 /** For each kind of request, the errors to suggest, each with its explanation in the hint. */
-const LIKELY: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
+const LIKELY_ERRORS_BY_REQUEST: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
   [/ through | without redirects|^step down /, { 'not-leader': 'if that node does not lead' }],
   [
     /^(?:transfer|campaign) /,
@@ -26,15 +26,15 @@ const LIKELY: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] =
   [/^client \d+ /, { 'timed-out': 'if no majority answers' }],
 ];
 
-const withExpectation: Meaning = ({ STATEMENT, WORD }) => {
+const suggestExpectError: WordingTranslation = ({ STATEMENT, WORD }) => {
   const named = (WORD || '').toLowerCase().replace(/^timeout$/, 'timed-out');
-  const likely = LIKELY.flatMap(([form, errors]) =>
+  const likely = LIKELY_ERRORS_BY_REQUEST.flatMap(([form, errors]) =>
     form.test(STATEMENT) ? Object.entries(errors) : [],
   );
   if (likely.length === 0 || STATEMENT.includes('\n')) return undefined;
   if (named !== '' && !REQUEST_ERRORS.includes(named)) return undefined;
   const errors = named === '' ? likely : [[named, '']];
-  return unclear(
+  return rejectWithChoices(
     'to expect a rejection, begin the line with `expect error KIND:`',
     Object.fromEntries(
       errors.map(([error, remark]) => [`expect error ${error}: ${STATEMENT}`, remark]),
@@ -45,7 +45,7 @@ const withExpectation: Meaning = ({ STATEMENT, WORD }) => {
 const AN_ERROR = '[a/an] error/failure/rejection/refusal';
 const FAILS = '[should/must/to] (fail~ | [is/be/gets] rejected/refused | unsuccessfully)';
 
-export const EXPECTED_ERRORS: Wordings = {
+export const EXPECTED_ERROR_WORDINGS: Wordings = {
   [`STATEMENT [,/and] expect~/expecting (${AN_ERROR} [WORD] | WORD) | expect ${AN_ERROR} [:] STATEMENT | [CHECK] STATEMENT ${FAILS} [with [error] WORD]`]:
-    withExpectation,
+    suggestExpectError,
 };

@@ -2,8 +2,14 @@
 // standard form. Results are memoised by phrase and position, which avoids exponential backtracking.
 
 import type { Statement } from '../ast.ts';
-import { leavesOfPattern, type Pattern, patternOf } from './pattern.ts';
-import type { Meaning, Phrases, Written, Question, Wordings } from './wording.ts';
+import { leavesOfPattern, type WordingPattern, parseWordingPattern } from './pattern.ts';
+import type {
+  WordingTranslation,
+  CapturedPhrases,
+  MatchedWords,
+  WordingError,
+  Wordings,
+} from './wording.ts';
 
 /** A word, number, string or sign. */
 export interface Word {
@@ -15,30 +21,30 @@ export interface Word {
 }
 
 /** One possible translation of consecutive words into standard form. */
-export interface Reading {
+export interface PhraseReading {
   /** The index of the first word after the match. */
   readonly end: number;
   /** The matched words in standard form. */
   readonly text: string;
   /** Set if this reading is only a suggestion. Has the error, and the reading's description in the hint. */
-  readonly doubt?: { readonly question: Question; readonly remark: string } | undefined;
+  readonly doubt?: { readonly question: WordingError; readonly remark: string } | undefined;
   /** The source text of the pattern that matched. */
   readonly notation?: string | undefined;
   /** The sub-phrases that matched, as a linked list from the last to the first. */
-  readonly parts?: ReadPart | undefined;
+  readonly parts?: SubphraseMatch | undefined;
 }
 
 /** A matched sub-phrase of a reading, linked to the one before it. */
-export interface ReadPart {
+export interface SubphraseMatch {
   readonly phrase: string;
   /** The index of the sub-phrase's first word. */
   readonly at: number;
-  readonly reading: Reading;
-  readonly before: ReadPart | undefined;
+  readonly reading: PhraseReading;
+  readonly before: SubphraseMatch | undefined;
 }
 
 /** The facts about the enclosing file and test that wordings depend on. */
-export interface Context {
+export interface WordingContext {
   /** Parses lines with the grammar alone, and prints them in standard form. Undefined if any is invalid. */
   standard(text: string): string | undefined;
   /** Whether a client uses this key. */
@@ -50,15 +56,15 @@ export interface Context {
 }
 
 /** The line that is being matched, split into words, with its context. */
-export interface Line extends Context {
+export interface LineToMatch extends WordingContext {
   readonly text: string;
   readonly words: readonly Word[];
 }
 
 /** A pattern with its translation. Without `meaning`, the standard forms of the matched pieces are joined. */
-export interface Rule {
-  readonly pattern: Pattern;
-  readonly meaning?: Meaning;
+export interface WordingRule {
+  readonly pattern: WordingPattern;
+  readonly meaning?: WordingTranslation;
   /** The pattern as it was declared. */
   readonly notation?: string;
 }
@@ -66,32 +72,32 @@ export interface Rule {
 /** A nonterminal of the wording patterns, such as `NODES` or `TIME`. */
 export interface Phrase {
   /** A matcher in code. Its readings take precedence over rules that match the same words. */
-  readonly find?: (line: Line, at: number) => readonly Reading[];
+  readonly find?: (line: LineToMatch, at: number) => readonly PhraseReading[];
   /**
    * Within a group, the first rule that matches some words wins. Different groups can give competing
    * readings.
    */
-  readonly groups?: readonly (readonly Rule[])[];
+  readonly groups?: readonly (readonly WordingRule[])[];
   /** Validates and normalises the output of a rule. Returns undefined to reject the reading. */
-  readonly check?: (text: string, line: Line) => string | undefined;
+  readonly check?: (text: string, line: LineToMatch) => string | undefined;
 }
 
-export type PhraseBook = Readonly<Record<string, Wordings | (() => Phrase)>>;
+export type PhraseDeclarations = Readonly<Record<string, Wordings | (() => Phrase)>>;
 
-export function rulesOf(wordings: Wordings = {}): readonly Rule[] {
+export function compileWordings(wordings: Wordings = {}): readonly WordingRule[] {
   return Object.entries(wordings).map(([notation, meaning]) => ({
-    pattern: patternOf(notation),
+    pattern: parseWordingPattern(notation),
     meaning,
     notation,
   }));
 }
 
-/** Compiles phrase declarations for the `Matcher`. */
-export function phrasesOf(book: PhraseBook): ReadonlyMap<string, Phrase> {
+/** Compiles phrase declarations for the `WordingMatcher`. */
+export function compilePhrases(book: PhraseDeclarations): ReadonlyMap<string, Phrase> {
   return new Map(
     Object.entries(book).map(([name, entry]) => [
       name,
-      typeof entry === 'function' ? entry() : { groups: [rulesOf(entry)] },
+      typeof entry === 'function' ? entry() : { groups: [compileWordings(entry)] },
     ]),
   );
 }
@@ -121,12 +127,12 @@ export function textOfWords(words: readonly Word[]): string {
 }
 
 /** A partial match of a pattern: the index of the next word, and what has been captured so far. */
-interface State {
+interface PartialMatch {
   readonly at: number;
-  readonly phrases: Phrases;
+  readonly phrases: CapturedPhrases;
   readonly standard: string;
-  readonly doubt: Reading['doubt'];
-  readonly parts: Reading['parts'];
+  readonly doubt: PhraseReading['doubt'];
+  readonly parts: PhraseReading['parts'];
 }
 
 /** The most readings that are kept for one phrase at one position, to bound the work. */
@@ -136,19 +142,19 @@ const READINGS_MAX = 24;
  * Matches phrases in one line. `known` memoises the readings by position and phrase, and has one extra
  * position for the end of the line, where a phrase can still match no words.
  */
-export class Matcher {
-  private readonly line: Line;
+export class WordingMatcher {
+  private readonly line: LineToMatch;
   private readonly phrases: ReadonlyMap<string, Phrase>;
-  private readonly known: Map<string, Reading[]>[];
+  private readonly known: Map<string, PhraseReading[]>[];
 
-  constructor(line: Line, phrases: ReadonlyMap<string, Phrase>) {
+  constructor(line: LineToMatch, phrases: ReadonlyMap<string, Phrase>) {
     this.line = line;
     this.phrases = phrases;
-    this.known = [...line.words, null].map(() => new Map<string, Reading[]>());
+    this.known = [...line.words, null].map(() => new Map<string, PhraseReading[]>());
   }
 
   /** All readings of the phrase `name` that start at word index `at`. */
-  read(name: string, at: number): readonly Reading[] {
+  read(name: string, at: number): readonly PhraseReading[] {
     const known = this.known[at].get(name);
     if (known !== undefined) return known;
     const phrase = this.phrases.get(name);
@@ -158,8 +164,14 @@ export class Matcher {
     // terminates.
     this.known[at].set(name, found);
     const exact = found.map(({ end }) => end);
-    const start: State = { at, phrases: {}, standard: '', doubt: undefined, parts: undefined };
-    const states: State[] = [];
+    const start: PartialMatch = {
+      at,
+      phrases: {},
+      standard: '',
+      doubt: undefined,
+      parts: undefined,
+    };
+    const states: PartialMatch[] = [];
     for (const group of phrase.groups ?? []) {
       let taken = exact;
       for (const rule of group) {
@@ -168,7 +180,10 @@ export class Matcher {
         const open = states.splice(0).filter((state) => !taken.includes(state.at));
         for (const reading of this.apply(rule, at, open, phrase)) {
           taken = [...taken, reading.end];
-          if (found.length < READINGS_MAX && !found.some((other) => isSame(other, reading)))
+          if (
+            found.length < READINGS_MAX &&
+            !found.some((other) => subsumesReading(other, reading))
+          )
             found.push(reading);
         }
       }
@@ -176,11 +191,16 @@ export class Matcher {
     return found;
   }
 
-  private apply(rule: Rule, at: number, states: readonly State[], { check }: Phrase): Reading[] {
+  private apply(
+    rule: WordingRule,
+    at: number,
+    states: readonly PartialMatch[],
+    { check }: Phrase,
+  ): PhraseReading[] {
     const { words, nodes } = this.line;
     return states
       .flatMap((state) =>
-        meaningsOf(rule, state, { words: textOfWords(words.slice(at, state.at)), nodes }),
+        translateMatch(rule, state, { words: textOfWords(words.slice(at, state.at)), nodes }),
       )
       .flatMap((reading) => {
         const text = check === undefined ? reading.text : check(reading.text, this.line);
@@ -192,7 +212,7 @@ export class Matcher {
    * Appends every match of `pattern` from `state` to `found`. Most attempts fail at once, and allocate
    * nothing.
    */
-  private match(pattern: Pattern, state: State, found: State[]): void {
+  private match(pattern: WordingPattern, state: PartialMatch, found: PartialMatch[]): void {
     const { at, phrases, standard, doubt, parts } = state;
     switch (pattern.kind) {
       case 'word':
@@ -227,7 +247,12 @@ export class Matcher {
     }
   }
 
-  private matchRow(parts: readonly Pattern[], next: number, state: State, found: State[]): void {
+  private matchRow(
+    parts: readonly WordingPattern[],
+    next: number,
+    state: PartialMatch,
+    found: PartialMatch[],
+  ): void {
     if (next === parts.length) return void found.push(state);
     const from = found.length;
     this.match(parts[next], state, found);
@@ -236,12 +261,16 @@ export class Matcher {
   }
 }
 
-function isSame(one: Reading, other: Reading): boolean {
+function subsumesReading(one: PhraseReading, other: PhraseReading): boolean {
   const isAsSure = one.doubt === undefined || other.doubt !== undefined;
   return one.end === other.end && one.text === other.text && isAsSure;
 }
 
-function meaningsOf({ pattern, meaning }: Rule, state: State, written: Written): Reading[] {
+function translateMatch(
+  { pattern, meaning }: WordingRule,
+  state: PartialMatch,
+  written: MatchedWords,
+): PhraseReading[] {
   const { at: end, doubt, parts } = state;
   if (meaning === undefined) return [{ end, text: state.standard, doubt, parts }];
   const phrases: Record<string, string> = {};
@@ -261,7 +290,9 @@ function meaningsOf({ pattern, meaning }: Rule, state: State, written: Written):
 }
 
 /** Declares a phrase of one word. The callback returns the word's standard form, or undefined for no match. */
-export function oneWord(standard: (word: Word, line: Line) => string | undefined): () => Phrase {
+export function singleWordPhrase(
+  standard: (word: Word, line: LineToMatch) => string | undefined,
+): () => Phrase {
   return () => ({
     find(line, at) {
       const word = line.words.at(at);
@@ -275,7 +306,9 @@ export function oneWord(standard: (word: Word, line: Line) => string | undefined
  * Declares a phrase for a name of up to four words, so that `commit index`, `commit_index` and `commitIndex`
  * all match. The callback gets the name in lower case without separators, and returns its standard form.
  */
-export function anyName(standard: (letters: string) => string | undefined): () => Phrase {
+export function multiWordNamePhrase(
+  standard: (letters: string) => string | undefined,
+): () => Phrase {
   return () => ({
     find({ words }, at) {
       let letters = '';
@@ -290,7 +323,7 @@ export function anyName(standard: (letters: string) => string | undefined): () =
 }
 
 /** Makes a lookup from synonyms to standard names. `table` maps each name to its space-separated synonyms. */
-export function namesIn(
+export function synonymLookup(
   table: Readonly<Record<string, string>>,
 ): (letters: string) => string | undefined {
   const names = new Map(

@@ -1,8 +1,13 @@
 // Alternative wordings for nodes, links and messages.
 
-import { FEW_WORDS, MESSAGES, nodeIndex } from '../vocabulary.ts';
-import { anyName, namesIn, oneWord, type PhraseBook } from './matcher.ts';
-import { cannot, type Meaning, unclear } from './wording.ts';
+import { NODE_COUNT_WORDS, MESSAGE_KIND_WORDS, nodeIndex } from '../vocabulary.ts';
+import {
+  multiWordNamePhrase,
+  synonymLookup,
+  singleWordPhrase,
+  type PhraseDeclarations,
+} from './matcher.ts';
+import { rejectAsInexpressible, type WordingTranslation, rejectWithChoices } from './wording.ts';
 
 const NODE = 'node/server/replica/peer/member';
 const NODES = 'nodes/servers/replicas/peers/members';
@@ -13,21 +18,21 @@ const braced = (nodes: string): string =>
     ? nodes
     : `{${nodes.replace(/[{}]/g, '')}}`;
 
-const few = (count: string): string | undefined => {
-  const word = FEW_WORDS.at(Number(count) - 1);
+const followerCountSelector = (count: string): string | undefined => {
+  const word = NODE_COUNT_WORDS.at(Number(count) - 1);
   return Number(count) >= 1 && word ? `${word} follower${count === '1' ? '' : 's'}` : undefined;
 };
 
-const allBut: Meaning = ({ IDS }, { nodes }) => {
+const suggestRemainingNodes: WordingTranslation = ({ IDS }, { nodes }) => {
   const named = IDS.split(' ').map(nodeIndex);
   const others = Array.from({ length: nodes }, (_, id) => id).filter((id) => !named.includes(id));
-  return unclear('nodes are named, and not left out', {
+  return rejectWithChoices('nodes are named, and not left out', {
     [IDS === '' ? 'followers' : others.join(' ')]: '',
   });
 };
 
-const KINDS = namesIn({
-  ...Object.fromEntries(MESSAGES.map((kind) => [kind, ''])),
+const MESSAGE_KIND_SYNONYMS = synonymLookup({
+  ...Object.fromEntries(MESSAGE_KIND_WORDS.map((kind) => [kind, ''])),
   'append-request': 'append appendentries appendentry appendentriesrequest',
   'append-response': 'ack appendreply appendreplies appendentriesresponse appendentriesreply',
   'append-request without entries': 'heartbeat',
@@ -37,8 +42,8 @@ const KINDS = namesIn({
   'snapshot-request': 'snapshot installsnapshot',
 });
 
-export const NODE_PHRASES: PhraseBook = {
-  NAME: oneWord(({ text, lower }) =>
+export const NODE_PHRASES: PhraseDeclarations = {
+  NAME: singleWordPhrase(({ text, lower }) =>
     /^(?:\$.+|n?\d+)$/.test(lower)
       ? text
       : /^(?:n|node|server|replica|peer)[-_]?(\d+)$/.exec(lower)?.[1],
@@ -69,15 +74,20 @@ export const NODE_PHRASES: PhraseBook = {
    */
   SOME: {
     '[a/any/some/another | one] [random] follower | one of followers | a non-leader': 'a follower',
-    'NUMBER [random | of] followers': ({ NUMBER }) => few(NUMBER),
+    'NUMBER [random | of] followers': ({ NUMBER }) => followerCountSelector(NUMBER),
     '[a/one] candidate': 'a candidate',
     '[a/one] learner': 'a learner',
-    [`(a/any/some/one [random] | random) ${NODE}`]: unclear('this does not say which node', {
-      'a follower': '',
-      leader: '',
-    }),
+    [`(a/any/some/one [random] | random) ${NODE}`]: rejectWithChoices(
+      'this does not say which node',
+      {
+        'a follower': '',
+        leader: '',
+      },
+    ),
     [`NUMBER [random] ${NODES}`]: ({ NUMBER }) =>
-      unclear('this does not say which nodes', { [few(NUMBER) ?? 'followers']: '' }),
+      rejectWithChoices('this does not say which nodes', {
+        [followerCountSelector(NUMBER) ?? 'followers']: '',
+      }),
   },
   /** Matches no words, and yields the next unused node id. */
   NEXT: () => ({ find: ({ nodes }, end) => (nodes > 0 ? [{ end, text: `${nodes}` }] : []) }),
@@ -96,10 +106,10 @@ export const NODE_PHRASES: PhraseBook = {
     [`[${NODES}/followers] IDS`]: 'IDS',
     NODE: 'NODE',
     BRACES: '{BRACES}',
-    [`[a] PART [of ${NODES}]`]: unclear('this does not say which nodes', { PART: '' }),
+    [`[a] PART [of ${NODES}]`]: rejectWithChoices('this does not say which nodes', { PART: '' }),
     'NODE (, [and] | and/&) NODES': 'NODE NODES',
     [`(all [${NODES}] | every/each ${NODE} | everyone/everybody) (but | except [for] | other than) (IDS | leader)`]:
-      allBut,
+      suggestRemainingNodes,
   },
   BRACES: {
     [`[${NODES}] ({ MEMBERS } | '[' MEMBERS ']' | '(' MEMBERS ')')`]: 'MEMBERS',
@@ -150,7 +160,7 @@ export const NODE_PHRASES: PhraseBook = {
     '[link~/connection~] [from] END (->/-->/=>/→/to) END2': 'END -> END2',
     '[link~/connection~] END (<->/<-->/<=>/↔) END2': 'END <-> END2',
     '[link~/connection~] between END and END2': 'END <-> END2',
-    "[link~/connection~] NODE [-/--/and/from/, | '|'] NODE2": unclear(
+    "[link~/connection~] NODE [-/--/and/from/, | '|'] NODE2": rejectWithChoices(
       'a link is written `->` for one way and `<->` for both ways',
       { 'NODE <-> NODE2': 'for both ways', 'NODE -> NODE2': 'for one' },
     ),
@@ -164,14 +174,14 @@ export const NODE_PHRASES: PhraseBook = {
   },
   TRAFFIC: { '[of] [all] [network] message~/packet~/traffic/rpc~': '' },
 
-  MESSAGE: anyName(KINDS),
+  MESSAGE: multiWordNamePhrase(MESSAGE_KIND_SYNONYMS),
   KIND: {
     MESSAGE: 'MESSAGE',
-    'vote~': unclear('an election has two kinds of messages', {
+    'vote~': rejectWithChoices('an election has two kinds of messages', {
       'vote-response': '',
       'vote-request': '',
     }),
-    'prevote~/pre-vote~': unclear('a pre-vote has two kinds of messages', {
+    'prevote~/pre-vote~': rejectWithChoices('a pre-vote has two kinds of messages', {
       'pre-vote-response': '',
       'pre-vote-request': '',
     }),
@@ -183,7 +193,7 @@ export const NODE_PHRASES: PhraseBook = {
     '[with/from/for/of/in] term [=/==] SPAN': 'of term SPAN',
     '(with no | without) entries': 'without entries',
     'with entries': 'with entries',
-    'larger/bigger/smaller than NUMBER byte~/kb/kib/mb/characters': cannot(
+    'larger/bigger/smaller than NUMBER byte~/kb/kib/mb/characters': rejectAsInexpressible(
       'the size of a message is the number of its entries',
       'count entries, as in `larger than 3 entries`',
       'with entries',

@@ -1,46 +1,46 @@
 // Builds pattern trees for the matcher, from the notation in `wording.ts` or from a statement's usage form.
 
-import type { Form } from '../forms.ts';
+import type { UsageForm } from '../forms.ts';
 
-export type Pattern =
+export type WordingPattern =
   /** Matches any one of `words`, and translates it to the standard spelling. */
   | { readonly kind: 'word'; readonly words: readonly string[]; readonly standard: string }
   /** Matches a named phrase. `name` is the capture, such as `NODE2` for a second `NODE`. */
   | { readonly kind: 'phrase'; readonly phrase: string; readonly name: string }
-  | { readonly kind: 'row' | 'either'; readonly parts: readonly Pattern[] }
+  | { readonly kind: 'row' | 'either'; readonly parts: readonly WordingPattern[] }
   /** Matches no input, but adds a word to the standard form, such as an omitted colon. */
   | { readonly kind: 'implied'; readonly standard: string };
 
-const row = (...parts: Pattern[]): Pattern =>
+const sequencePattern = (...parts: WordingPattern[]): WordingPattern =>
   parts.length === 1 ? parts[0] : { kind: 'row', parts };
-const either = (...parts: Pattern[]): Pattern =>
+const either = (...parts: WordingPattern[]): WordingPattern =>
   parts.length === 1 ? parts[0] : { kind: 'either', parts };
-const phrase = (name: string): Pattern => ({
+const phrase = (name: string): WordingPattern => ({
   kind: 'phrase',
   phrase: name.replace(/\d$/, ''),
   name,
 });
 
 /** Parses the pattern notation that `wording.ts` describes. */
-export function patternOf(notation: string): Pattern {
+export function parseWordingPattern(notation: string): WordingPattern {
   const pieces = notation.match(/'[^']+'|[[\]()|]|[^\s[\]()|]+/g) ?? [];
   let at = 0;
-  const alternatives = (): Pattern[] => {
-    const rows: Pattern[][] = [[]];
+  const alternatives = (): WordingPattern[] => {
+    const rows: WordingPattern[][] = [[]];
     while (at < pieces.length) {
       const piece = pieces[at++];
       if (piece === ')' || piece === ']') break;
       if (piece === '|') rows.push([]);
       else if (piece === '(') rows.at(-1)?.push(either(...alternatives()));
-      else if (piece === '[') rows.at(-1)?.push(either(...alternatives(), row()));
-      else rows.at(-1)?.push(/^[A-Z]/.test(piece) ? phrase(piece) : wordsOf(piece));
+      else if (piece === '[') rows.at(-1)?.push(either(...alternatives(), sequencePattern()));
+      else rows.at(-1)?.push(/^[A-Z]/.test(piece) ? phrase(piece) : synonymsPattern(piece));
     }
-    return rows.map((parts) => row(...parts));
+    return rows.map((parts) => sequencePattern(...parts));
   };
   return either(...alternatives());
 }
 
-function wordsOf(piece: string): Pattern {
+function synonymsPattern(piece: string): WordingPattern {
   const words = piece.startsWith("'")
     ? [piece.slice(1, -1)]
     : piece
@@ -55,12 +55,12 @@ function inflected(word: string): string[] {
 }
 
 /** The words and phrases of a pattern. */
-export function leavesOfPattern(pattern: Pattern): readonly Pattern[] {
+export function leavesOfPattern(pattern: WordingPattern): readonly WordingPattern[] {
   return 'parts' in pattern ? pattern.parts.flatMap(leavesOfPattern) : [pattern];
 }
 
 /** The phrase that matches each placeholder of a usage form. Other placeholders match `VALUE`. */
-const PLACEHOLDERS: Readonly<Record<string, string>> = {
+const PHRASE_BY_PLACEHOLDER: Readonly<Record<string, string>> = {
   N: 'TIME',
   T: 'TIME',
   TIME: 'TIME',
@@ -79,26 +79,28 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
 const ITEMS_MAX = 8;
 
 /** Derives a pattern from a statement's usage form, which accepts all wordings of nodes, times and conditions. */
-export function patternOfForm(form: Form): Pattern {
+export function patternOfForm(form: UsageForm): WordingPattern {
   if (typeof form === 'string') {
-    if (form in PLACEHOLDERS) return phrase(PLACEHOLDERS[form]);
-    return form === '… end' ? row() : row(...form.split(' ').filter(Boolean).map(patternOfWord));
+    if (form in PHRASE_BY_PLACEHOLDER) return phrase(PHRASE_BY_PLACEHOLDER[form]);
+    return form === '… end'
+      ? sequencePattern()
+      : sequencePattern(...form.split(' ').filter(Boolean).map(patternOfWord));
   }
   if ('either' in form) return either(...form.either.map(patternOfForm));
   const [item = '', sign] = form;
-  if (form.at(-1) !== '…') return row(...form.map(patternOfForm));
+  if (form.at(-1) !== '…') return sequencePattern(...form.map(patternOfForm));
   if (item === 'NODE') return phrase('NODES');
   const first = patternOfForm(item);
   const between =
-    sign === ',' ? either(word(',', 'and'), { kind: 'implied', standard: ',' }) : row();
-  let rest = row();
+    sign === ',' ? either(word(',', 'and'), { kind: 'implied', standard: ',' }) : sequencePattern();
+  let rest = sequencePattern();
   for (let items = 1; items < ITEMS_MAX; items += 1)
-    rest = either(row(between, first, rest), row());
-  return row(first, rest);
+    rest = either(sequencePattern(between, first, rest), sequencePattern());
+  return sequencePattern(first, rest);
 }
 
-function patternOfWord(standard: string): Pattern {
-  if (/[A-Z]/.test(standard)) return phrase(PLACEHOLDERS[standard] ?? 'VALUE');
+function patternOfWord(standard: string): WordingPattern {
+  if (/[A-Z]/.test(standard)) return phrase(PHRASE_BY_PLACEHOLDER[standard] ?? 'VALUE');
   if (standard === ':') return either(word(':', ',', 'then', 'do'), { kind: 'implied', standard });
   // The preceding `TIME` or `SHARE` phrase has already consumed the unit.
   if (standard === 'ticks' || standard === '%') return { kind: 'implied', standard };
@@ -108,6 +110,6 @@ function patternOfWord(standard: string): Pattern {
     : word(standard);
 }
 
-function word(standard: string, ...others: string[]): Pattern {
+function word(standard: string, ...others: string[]): WordingPattern {
   return { kind: 'word', words: [standard, ...others], standard };
 }

@@ -7,8 +7,8 @@ import type { IToken } from 'chevrotain';
  * Overwrites the positions of the standard form's tokens. A token that also occurs in `written` gets its
  * position there, and any other token covers the written words between its matched neighbours.
  */
-export function takePlaces(standard: readonly IToken[], written: readonly IToken[]): void {
-  const partners = partnersOf(standard, written);
+export function copySourcePositions(standard: readonly IToken[], written: readonly IToken[]): void {
+  const partners = alignTokens(standard, written);
   standard.forEach((token, at) => {
     const before = partners.slice(0, at).findLast((partner) => partner >= 0) ?? -1;
     const after = partners.slice(at).find((partner) => partner >= 0) ?? written.length;
@@ -25,7 +25,7 @@ export function takePlaces(standard: readonly IToken[], written: readonly IToken
 }
 
 /** For each token of the standard form, its index in `written` by a longest common subsequence, or -1. */
-function partnersOf(standard: readonly IToken[], written: readonly IToken[]): readonly number[] {
+function alignTokens(standard: readonly IToken[], written: readonly IToken[]): readonly number[] {
   const isSame = (one: number, other: number): boolean =>
     standard[one].image.toLowerCase() === written[other].image.toLowerCase();
   const common = [...standard, null].map(() => new Array<number>(written.length + 1).fill(0));

@@ -1,34 +1,34 @@
 // Translates a whole line from an alternative wording into standard form, and finds misspelt words.
 
 import { NODE_PROPERTIES } from '../../conditions/properties.ts';
-import { firstWords, kinds } from '../../statements/kinds.ts';
-import { nearestOf } from '../diagnostics.ts';
-import type { Form } from '../forms.ts';
-import { COUNTED_PLURALS, EVENTS, MESSAGES, STATES } from '../vocabulary.ts';
+import { firstWords, statementKinds } from '../../statements/kinds.ts';
+import { allNearestSpellings } from '../diagnostics.ts';
+import type { UsageForm } from '../forms.ts';
+import { COUNTED_PLURALS, EVENTS, MESSAGE_KIND_WORDS, STATES } from '../vocabulary.ts';
 import { CONDITION_PHRASES } from './condition-phrases.ts';
 import { LINE_PHRASES } from './line-phrases.ts';
 import {
-  type Context,
-  Matcher,
+  type WordingContext,
+  WordingMatcher,
   type Phrase,
-  phrasesOf,
-  type Reading,
+  compilePhrases,
+  type PhraseReading,
   type Word,
   wordsOf,
 } from './matcher.ts';
 import { NODE_PHRASES } from './node-phrases.ts';
-import { leavesOfPattern, type Pattern } from './pattern.ts';
+import { leavesOfPattern, type WordingPattern } from './pattern.ts';
 import { REQUEST_PHRASES } from './request-phrases.ts';
 import { VALUE_PHRASES } from './value-phrases.ts';
 
 /** Lines with more words are not matched against alternative wordings. */
 const WORDS_MAX = 48;
 
-let built: ReadonlyMap<string, Phrase> | undefined;
+let cachedPhrases: ReadonlyMap<string, Phrase> | undefined;
 
 /** All phrases by name. They are compiled on first use, because most files need none. */
 export function allPhrases(): ReadonlyMap<string, Phrase> {
-  return (built ??= phrasesOf({
+  return (cachedPhrases ??= compilePhrases({
     ...VALUE_PHRASES,
     ...NODE_PHRASES,
     ...REQUEST_PHRASES,
@@ -48,11 +48,11 @@ const ADVERB =
  * Matches `check client 1 did not read 5`, so that the negation can move to the front. The subject must be
  * one node or client: for a group, a leading `not` would mean "not all" instead of "none".
  */
-const DENIAL =
+const NEGATED_VERB =
   /^([a-z ]+? )((?:client |node )?[cn]?\d+|leader)(\S* (?:write |read )?)(?:(?:did|does|should|must|will|can|could)(?: ?not|n't)|(is|was|has)(?: not|n't))(?: yet)? ((?:(?! and | or | within | for ).)+)$/i;
 
 /** One possible translation of a whole line into standard form. */
-export interface LineReading extends Reading {
+export interface LineReading extends PhraseReading {
   /** The words of the line, to which the indexes in `parts` refer. */
   readonly words: readonly Word[];
   /** Set if the line only matched after an adverb or a negation was moved to its front. */
@@ -60,11 +60,11 @@ export interface LineReading extends Reading {
 }
 
 /** All translations of a line into standard form. Mere suggestions are only returned if none is certain. */
-export function readingsOf(text: string, context: Context): readonly LineReading[] {
+export function readingsOf(text: string, context: WordingContext): readonly LineReading[] {
   let readings = readingsOfText(text, context);
   for (const [moved, variant] of [
     ['adverb', text.replace(ADVERB, '$2 $1$3')],
-    ['denial', text.replace(DENIAL, '$1not ($2$3$4 $5)')],
+    ['denial', text.replace(NEGATED_VERB, '$1not ($2$3$4 $5)')],
   ] as const)
     if (readings.length === 0 && variant !== text)
       readings = readingsOfText(variant, context).map((reading) => ({ ...reading, moved }));
@@ -72,18 +72,18 @@ export function readingsOf(text: string, context: Context): readonly LineReading
   return sure.length > 0 ? sure : readings;
 }
 
-function readingsOfText(text: string, context: Context): readonly LineReading[] {
+function readingsOfText(text: string, context: WordingContext): readonly LineReading[] {
   const words = wordsOf(text);
   if (words.length > WORDS_MAX) return [];
-  return new Matcher({ ...context, text, words }, allPhrases())
+  return new WordingMatcher({ ...context, text, words }, allPhrases())
     .read('LINE', 0)
     .filter(({ end, text }) => end === words.length && context.standard(text) !== undefined)
     .map((reading) => ({ ...reading, words }));
 }
 
 /** The usage forms of the statements that have a wording that starts with `word`. */
-export function formsBeginning(word: string): readonly Form[] {
-  const begins = (pattern: Pattern): boolean => {
+export function formsStartingWith(word: string): readonly UsageForm[] {
+  const begins = (pattern: WordingPattern): boolean => {
     if (pattern.kind === 'word') return pattern.words.includes(word);
     if (pattern.kind === 'phrase' && ['CHECK', 'WAIT'].includes(pattern.phrase))
       return (
@@ -95,13 +95,13 @@ export function formsBeginning(word: string): readonly Form[] {
     return pattern.parts.slice(0, pattern.kind === 'row' ? 1 : undefined).some(begins);
   };
   const groups = allPhrases().get('STATEMENT')?.groups ?? [];
-  return [...kinds.values()]
+  return [...statementKinds.values()]
     .filter((_, at) => groups[at].some(({ pattern }) => begins(pattern)))
     .map(({ syntax }) => syntax.form);
 }
 
 /** A word that is probably misspelt. */
-export interface Correction {
+export interface SpellingCorrection {
   /** The character offset at which the word starts in the line. `end` is exclusive. */
   readonly start: number;
   readonly end: number;
@@ -114,7 +114,10 @@ const CORRECTIONS_MAX = 6;
 let vocabulary: ReadonlyMap<string, string> | undefined;
 
 /** Spelling corrections for the unknown words of a line. */
-export function correctionsOf(text: string, context: Context): readonly Correction[] {
+export function correctionsOf(
+  text: string,
+  context: WordingContext,
+): readonly SpellingCorrection[] {
   const known = (vocabulary ??= knownWords());
   const words = wordsOf(text);
   if (words.length > WORDS_MAX) return [];
@@ -123,13 +126,13 @@ export function correctionsOf(text: string, context: Context): readonly Correcti
     .filter(({ lower }) => !known.has(lower))
     .slice(0, CORRECTIONS_MAX)
     .flatMap(({ lower, start, end }) =>
-      nearestOf(lower, known.values()).map((meant) => ({ start, end, meant })),
+      allNearestSpellings(lower, known.values()).map((meant) => ({ start, end, meant })),
     )
     .slice(0, CORRECTIONS_MAX);
 }
 
 /** Unknown adverbs that a hint may suggest deleting. Skips the first word, and negating ones such as `hardly`. */
-export function strangeWordsOf(text: string, context: Context): readonly Word[] {
+export function unknownAdverbsOf(text: string, context: WordingContext): readonly Word[] {
   const known = (vocabulary ??= knownWords());
   const isStrange = ({ text, lower, start }: Word): boolean =>
     start > 0 &&
@@ -156,7 +159,7 @@ function knownWords(): ReadonlyMap<string, string> {
     ...STATES,
     ...COUNTED_PLURALS,
     ...EVENTS,
-    ...MESSAGES,
+    ...MESSAGE_KIND_WORDS,
     'stateMachine',
   ];
   return new Map(words.map((word) => [word.toLowerCase(), word]));

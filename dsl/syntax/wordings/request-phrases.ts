@@ -1,13 +1,13 @@
 // Alternative wordings for clients, requests and responses.
 
 import { isKeyword } from '../tokens.ts';
-import { oneWord, type PhraseBook } from './matcher.ts';
-import { unclear } from './wording.ts';
+import { singleWordPhrase, type PhraseDeclarations } from './matcher.ts';
+import { rejectWithChoices } from './wording.ts';
 
-export const REQUEST_PHRASES: PhraseBook = {
-  CNAME: oneWord(({ lower }) => /^(?:c|client)[-_]?(\d+)$/.exec(lower)?.[1]),
+export const REQUEST_PHRASES: PhraseDeclarations = {
+  CNAME: singleWordPhrase(({ lower }) => /^(?:c|client)[-_]?(\d+)$/.exec(lower)?.[1]),
   /** Suggests a client id from the initial of a name: 1 for `alice`, 2 for `bob`. */
-  INITIAL: oneWord(({ lower }) =>
+  INITIAL: singleWordPhrase(({ lower }) =>
     /^[a-z]+$/.test(lower) && !isKeyword(lower) ? String(parseInt(lower[0], 36) - 9) : undefined,
   ),
   /** The number of a client that the line names. */
@@ -15,7 +15,7 @@ export const REQUEST_PHRASES: PhraseBook = {
     '[client] CNAME': 'CNAME',
     'client NUMBER': 'NUMBER',
     '[a] client': '0',
-    'client INITIAL': unclear('a client is named by a number', { INITIAL: '' }),
+    'client INITIAL': rejectWithChoices('a client is named by a number', { INITIAL: '' }),
   },
   /** `client 1`, or the default client if the line names none. */
   CLIENT: { 'WHO [:]': 'client WHO', '': 'client 0' },
@@ -31,7 +31,7 @@ export const REQUEST_PHRASES: PhraseBook = {
   PAIR: {
     '[key] WORD =/:= VALUE': 'WORD = VALUE',
     'KEY (=/:=/:/->/, | [with] value) VALUE': 'KEY = VALUE',
-    'WORD to WORD2': unclear('this does not say which word is the key', {
+    'WORD to WORD2': rejectWithChoices('this does not say which word is the key', {
       'WORD2 = WORD': '',
       'WORD = WORD2': '',
     }),
@@ -88,11 +88,11 @@ export const REQUEST_PHRASES: PhraseBook = {
     '[is/was] not answered/acknowledged/acked/done | has/gets/got no answer/response/reply/result':
       'is not answered',
     'time~/timed out | timeout': 'got timed-out',
-    'to be acknowledged/acked/committed/successful': unclear(
+    'to be acknowledged/acked/committed/successful': rejectWithChoices(
       'a request can be answered with an error, too',
       { 'is answered': 'for any answer', 'got ok': 'for success' },
     ),
-    '[should/must] fail~/failed': unclear('a request can fail in several ways', {
+    '[should/must] fail~/failed': rejectWithChoices('a request can fail in several ways', {
       'got timed-out': 'if no majority answers',
       'got cas-mismatch': '',
     }),

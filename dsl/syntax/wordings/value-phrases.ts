@@ -2,42 +2,42 @@
 
 import { quoted } from '../operands.ts';
 import { NUMBER_WORDS } from '../vocabulary.ts';
-import { oneWord, type PhraseBook } from './matcher.ts';
-import { unclear, type Meaning } from './wording.ts';
+import { singleWordPhrase, type PhraseDeclarations } from './matcher.ts';
+import { rejectWithChoices, type WordingTranslation } from './wording.ts';
 
 /** Only for hints. At this rate, the default election timeout is about the Raft paper's 150 to 300 ms (5.6). */
 const MILLISECONDS_PER_TICK = 10;
 
-const realTime =
-  (milliseconds: number): Meaning =>
+const suggestTicksForRealTime =
+  (milliseconds: number): WordingTranslation =>
   ({ NUMBER, DECIMAL }) => {
     const ticks = Math.ceil((Number(NUMBER || DECIMAL) * milliseconds) / MILLISECONDS_PER_TICK);
     const remark = `for ticks of ${MILLISECONDS_PER_TICK} ms`;
-    return unclear('time is counted in ticks, which have no length in seconds', {
+    return rejectWithChoices('time is counted in ticks, which have no length in seconds', {
       [ticks]: remark,
     });
   };
 
-const roundedUp: Meaning = ({ DECIMAL }) =>
-  unclear('numbers must be whole', { [Math.ceil(Number(DECIMAL))]: 'to round it up' });
+const suggestRoundingUp: WordingTranslation = ({ DECIMAL }) =>
+  rejectWithChoices('numbers must be whole', { [Math.ceil(Number(DECIMAL))]: 'to round it up' });
 
 const percentOf = (factor: string): string => String(Math.round(100 * Number(factor)));
 
-export const VALUE_PHRASES: PhraseBook = {
-  NUMBER: oneWord(({ text, lower }) => {
+export const VALUE_PHRASES: PhraseDeclarations = {
+  NUMBER: singleWordPhrase(({ text, lower }) => {
     if (/^(?:\$.+|\d+)$/.test(text)) return text;
     if (/^\d[\d,]+$/.test(text)) return text.replaceAll(',', '');
     return NUMBER_WORDS.includes(lower) ? String(NUMBER_WORDS.indexOf(lower)) : undefined;
   }),
-  DECIMAL: oneWord(({ text }) => (/^\d+\.\d+$/.test(text) ? text : undefined)),
-  WORD: oneWord(({ text }) => (/^\$?\d*[\p{L}_][^'’]*$/u.test(text) ? text : undefined)),
-  STRING: oneWord(({ text }) => {
+  DECIMAL: singleWordPhrase(({ text }) => (/^\d+\.\d+$/.test(text) ? text : undefined)),
+  WORD: singleWordPhrase(({ text }) => (/^\$?\d*[\p{L}_][^'’]*$/u.test(text) ? text : undefined)),
+  STRING: singleWordPhrase(({ text }) => {
     if (text.length < 2 || !/^["“„'‘].*["“”'’]$/.test(text)) return undefined;
     return text.startsWith('"') ? text : quoted(text.slice(1, -1));
   }),
   /** The name of a variable that is being declared, with or without its `$`. */
   NEW: { WORD: ({ WORD }) => `$${WORD.replace('$', '')}` },
-  DIGITS: oneWord(({ text }) => (/^\d+$/.test(text) ? text : undefined)),
+  DIGITS: singleWordPhrase(({ text }) => (/^\d+$/.test(text) ? text : undefined)),
   /** All that is left of the line, as it is written. */
   REST: () => ({
     find({ text, words }, at) {
@@ -51,9 +51,9 @@ export const VALUE_PHRASES: PhraseBook = {
     'a/another tick': '1',
     'NUMBER [election] timeout~': 'NUMBER timeouts',
     '[a/an] election timeout | a timeout': '1 timeout',
-    '(NUMBER | DECIMAL) ms/msec~/milli~/millisecond~': realTime(1),
-    '(NUMBER | DECIMAL) s/sec~/second~': realTime(1000),
-    'DECIMAL [tick~]': roundedUp,
+    '(NUMBER | DECIMAL) ms/msec~/milli~/millisecond~': suggestTicksForRealTime(1),
+    '(NUMBER | DECIMAL) s/sec~/second~': suggestTicksForRealTime(1000),
+    'DECIMAL [tick~]': suggestRoundingUp,
   },
   SPAN: {
     '[between/from] NUMBER [tick~] ../.../-/to/and/, NUMBER2 [tick~]': 'NUMBER..NUMBER2',
@@ -69,11 +69,11 @@ export const VALUE_PHRASES: PhraseBook = {
   /** A percentage or factor, which translates to a number of percent without the `%`. */
   SHARE: {
     'NUMBER %/percent': 'NUMBER',
-    'DECIMAL %/percent': roundedUp,
+    'DECIMAL %/percent': suggestRoundingUp,
     'DECIMAL [x]': ({ DECIMAL }) => percentOf(DECIMAL),
     'DIGITS x': ({ DIGITS }) => percentOf(DIGITS),
     half: '50',
-    NUMBER: unclear('write shares and speeds as percentages', { NUMBER: '' }),
+    NUMBER: rejectWithChoices('write shares and speeds as percentages', { NUMBER: '' }),
   },
 
   ITEM: { WORD: 'WORD', DIGITS: 'DIGITS', STRING: 'STRING', '- DIGITS': '-DIGITS' },

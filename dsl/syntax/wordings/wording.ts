@@ -11,16 +11,16 @@
 // The word `the` is ignored in the input.
 
 /** The standard form of each phrase that a pattern captured, by name. An omitted phrase is empty. */
-export type Phrases = Readonly<Record<string, string>>;
+export type CapturedPhrases = Readonly<Record<string, string>>;
 
 /** The lower-case words that a pattern matched, and the number of nodes in the test (0 if unknown). */
-export interface Written {
+export interface MatchedWords {
   readonly words: string;
   readonly nodes: number;
 }
 
 /** The result of a wording that is ambiguous or has no exact translation: an error with suggested lines. */
-export interface Question {
+export interface WordingError {
   /** The error message. */
   readonly because: string;
   /** The suggested translations, the likeliest first, each mapped to its description in the hint. */
@@ -33,14 +33,16 @@ export interface Question {
  * What a pattern translates to: a standard form with one statement per line, or an error with suggestions. A
  * function computes either from the captures, or returns undefined to reject the match.
  */
-export type Meaning =
-  string | Question | ((phrases: Phrases, written: Written) => string | Question | undefined);
+export type WordingTranslation =
+  | string
+  | WordingError
+  | ((phrases: CapturedPhrases, written: MatchedWords) => string | WordingError | undefined);
 
 /** Maps patterns to their translations. The first matching pattern wins. */
-export type Wordings = Readonly<Record<string, Meaning>>;
+export type Wordings = Readonly<Record<string, WordingTranslation>>;
 
 /** Rejects a wording with the message `because`, and suggests the `choices` instead. */
-export function unclear(because: string, choices: Question['choices']): Question {
+export function rejectWithChoices(because: string, choices: WordingError['choices']): WordingError {
   return { because, choices };
 }
 
@@ -48,7 +50,11 @@ export function unclear(because: string, choices: Question['choices']): Question
  * Rejects a wording that the language cannot express, with the hint `instead`. `nearest` is any valid
  * standard form with the same phrases, and is never shown.
  */
-export function cannot(because: string, instead: string, nearest: string): Question {
+export function rejectAsInexpressible(
+  because: string,
+  instead: string,
+  nearest: string,
+): WordingError {
   return { because, choices: { [nearest]: '' }, instead };
 }
 
@@ -56,7 +62,7 @@ export function cannot(because: string, instead: string, nearest: string): Quest
  * Translates `add 3 and 4` into one membership change per node. Only one change can be in progress, so a
  * `tick until NODE …` with the condition `isOver` goes between them.
  */
-export function forEachNode(verb: string, isOver: string): Meaning {
+export function oneChangePerNode(verb: string, isOver: string): WordingTranslation {
   return ({ NODES }) =>
     (NODES.match(/(?:a |two |three |four )?[^\s{}]+/g) ?? [])
       .flatMap((node) => [`${verb} ${node}`, `tick until ${node} ${isOver}`])

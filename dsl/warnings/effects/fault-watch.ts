@@ -2,33 +2,33 @@
 // only while a probe is open, so other runs pay nothing.
 
 import type { Listener, World } from '../../../sim/index.ts';
-import type { Place } from '../../run/frames.ts';
+import type { StatementContext } from '../../run/frames.ts';
 import type { Statement } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
-import type { Probe, Signs } from './probe.ts';
+import type { Probe, ProbeEvents } from './probe.ts';
 
-interface Watch {
-  readonly place: Place;
+interface OpenProbe {
+  readonly place: StatementContext;
   readonly probe: Probe;
 }
 
-export interface Noted {
-  readonly place: Place;
+export interface StatementRemark {
+  readonly place: StatementContext;
   readonly remark: Remark;
 }
 
 /** The most probes that are open at once. Further faults are assumed to take effect. */
-const OPEN_MAX = 300;
+const OPEN_PROBES_MAX = 300;
 /** Listening to these events turns off the simulator's fast path. */
-const COSTLY = ['sent', 'delivered', 'advanced'] as const;
+const SLOW_PATH_EVENTS = ['sent', 'delivered', 'advanced'] as const;
 
 export class FaultWatch {
   private readonly world: World;
-  private open: readonly Watch[] = [];
+  private open: readonly OpenProbe[] = [];
   /** The statements that have taken effect at least once. */
   private effective = new Set<Statement>();
-  private missed = new Map<Statement, Noted>();
-  private remarks = new Map<Statement, Noted>();
+  private missed = new Map<Statement, StatementRemark>();
+  private remarks = new Map<Statement, StatementRemark>();
   /**
    * When the last timed fault ends. Until then, a fault that looks ended may only be overridden, and come
    * back.
@@ -52,19 +52,19 @@ export class FaultWatch {
   }
 
   /** Opens the probes of a statement that has just run. `ticks` is the duration of its `for`, or 0. */
-  add(place: Place, probes: readonly Probe[], ticks: number): void {
+  add(place: StatementContext, probes: readonly Probe[], ticks: number): void {
     const { statement } = place;
     if (ticks > 0) this.timedUntil = Math.max(this.timedUntil, this.world.now + ticks);
     const needed = probes.filter(
       ({ otherwise }) => !(otherwise ? this.effective : this.remarks).has(statement),
     );
-    if (this.open.length >= OPEN_MAX) this.effective.add(statement);
+    if (this.open.length >= OPEN_PROBES_MAX) this.effective.add(statement);
     else this.open = [...this.open, ...needed.map((probe) => ({ place, probe }))];
     this.closeEndedProbes();
   }
 
   /** Call it before every written statement. */
-  begin(place: Place): void {
+  begin(place: StatementContext): void {
     if (this.listening === null) return;
     this.closeEndedProbes();
     this.dispatch('statement', place);
@@ -75,7 +75,7 @@ export class FaultWatch {
   }
 
   /** The faults that have not taken effect so far. */
-  idle(): readonly Noted[] {
+  idle(): readonly StatementRemark[] {
     this.dispatch('state', null);
     const all = new Map(this.missed);
     for (const watch of this.open) this.noteMiss(watch, all);
@@ -83,16 +83,16 @@ export class FaultWatch {
   }
 
   /** The statements that did something else than they appear to. */
-  caveats(): readonly Noted[] {
+  caveats(): readonly StatementRemark[] {
     this.dispatch('state', null);
     return [...this.remarks.values()];
   }
 
-  private noteMiss({ place, probe }: Watch, into: Map<Statement, Noted>): void {
+  private noteMiss({ place, probe }: OpenProbe, into: Map<Statement, StatementRemark>): void {
     if (probe.otherwise) into.set(place.statement, { place, remark: probe.otherwise(this.world) });
   }
 
-  private dispatch<K extends keyof Signs>(kind: K, sign: Signs[K]): void {
+  private dispatch<K extends keyof ProbeEvents>(kind: K, sign: ProbeEvents[K]): void {
     for (const watch of this.open) {
       const { place, probe } = watch;
       const answer = probe.on[kind]?.(this.world, sign) ?? false;
@@ -107,7 +107,7 @@ export class FaultWatch {
     }
   }
 
-  private close(watch: Watch): void {
+  private close(watch: OpenProbe): void {
     this.open = this.open.filter((other) => other !== watch);
   }
 
@@ -125,7 +125,8 @@ export class FaultWatch {
   private listen(): void {
     const { world, open, listening } = this;
     const isCostly = open.some(
-      ({ probe }) => COSTLY.some((kind) => kind in probe.on) && probe.sleeps?.(world) !== true,
+      ({ probe }) =>
+        SLOW_PATH_EVENTS.some((kind) => kind in probe.on) && probe.sleeps?.(world) !== true,
     );
     if (open.length > 0 && listening?.isCostly === isCostly) return;
     if (listening !== null) world.stopListening(listening.listener);

@@ -1,21 +1,21 @@
 // Probes that warn if a steady client load never runs, or overwrites a key that the test uses.
 
 import { LOAD_KEY, type World } from '../../../sim/index.ts';
-import type { Place } from '../../run/frames.ts';
+import type { StatementContext } from '../../run/frames.ts';
 import { textOf } from '../../run/scope.ts';
 import type { Remark } from '../warning.ts';
-import { tickEffect } from './on-nodes.ts';
+import { tickPassedProbe } from './on-nodes.ts';
 import type { Probe } from './probe.ts';
 
-export function loadEffect(clients: number): readonly Probe[] {
+export function clientLoadProbes(clients: number): readonly Probe[] {
   if (clients === 0) return [];
   return [
-    tickEffect(({ busyClients }) => busyClients === clients),
-    { on: { statement: sharedKey } },
+    tickPassedProbe(({ busyClients }) => busyClients === clients),
+    { on: { statement: loadKeyConflict } },
   ];
 }
 
-function sharedKey(_: World, place: Place): Remark | false {
+function loadKeyConflict(_: World, place: StatementContext): Remark | false {
   const { action, span } = place.statement;
   if (!('key' in action) || textOf(action.key, place) !== LOAD_KEY) return false;
   return {

@@ -1,23 +1,28 @@
 // Probes that check whether a fault on a node had any effect.
 
-import { LATER, type Server, type World } from '../../../sim/index.ts';
-import { coveredByEach, namesAll, type Scope } from '../../run/scope.ts';
+import { FUTURE_NODES, type Server, type World } from '../../../sim/index.ts';
+import { faultTargetsOfEach, includesAllSelector, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
-import { MISSES_LATER, neverTookEffect, ofOlderEdition, type Probe } from './probe.ts';
+import {
+  MISSES_LATER_NODES_TEXT,
+  neverTookEffect,
+  olderEditionRemark,
+  type Probe,
+} from './probe.ts';
 
-type Test = (server: Server, world: World) => boolean;
+type NodePredicate = (server: Server, world: World) => boolean;
 
 /** A fault that lasts on a node. */
-interface NodeFault {
+interface NodeFaultSymptoms {
   /** Whether the fault is active on a node. */
-  readonly holds: Test;
+  readonly holds: NodePredicate;
   /**
    * By kind of event: whether it shows that the active fault had an effect. `held`: a message waits for the
    * paused node.
    */
   readonly shownBy: Partial<
-    Record<'state' | 'tick' | 'writing' | 'advanced' | 'crashing' | 'held', Test>
+    Record<'state' | 'tick' | 'writing' | 'advanced' | 'crashing' | 'held', NodePredicate>
   >;
   /** The explanation for the warning, if the fault has no effect. */
   readonly reason: string;
@@ -26,25 +31,25 @@ interface NodeFault {
 }
 
 /** Returns a function that finds the nodes under a fault, in the world or in any copy of it. */
-export function serversUnder(
+export function faultedNodesFinder(
   selectors: readonly Operand[],
   scope: Scope,
 ): (world: World) => readonly Server[] {
-  const ids = coveredByEach(selectors, scope).flat();
-  if (ids.includes(LATER)) return (world) => [...world.nodes, world.node(LATER)];
+  const ids = faultTargetsOfEach(selectors, scope).flat();
+  if (ids.includes(FUTURE_NODES)) return (world) => [...world.nodes, world.node(FUTURE_NODES)];
   return (world) => ids.map((id) => world.node(id));
 }
 
-export function nodeEffect(
+export function nodeFaultProbes(
   selectors: readonly Operand[],
   scope: Scope,
-  { holds, shownBy, reason, needsRunning = false }: NodeFault,
+  { holds, shownBy, reason, needsRunning = false }: NodeFaultSymptoms,
 ): readonly Probe[] {
-  const servers = serversUnder(selectors, scope);
+  const servers = faultedNodesFinder(selectors, scope);
   const { state, tick, writing, advanced, crashing, held } = shownBy;
-  const onAny = (shows: Test) => (world: World) =>
+  const onAny = (shows: NodePredicate) => (world: World) =>
     servers(world).some((server) => holds(server, world) && shows(server, world));
-  const onIt = (shows: Test) => (world: World, server: Server) =>
+  const onIt = (shows: NodePredicate) => (world: World, server: Server) =>
     servers(world).includes(server) && holds(server, world) && shows(server, world);
   const effect: Probe = {
     on: {
@@ -61,29 +66,29 @@ export function nodeEffect(
     lasts: onAny(() => true),
     otherwise: () => neverTookEffect(reason),
   };
-  return needsRunning ? [effect] : [effect, ...missedJoiners(selectors, scope, holds)];
+  return needsRunning ? [effect] : [effect, ...uncoveredJoinerProbes(selectors, scope, holds)];
 }
 
 /**
  * Before edition 0.9, a fault on `all` misses nodes that join later. Returns a probe that warns when this
  * happens.
  */
-export function missedJoiners(
+export function uncoveredJoinerProbes(
   selectors: readonly Operand[],
   scope: Scope,
-  holds: Test,
+  holds: NodePredicate,
 ): readonly Probe[] {
-  const isAll = selectors.some((selector) => namesAll(selector, scope));
+  const isAll = selectors.some((selector) => includesAllSelector(selector, scope));
   if (!isAll || scope.world.edition.coversLaterNodes === true) return [];
-  const ids = new Set(coveredByEach(selectors, scope).flat());
+  const ids = new Set(faultTargetsOfEach(selectors, scope).flat());
   const lasts = (world: World): boolean =>
     world.nodes.some((server) => ids.has(server.id) && holds(server, world));
   const tick = (world: World): Remark | false => {
     const joiner = world.nodes.find((one) => !ids.has(one.id) && one.isLive && !holds(one, world));
     if (joiner === undefined || !lasts(world)) return false;
-    return ofOlderEdition(
+    return olderEditionRemark(
       world,
-      MISSES_LATER,
+      MISSES_LATER_NODES_TEXT,
       `${joiner.name} ran without it at tick ${world.now}`,
     );
   };
@@ -94,13 +99,13 @@ export function missedJoiners(
  * A probe that succeeds when `count` increases on a selected node, and gives the warning `otherwise` if it
  * never does.
  */
-export function growth(
+export function counterIncreaseProbe(
   selectors: readonly Operand[],
   scope: Scope,
   count: (server: Server) => number,
   otherwise: Remark,
 ): Probe {
-  const servers = serversUnder(selectors, scope);
+  const servers = faultedNodesFinder(selectors, scope);
   const before = new Map(servers(scope.world).map((server) => [server.id, count(server)]));
   return {
     on: {
@@ -112,13 +117,13 @@ export function growth(
 }
 
 /** Probes for a fault that takes effect only when a node next starts. */
-export function startEffect(selectors: readonly Operand[], scope: Scope): readonly Probe[] {
+export function nextStartProbes(selectors: readonly Operand[], scope: Scope): readonly Probe[] {
   const remark = neverTookEffect('a node reads this only as it starts, and no start followed');
-  return [growth(selectors, scope, ({ incarnation }) => incarnation, remark)];
+  return [counterIncreaseProbe(selectors, scope, ({ incarnation }) => incarnation, remark)];
 }
 
 /** A probe that succeeds if at least one tick passes while the fault lasts. */
-export function tickEffect(lasts: (world: World) => boolean): Probe {
+export function tickPassedProbe(lasts: (world: World) => boolean): Probe {
   return {
     on: { tick: lasts },
     lasts,

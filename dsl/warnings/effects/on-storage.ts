@@ -3,20 +3,25 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { faults, type Server, type StorageAccess, type World } from '../../../sim/index.ts';
-import { namesAll, type Scope } from '../../run/scope.ts';
+import { includesAllSelector, type Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { Remark } from '../warning.ts';
-import { growth, missedJoiners, serversUnder } from './on-nodes.ts';
-import { MISSES_LATER, neverTookEffect, ofOlderEdition, type Probe } from './probe.ts';
+import { counterIncreaseProbe, uncoveredJoinerProbes, faultedNodesFinder } from './on-nodes.ts';
+import {
+  MISSES_LATER_NODES_TEXT,
+  neverTookEffect,
+  olderEditionRemark,
+  type Probe,
+} from './probe.ts';
 
-const MISSED = {
+const NO_ERROR_RAISED_TEXT = {
   write: 'no write failed',
   read: 'no read failed',
   save: 'no snapshot failed to save',
   load: 'no snapshot failed to load',
 };
 
-const UNREPORTED: Remark = {
+const UNCONFIRMED_ERROR_REMARK: Remark = {
   kind: 'unknown-outcome',
   message:
     'may never have taken effect: the adapter did not report whether the library got the error',
@@ -24,18 +29,28 @@ const UNREPORTED: Remark = {
 };
 
 /** Probes for a failing fsync. The host gets this error, so the adapter need not report it. */
-export function syncErrorEffect(nodes: Operand, scope: Scope): readonly Probe[] {
+export function syncErrorProbes(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failsNextSync;
-  return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
+  return [
+    errorRaisedProbe(nodes, 'write', scope, isDue),
+    ...uncoveredJoinerProbes([nodes], scope, isDue),
+  ];
 }
 
-export function failingDiskEffect(nodes: Operand, scope: Scope): readonly Probe[] {
+export function failingDiskProbes(nodes: Operand, scope: Scope): readonly Probe[] {
   const isDue = ({ disk }: Server): boolean => disk.failingSince >= 0;
-  return [raising(nodes, 'write', scope, isDue), ...missedJoiners([nodes], scope, isDue)];
+  return [
+    errorRaisedProbe(nodes, 'write', scope, isDue),
+    ...uncoveredJoinerProbes([nodes], scope, isDue),
+  ];
 }
 
-export function errorEffect(nodes: Operand, access: StorageAccess, scope: Scope): readonly Probe[] {
-  const servers = serversUnder([nodes], scope);
+export function storageErrorProbes(
+  nodes: Operand,
+  access: StorageAccess,
+  scope: Scope,
+): readonly Probe[] {
+  const servers = faultedNodesFinder([nodes], scope);
   const isDue = (server: Server): boolean => faults.isErrorDue(server, access);
   const { raft, edition } = scope.world;
   const isReported = raft.about.can.has('start-errors');
@@ -43,18 +58,22 @@ export function errorEffect(nodes: Operand, access: StorageAccess, scope: Scope)
     servers(world).reduce((sum, { disk }) => sum + disk.errors.unclearStops, 0);
   const before = stops(scope.world);
   const effect = {
-    ...raising(nodes, access, scope, isDue),
+    ...errorRaisedProbe(nodes, access, scope, isDue),
     otherwise: (world: World) =>
-      isReported && stops(world) === before ? neverTookEffect(MISSED[access]) : UNREPORTED,
+      isReported && stops(world) === before
+        ? neverTookEffect(NO_ERROR_RAISED_TEXT[access])
+        : UNCONFIRMED_ERROR_REMARK,
   };
   if (edition.failsStarts === true)
-    return isReported || !namesAll(nodes, scope) ? [effect] : [effect, UNTOLD_JOINER];
+    return isReported || !includesAllSelector(nodes, scope)
+      ? [effect]
+      : [effect, JOINER_MISSES_ERROR_PROBE];
   const started = (world: World, server: Server): Remark | false => {
     const isSkipped =
       raft.library !== undefined || (access === 'load' && server.disk.snapshot !== null);
     if (!isReported || !isSkipped || !isDue(server) || !servers(world).includes(server))
       return false;
-    return ofOlderEdition(
+    return olderEditionRemark(
       world,
       'cannot fail a start',
       `${server.name} started without the error at tick ${world.now}`,
@@ -63,31 +82,31 @@ export function errorEffect(nodes: Operand, access: StorageAccess, scope: Scope)
   return [
     effect,
     { on: { started }, lasts: effect.lasts },
-    ...missedJoiners([nodes], scope, isDue),
+    ...uncoveredJoinerProbes([nodes], scope, isDue),
   ];
 }
 
-const UNTOLD_JOINER: Probe = {
+const JOINER_MISSES_ERROR_PROBE: Probe = {
   on: {
     started: (_, { incarnation, name }) =>
       incarnation === 1 && {
         kind: 'no-effect',
-        message: `${MISSES_LATER}, because the adapter lacks \`start-errors\``,
+        message: `${MISSES_LATER_NODES_TEXT}, because the adapter lacks \`start-errors\``,
         hint: `repeat it for ${name} after that node has started`,
       },
   },
 };
 
-function raising(
+function errorRaisedProbe(
   nodes: Operand,
   access: StorageAccess,
   scope: Scope,
   isDue: (server: Server) => boolean,
 ): Probe & Required<Pick<Probe, 'lasts'>> {
-  const servers = serversUnder([nodes], scope);
+  const servers = faultedNodesFinder([nodes], scope);
   const count = ({ disk }: Server): number => disk.errors.raised[access];
   return {
-    ...growth([nodes], scope, count, neverTookEffect(MISSED[access])),
+    ...counterIncreaseProbe([nodes], scope, count, neverTookEffect(NO_ERROR_RAISED_TEXT[access])),
     lasts: (world) => servers(world).some(isDue),
   };
 }
@@ -96,12 +115,13 @@ function raising(
  * Counts injected save and write errors. A snapshot that hits one gets no warning, because the test asked for
  * it.
  */
-const failures = ({ disk: { errors } }: Server): number => errors.raised.save + errors.raised.write;
-const baseOf = ({ core, disk }: Server): number => core?.log.baseIndex ?? disk.base.index;
+const raisedWriteErrors = ({ disk: { errors } }: Server): number =>
+  errors.raised.save + errors.raised.write;
+const compactedIndexOf = ({ core, disk }: Server): number => core?.log.baseIndex ?? disk.base.index;
 
-const snapshotOf = ({ core, disk }: Server): number => (core ?? disk).snapshot?.index ?? 0;
+const snapshotIndexOf = ({ core, disk }: Server): number => (core ?? disk).snapshot?.index ?? 0;
 
-function notObeyed(instead: string): Remark {
+function notObeyedRemark(instead: string): Remark {
   return {
     kind: 'no-effect',
     message: `was not obeyed: ${instead}`,
@@ -113,55 +133,59 @@ function notObeyed(instead: string): Remark {
  * Checks that a node takes the snapshot that it was told to. A library may decline, or wait for further
  * entries.
  */
-export function snapshotEffect(id: NodeId, { world }: Scope): Probe {
+export function snapshotProbe(id: NodeId, { world }: Scope): Probe {
   const server = world.node(id);
   const { name } = server;
-  const failed = failures(server);
+  const failed = raisedWriteErrors(server);
   const applied = server.core?.lastApplied ?? 0;
   const state = (later: World): boolean | Remark => {
-    const index = snapshotOf(later.node(id));
-    if (index <= applied) return index === applied || failures(later.node(id)) > failed;
-    return notObeyed(`the next snapshot of ${name} ended at entry ${index} instead of ${applied}`);
+    const index = snapshotIndexOf(later.node(id));
+    if (index <= applied) return index === applied || raisedWriteErrors(later.node(id)) > failed;
+    return notObeyedRemark(
+      `the next snapshot of ${name} ended at entry ${index} instead of ${applied}`,
+    );
   };
   return {
     on: { state },
-    otherwise: () => notObeyed(`${name} stored no snapshot of entry ${applied}`),
+    otherwise: () => notObeyedRemark(`${name} stored no snapshot of entry ${applied}`),
   };
 }
 
 /** Checks that a node compacts its log exactly up to entry `upTo`. A library may drop fewer or more entries. */
-export function compactionEffect(id: NodeId, upTo: number, { world }: Scope): Probe {
+export function compactionProbe(id: NodeId, upTo: number, { world }: Scope): Probe {
   const server = world.node(id);
   const { name } = server;
-  const before = baseOf(server);
-  const failed = failures(server);
+  const before = compactedIndexOf(server);
+  const failed = raisedWriteErrors(server);
   const applied = server.core?.lastApplied ?? 0;
   const inexact = (base: number): Remark =>
-    notObeyed(`${name} dropped its log up to entry ${base} instead of ${upTo}`);
+    notObeyedRemark(`${name} dropped its log up to entry ${base} instead of ${upTo}`);
   if (upTo <= before) {
     const reason = `${name} had no entry to drop, with \`snapshot.keep\` at ${world.settings.snapshotKeep}`;
     return { on: {}, lasts: () => false, otherwise: () => neverTookEffect(reason) };
   }
   const state = (later: World): boolean | Remark => {
     const node = later.node(id);
-    const base = baseOf(node);
-    if (base < upTo) return failures(node) > failed;
-    if (snapshotOf(node) > applied)
-      return notObeyed(`${name} kept entry ${upTo} until a later snapshot, at tick ${later.now}`);
+    const base = compactedIndexOf(node);
+    if (base < upTo) return raisedWriteErrors(node) > failed;
+    if (snapshotIndexOf(node) > applied)
+      return notObeyedRemark(
+        `${name} kept entry ${upTo} until a later snapshot, at tick ${later.now}`,
+      );
     return base === upTo || node.toldToDrop > upTo || inexact(base);
   };
   const otherwise = (later: World): Remark => {
-    const base = baseOf(later.node(id));
-    return base > before ? inexact(base) : notObeyed(`${name} dropped no entry`);
+    const base = compactedIndexOf(later.node(id));
+    return base > before ? inexact(base) : notObeyedRemark(`${name} dropped no entry`);
   };
   return { on: { state }, otherwise };
 }
 
 /** Warns in older editions, where `compact` also drops the entries that `snapshot.keep` asks to keep. */
-export function ignoredKeep({ world }: Scope): readonly Probe[] {
+export function ignoredSnapshotKeepProbes({ world }: Scope): readonly Probe[] {
   const { snapshotKeep } = world.settings;
   if (snapshotKeep === 0 || world.edition.compactKeepsEntries === true) return [];
   const evidence = `it asked to keep no applied entry instead of ${snapshotKeep}`;
-  const remark = ofOlderEdition(world, 'ignores `snapshot.keep`', evidence);
+  const remark = olderEditionRemark(world, 'ignores `snapshot.keep`', evidence);
   return [{ on: { state: () => remark } }];
 }

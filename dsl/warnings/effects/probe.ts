@@ -2,7 +2,7 @@
 
 import type { Ended } from '../../../core/client/index.ts';
 import type { Packet, Sending, Server, World } from '../../../sim/index.ts';
-import type { Place } from '../../run/frames.ts';
+import type { StatementContext } from '../../run/frames.ts';
 import type { Scope } from '../../run/scope.ts';
 import { noEffect, type Remark } from '../warning.ts';
 
@@ -14,23 +14,23 @@ import { noEffect, type Remark } from '../warning.ts';
  * - A function returns probes, and is called just before the statement. It may return none for a value that
  *   ends a fault, such as `lose 0%`.
  */
-export type Effect<T> = 'at-once' | 'no-fault' | Probing<T>['probes'];
+export type Effect<T> = 'at-once' | 'no-fault' | ProbeFactory<T>['probes'];
 
 /** Declared as a method, whose parameters are bivariant, so that statements of all types fit into one map. */
-interface Probing<T> {
+interface ProbeFactory<T> {
   probes(fields: T, scope: Scope): readonly Probe[];
 }
 
 /** The events that a probe can handle, each with its payload. */
-export interface Signs {
+export interface ProbeEvents {
   /** Raised after each statement and each tick, so that a probe can inspect the world. */
   readonly state: null;
   readonly tick: null;
   /** A later statement is about to run. */
-  readonly statement: Place;
+  readonly statement: StatementContext;
   readonly sent: Packet;
   readonly delivered: Packet;
-  readonly diverted: { readonly packet: Packet; readonly how: Diversion };
+  readonly diverted: { readonly packet: Packet; readonly how: PacketFate };
   readonly writing: Server;
   readonly advanced: Server;
   readonly crashing: Server;
@@ -40,7 +40,7 @@ export interface Signs {
   readonly ended: Ended;
 }
 
-export type Diversion = Sending | 'clogged' | 'paused';
+export type PacketFate = Sending | 'clogged' | 'paused';
 
 /**
  * Watches a run for the effect of one statement. For example, the probe of `cut 0 -> 1` succeeds when the cut
@@ -52,7 +52,9 @@ export interface Probe {
    * Event handlers. False keeps the probe open, true closes it as a success, and a remark closes it with a
    * warning.
    */
-  readonly on: { readonly [K in keyof Signs]?: (world: World, sign: Signs[K]) => boolean | Remark };
+  readonly on: {
+    readonly [K in keyof ProbeEvents]?: (world: World, sign: ProbeEvents[K]) => boolean | Remark;
+  };
   /** Whether the fault is still active. Default: until the end of the test. */
   readonly lasts?: (world: World) => boolean;
   /** Whether the probe can do without message events for now, which keeps the simulator on its fast path. */
@@ -66,9 +68,9 @@ export function neverTookEffect(reason: string): Remark {
 }
 
 /** The remark that a statement does less in an edition before 0.9. */
-export function ofOlderEdition({ edition }: World, what: string, evidence: string): Remark {
+export function olderEditionRemark({ edition }: World, what: string, evidence: string): Remark {
   const message = `${what} in edition ${edition.name}: ${evidence}`;
   return { kind: 'no-effect', message, hint: 'change the test to `edition 0.9`' };
 }
 
-export const MISSES_LATER = 'does not cover nodes that join later';
+export const MISSES_LATER_NODES_TEXT = 'does not cover nodes that join later';

@@ -1,38 +1,45 @@
 // Finds the node values that a line reads and that Whitewater may have supplied in place of the library.
 
 import { nodeProperty } from '../../conditions/properties.ts';
-import { isMarked, isOfCluster } from '../../conditions/readings.ts';
-import { partsOf } from '../../run/needs/reports-needed.ts';
-import type { Action, Condition, Operand, Path, Predicate, Shown } from '../../syntax/ast.ts';
-import { reachable } from '../../syntax/each-statement.ts';
+import { isMarkedPath, isClusterWidePath } from '../../conditions/readings.ts';
+import { syntaxNodesOf } from '../../run/needs/reports-needed.ts';
+import type { Action, Condition, Operand, Path, Predicate, ShowTarget } from '../../syntax/ast.ts';
+import { reachableStatements } from '../../syntax/each-statement.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
-import { correctedCommit, unseenCommit, VALUE_STAND_INS, type ValueStandIn } from './of-values.ts';
+import {
+  correctedCommitNote,
+  unreportedCommitNote,
+  SUBSTITUTED_VALUE_CHECKS,
+  type SubstitutedValueCheck,
+} from './of-values.ts';
 
-export interface LineRead {
+export interface NodeValueRead {
   /** Null for all nodes. */
   readonly nodes: Operand | null;
-  readonly standIn: ValueStandIn;
+  readonly standIn: SubstitutedValueCheck;
 }
 
-const SHOWN: Partial<Record<Shown['kind'], readonly string[]>> = {
+const PROPERTIES_BY_SHOW_KIND: Partial<Record<ShowTarget['kind'], readonly string[]>> = {
   state: ['commitIndex'],
   log: ['log'],
   config: ['config'],
 };
 
-export function readsOf(action: Action, test: TestCase): readonly LineRead[] {
-  if ('condition' in action) return ofCondition(action.condition, action.kind !== 'never');
+export function readsOf(action: Action, test: TestCase): readonly NodeValueRead[] {
+  if ('condition' in action) return readsOfCondition(action.condition, action.kind !== 'never');
   switch (action.kind) {
     case 'let':
-      return pathsIn(action).flatMap((path) => copied(propertyOf(path), path.selector));
+      return pathsIn(action).flatMap((path) => readsOfStoredValue(propertyOf(path), path.selector));
     case 'mark':
-      return pathsIn(reachable(test.statements, test.define))
-        .filter(isMarked)
-        .flatMap((path) => copied(propertyOf(path), action.node));
+      return pathsIn(reachableStatements(test.statements, test.define))
+        .filter(isMarkedPath)
+        .flatMap((path) => readsOfStoredValue(propertyOf(path), action.node));
     case 'show': {
       const { shown } = action;
       const nodes = 'node' in shown ? shown.node : null;
-      return (SHOWN[shown.kind] ?? []).flatMap((name) => copied(name, nodes));
+      return (PROPERTIES_BY_SHOW_KIND[shown.kind] ?? []).flatMap((name) =>
+        readsOfStoredValue(name, nodes),
+      );
     }
     default:
       return [];
@@ -40,18 +47,21 @@ export function readsOf(action: Action, test: TestCase): readonly LineRead[] {
 }
 
 /** The reads of a condition. `wanted` is the truth value with which the line passes. */
-function ofCondition(condition: Condition, wanted: boolean): readonly LineRead[] {
-  if ('terms' in condition) return condition.terms.flatMap((term) => ofCondition(term, wanted));
-  if (condition.kind === 'not') return ofCondition(condition.term, !wanted);
-  if (condition.kind === 'event') return named(condition.name.text.toLowerCase(), condition.on);
-  if (deniesCommit(condition, wanted)) return [{ nodes: null, standIn: unseenCommit }];
+function readsOfCondition(condition: Condition, wanted: boolean): readonly NodeValueRead[] {
+  if ('terms' in condition)
+    return condition.terms.flatMap((term) => readsOfCondition(term, wanted));
+  if (condition.kind === 'not') return readsOfCondition(condition.term, !wanted);
+  if (condition.kind === 'event')
+    return readsOfName(condition.name.text.toLowerCase(), condition.on);
+  if (assertsNotCommitted(condition, wanted))
+    return [{ nodes: null, standIn: unreportedCommitNote }];
   return pathsIn(condition)
-    .filter((path) => !isMarked(path))
-    .flatMap((path) => named(propertyOf(path), path.selector));
+    .filter((path) => !isMarkedPath(path))
+    .flatMap((path) => readsOfName(propertyOf(path), path.selector));
 }
 
 /** Whether a line could fail if more nodes had committed its command. */
-function deniesCommit(predicate: Predicate, wanted: boolean): boolean {
+function assertsNotCommitted(predicate: Predicate, wanted: boolean): boolean {
   const has = 'which' in predicate ? predicate.which : predicate;
   if (has === null || !('stage' in has) || has.stage !== 'committed') return false;
   const asksForMore = (has.not === null) === wanted;
@@ -62,22 +72,24 @@ function deniesCommit(predicate: Predicate, wanted: boolean): boolean {
   return isLowerBound !== asksForMore;
 }
 
-function named(name: string, nodes: Operand | null): readonly LineRead[] {
-  return (VALUE_STAND_INS[name] ?? []).map((standIn) => ({ nodes, standIn }));
+function readsOfName(name: string, nodes: Operand | null): readonly NodeValueRead[] {
+  return (SUBSTITUTED_VALUE_CHECKS[name] ?? []).map((standIn) => ({ nodes, standIn }));
 }
 
 /**
  * The reads of a value that is stored or printed. There is no verdict to compare, so any correction of the
  * commit index gets a note.
  */
-function copied(name: string, nodes: Operand | null): readonly LineRead[] {
-  return name === 'commitIndex' ? [{ nodes, standIn: correctedCommit }] : named(name, nodes);
+function readsOfStoredValue(name: string, nodes: Operand | null): readonly NodeValueRead[] {
+  return name === 'commitIndex'
+    ? [{ nodes, standIn: correctedCommitNote }]
+    : readsOfName(name, nodes);
 }
 
 function pathsIn(syntax: object): readonly Path[] {
-  return partsOf(syntax)
+  return syntaxNodesOf(syntax)
     .filter((part): part is Path => 'selector' in part && 'names' in part && part.names !== null)
-    .filter((path) => !isOfCluster(path));
+    .filter((path) => !isClusterWidePath(path));
 }
 
 function propertyOf({ names }: Path): string {

@@ -2,22 +2,22 @@
 
 import type { Refusal } from '../../../core/client/index.ts';
 import { NOBODY } from '../../../core/index.ts';
-import { harmless, originOfRefusal } from '../../../sim/index.ts';
+import { sanitizedLine, originOfRefusal } from '../../../sim/index.ts';
 import { namedNodes } from '../../run/actions/members.ts';
-import type { Place } from '../../run/frames.ts';
+import type { StatementContext } from '../../run/frames.ts';
 import type { Scope } from '../../run/scope.ts';
 import type { Action } from '../../syntax/ast.ts';
-import { type Remark, substitute } from '../warning.ts';
+import { type Remark, substitutionRemark } from '../warning.ts';
 
 /** Errors that only pass on the library's status or its own rejection, and so need no note. */
-const OF_LIBRARY: readonly string[] = ['not-leader', 'refused'];
+const ERRORS_FROM_LIBRARY: readonly string[] = ['not-leader', 'refused'];
 
 /**
  * A note if the host produced or inferred the `error` that a request ended with. `refusal` is its last
  * rejection.
  */
-export function ofRefusal(
-  { statement, allowed = [] }: Place,
+export function rejectionOriginRemark(
+  { statement, allowed = [] }: StatementContext,
   error: string,
   refusal: Refusal,
 ): Remark | undefined {
@@ -26,27 +26,28 @@ export function ofRefusal(
   // After `refused`, a client tries again until it times out.
   if (origin === undefined || (reason !== error && reason !== 'refused')) return undefined;
   if ('because' in origin) return rejectedByHost(reason, origin.because);
-  if (OF_LIBRARY.includes(reason) || origin.words === reason) return undefined;
+  if (ERRORS_FROM_LIBRARY.includes(reason) || origin.words === reason) return undefined;
   // A line that allows both the inferred error and the generic `refused` does not depend on the inference.
   const takesBoth = allowed.includes(reason) && allowed.includes('refused');
   if (statement.action.kind === 'allowError' && takesBoth) return undefined;
-  return substitute(
-    `was rejected with “${harmless(origin.words)}”, and Whitewater inferred \`${reason}\` from the node’s state`,
+  return substitutionRemark(
+    `was rejected with “${sanitizedLine(origin.words)}”, and Whitewater inferred \`${reason}\` from the node’s state`,
     'check that both mean the same',
   );
 }
 
 /** By statement: the error that the host returns when it does not call the library, and the explanation. */
-const NOT_PASSED_ON: Partial<Record<Action['kind'], readonly [error: string, because: string]>> = {
-  campaign: ['leads-already', 'the host tells no leader to campaign'],
-  stepDown: ['not-leader', 'the host tells only a leader to step down'],
-  forgetLeader: ['no-change', 'the host asks only a follower that names a leader'],
-  snapshot: ['no-change', 'the host has no new state to offer'],
-  compact: ['refused', 'the host compacts only what a running node has applied'],
-};
+const HOST_REJECTIONS: Partial<Record<Action['kind'], readonly [error: string, because: string]>> =
+  {
+    campaign: ['leads-already', 'the host tells no leader to campaign'],
+    stepDown: ['not-leader', 'the host tells only a leader to step down'],
+    forgetLeader: ['no-change', 'the host asks only a follower that names a leader'],
+    snapshot: ['no-change', 'the host has no new state to offer'],
+    compact: ['refused', 'the host compacts only what a running node has applied'],
+  };
 
-export function ofRejectedOrder({ kind }: Action, error: string): Remark | undefined {
-  const rejection = NOT_PASSED_ON[kind];
+export function hostRejectionRemark({ kind }: Action, error: string): Remark | undefined {
+  const rejection = HOST_REJECTIONS[kind];
   return rejection?.[0] === error ? rejectedByHost(...rejection) : undefined;
 }
 
@@ -54,7 +55,7 @@ export function ofRejectedOrder({ kind }: Action, error: string): Remark | undef
  * A note if a node was told to step down or forget its leader, and the line passed although the library did
  * not.
  */
-export function ofAcceptedOrder(action: Action, scope: Scope): Remark | undefined {
+export function ignoredOperationRemark(action: Action, scope: Scope): Remark | undefined {
   if (action.kind !== 'stepDown' && action.kind !== 'forgetLeader') return undefined;
   const { world } = scope;
   for (const id of action.nodes.flatMap((nodes) => namedNodes(nodes, scope))) {
@@ -62,12 +63,12 @@ export function ofAcceptedOrder(action: Action, scope: Scope): Remark | undefine
     if (core === null) continue;
     const words = world.raft.library?.standIns?.(core).refusedStepDown;
     if (action.kind === 'stepDown' && words !== undefined)
-      return substitute(
-        `counts as done, but the library rejected it on ${name} with “${harmless(words)}”`,
+      return substitutionRemark(
+        `counts as done, but the library rejected it on ${name} with “${sanitizedLine(words)}”`,
         `require its effect with \`eventually ${id}.state is not leader\``,
       );
     if (action.kind === 'forgetLeader' && core.leaderId !== NOBODY)
-      return substitute(
+      return substitutionRemark(
         `counts as done, because the library did not reject it, but ${name} still names a leader`,
         `require its effect with \`check ${id}.leader is nobody\``,
       );
@@ -76,7 +77,7 @@ export function ofAcceptedOrder(action: Action, scope: Scope): Remark | undefine
 }
 
 function rejectedByHost(error: string, because: string): Remark {
-  return substitute(
+  return substitutionRemark(
     `got \`${error}\` from the simulated host, not from the library: ${because}`,
     'test that rejection in the library’s own tests',
   );

@@ -6,10 +6,10 @@ import type { Scope } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { operandText } from '../../syntax/operands.ts';
 import type { Probe } from '../effects/probe.ts';
-import { type Remark, substitute } from '../warning.ts';
+import { type Remark, substitutionRemark } from '../warning.ts';
 
 /** Warns if a read-only peer switches to another source before the named one has responded. */
-export function otherSource(node: Operand, to: Operand, scope: Scope): readonly Probe[] {
+export function switchedSourceProbes(node: Operand, to: Operand, scope: Scope): readonly Probe[] {
   const [peer] = namedNodes(node, scope);
   const [source] = namedNodes(to, scope);
   const delivered: Probe['on']['delivered'] = (_, packet) => {
@@ -20,7 +20,7 @@ export function otherSource(node: Operand, to: Operand, scope: Scope): readonly 
     const role = world.node(peer).core?.role;
     if (role?.kind !== 'read-only' || role.source === source) return false;
     const [name, named, other] = [peer, source, role.source].map(endpointName);
-    return substitute(
+    return substitutionRemark(
       `copied nothing from ${named}: ${name} turned to ${other} before ${named} had answered`,
       `name a source that ${name} can reach`,
     );
@@ -33,7 +33,7 @@ export function otherSource(node: Operand, to: Operand, scope: Scope): readonly 
  * That rule is intended in `partition all | 0`, but takes n2 out of its own group in
  * `partition 2 | followers`.
  */
-export function otherGroup(
+export function overlappingGroupProbes(
   groups: readonly (readonly Operand[])[],
   scope: Scope,
 ): readonly Probe[] {
@@ -45,7 +45,7 @@ export function otherGroup(
         const ids = namedNodes(one, scope);
         const taker = later.findLast((other) => namedNodes(other, scope).includes(ids[0]));
         if (ids.length !== 1 || taker === undefined) return [];
-        const remark = substitute(
+        const remark = substitutionRemark(
           `put ${endpointName(ids[0])} only into the later group, because \`${operandText(taker)}\` also matches it`,
           'name each node in one group',
         );

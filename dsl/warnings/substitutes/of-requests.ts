@@ -2,20 +2,26 @@
 
 import { NOBODY, type NodeId, type RequestId } from '../../../core/index.ts';
 import { endpointName, isSameRequest, type Server, type World } from '../../../sim/index.ts';
-import type { Request } from '../../run/actions/requests.ts';
+import type { ClientRequestFields } from '../../run/actions/requests.ts';
 import { nodesOf, numberOf, type Scope } from '../../run/scope.ts';
-import type { Probe, Signs } from '../effects/probe.ts';
-import { type Remark, substitute } from '../warning.ts';
+import type { Probe, ProbeEvents } from '../effects/probe.ts';
+import { type Remark, substitutionRemark } from '../warning.ts';
 
 /** Warns if another node than the named one responds, after a redirect or a retry. */
-export function otherNode(fields: Request, scope: Scope, isStale = false): readonly Probe[] {
+export function otherResponderProbes(
+  fields: ClientRequestFields,
+  scope: Scope,
+  isStale = false,
+): readonly Probe[] {
   if (fields.to === null || !fields.redirects) return [];
   const [named] = nodesOf(fields.to, scope);
   const own = nextRequest(fields, scope);
-  const ended = (_: World, { request, answeredBy }: Signs['ended']): boolean | Remark => {
+  const ended = (_: World, { request, answeredBy }: ProbeEvents['ended']): boolean | Remark => {
     if (!isSameRequest(request, own)) return false;
     return (
-      answeredBy === named || answeredBy === NOBODY || answeredInstead(answeredBy, named, isStale)
+      answeredBy === named ||
+      answeredBy === NOBODY ||
+      otherResponderRemark(answeredBy, named, isStale)
     );
   };
   // A write that the named node accepted needs no warning, even if the next leader completes it.
@@ -30,41 +36,45 @@ export function otherNode(fields: Request, scope: Scope, isStale = false): reado
   return [{ on: { ended, state: isAccepted, crashing: isAccepted } }];
 }
 
-function answeredInstead(by: NodeId, named: NodeId, isStale: boolean): Remark {
+function otherResponderRemark(by: NodeId, named: NodeId, isStale: boolean): Remark {
   const name = endpointName(named);
   const change = isStale
     ? 'change the test to `edition 1.0`'
     : 'write `without redirects` after the node';
-  return substitute(
+  return substitutionRemark(
     `was answered by ${endpointName(by)}, not by ${name}`,
     `${change} to ask only ${name}`,
   );
 }
 
 /** Warns if a lease read falls back to ReadIndex, or if a ReadIndex read is served under a lease. */
-export function otherMethod(fields: Request, named: 'index' | 'lease', scope: Scope): Probe {
+export function otherReadMethodProbe(
+  fields: ClientRequestFields,
+  named: 'index' | 'lease',
+  scope: Scope,
+): Probe {
   const own = nextRequest(fields, scope);
   return {
     on: {
       readAllowed: (world, { server, read }) => {
         if (!isSameRequest(read.packet.request, own)) return false;
-        if (named === 'lease') return unusedLease(world, server, own);
-        return read.manner === 'lease' && FORCED_LEASE;
+        if (named === 'lease') return unusedLeaseRemark(world, server, own);
+        return read.manner === 'lease' && FORCED_LEASE_REMARK;
       },
       ended: (_, { request }) => isSameRequest(request, own),
     },
   };
 }
 
-const FORCED_LEASE = substitute(
+const FORCED_LEASE_REMARK = substitutionRemark(
   'was a lease read, like every read of this library while `leaseReads` is on',
   'start the cluster `with leaseReads off`',
 );
 
-function unusedLease({ checks }: World, server: Server, request: RequestId): Remark | false {
+function unusedLeaseRemark({ checks }: World, server: Server, request: RequestId): Remark | false {
   const { name, options, core } = server;
   if (!options.leaseReads)
-    return substitute(
+    return substitutionRemark(
       `used no lease, because \`leaseReads\` is off on ${name}`,
       'start the cluster `with leaseReads on`',
     );
@@ -73,14 +83,14 @@ function unusedLease({ checks }: World, server: Server, request: RequestId): Rem
   if (core?.role.kind !== 'leader' || checks.staleReads.isAtOnce(server)) return false;
   const start = checks.reads.startOf(request);
   if (start === undefined || !checks.reads.isConfirmed(core, start)) return false;
-  return substitute(
+  return substitutionRemark(
     `did not rely on a lease: ${name} answered only after a quorum had confirmed it as leader`,
     'let the leader gain a lease first, as with `tick 1 timeout`',
   );
 }
 
 /** The id of the request that a statement is about to make. */
-function nextRequest(fields: Request, scope: Scope): RequestId {
+function nextRequest(fields: ClientRequestFields, scope: Scope): RequestId {
   const client = numberOf(fields.client, scope);
   return { client, sequence: (scope.world.clients.get(client)?.newestSequence ?? 0) + 1 };
 }

@@ -10,37 +10,41 @@ import { nodesOf, type Scope, ticksOf } from '../../run/scope.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
 import type { Probe } from '../effects/probe.ts';
-import { type Remark, substitute } from '../warning.ts';
+import { type Remark, substitutionRemark } from '../warning.ts';
 
 /** Warns if the host blocks the start of a selected node, which is due now or after `delay`. */
-export function keptOut(
+export function blockedStartProbes(
   selectors: readonly Operand[],
   delay: Operand | null,
   run: Run,
 ): readonly Probe[] {
   const ticks = delay === null ? 0 : ticksOf(delay, run);
-  return selectors.flatMap((one) => nodesOf(one, run)).map((id) => nextStart(id, ticks, run));
+  return selectors
+    .flatMap((one) => nodesOf(one, run))
+    .map((id) => blockedStartProbe(id, ticks, run));
 }
 
 /** Warns if the host blocks the restart at the end of a crash or shutdown with `for N`. */
-export function keptOutAfterStop(
+export function blockedRestartProbes(
   { nodes, duration }: { readonly nodes: readonly Operand[]; readonly duration: Operand | null },
   run: Run,
 ): readonly Probe[] {
-  return duration === null ? [] : keptOut(nodes, duration, run);
+  return duration === null ? [] : blockedStartProbes(nodes, duration, run);
 }
 
 /**
  * Warns if the host blocks the start of any stopped node. Not after a random run, which may have damaged any
  * disk.
  */
-export function anyKeptOut(run: Run): readonly Probe[] {
+export function anyBlockedStartProbes(run: Run): readonly Probe[] {
   if (run.state.randomRuns > 0) return [];
-  return run.world.nodes.filter(({ core }) => core === null).map(({ id }) => nextStart(id, 0, run));
+  return run.world.nodes
+    .filter(({ core }) => core === null)
+    .map(({ id }) => blockedStartProbe(id, 0, run));
 }
 
 /** Watches the node's next start, which is due within `ticks` ticks from now or from when the node stops. */
-function nextStart(id: NodeId, ticks: number, run: Run): Probe {
+function blockedStartProbe(id: NodeId, ticks: number, run: Run): Probe {
   const { incarnation } = run.world.node(id);
   const { variables } = run;
   const { now } = run.world;
@@ -48,10 +52,10 @@ function nextStart(id: NodeId, ticks: number, run: Run): Probe {
   const state = (world: World): boolean | Remark => {
     const server = world.node(id);
     if (server.incarnation === incarnation) return false;
-    const hint = hintFor(server);
+    const hint = blockedStartHint(server);
     if (hint === undefined) return true;
     if (expectedStates(id, test, { world, variables }).includes(server.condition)) return true;
-    return substitute(
+    return substitutionRemark(
       `did not start ${server.name}: the host kept the node out, because ${server.reason}`,
       hint,
     );
@@ -64,7 +68,7 @@ function nextStart(id: NodeId, ticks: number, run: Run): Probe {
 }
 
 /** A hint for a node that the host refuses to start. Undefined for any other node. */
-function hintFor({ id, condition, disk }: Server): string | undefined {
+function blockedStartHint({ id, condition, disk }: Server): string | undefined {
   if (condition === 'wiped')
     return 'start the cluster `with unsafe rejoin` to run the node on its empty disk';
   if (condition === 'fenced') return 'leave the node out of `fencing`';

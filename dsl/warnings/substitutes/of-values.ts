@@ -4,27 +4,27 @@
 import type { Options } from '../../../core/index.ts';
 import { designOf, type Server, type StandIns, type World } from '../../../sim/index.ts';
 import { OPTION_NAMES } from '../../conditions/properties.ts';
-import { type Remark, substitute } from '../warning.ts';
+import { type Remark, substitutionRemark } from '../warning.ts';
 
 /** Returns a note if Whitewater has supplied a node's value, and undefined if the value is the library's own. */
-export type ValueStandIn = (server: Server, world: World) => Remark | undefined;
+export type SubstitutedValueCheck = (server: Server, world: World) => Remark | undefined;
 
-const OWN_VALUE = 'let the adapter report the library’s value in `own`';
+const REPORT_OWN_VALUE_HINT = 'let the adapter report the library’s value in `own`';
 
 function standInsAt({ core }: Server, { raft }: World): StandIns | undefined {
   return core === null ? undefined : raft.library?.standIns?.(core);
 }
 
-export const correctedCommit: ValueStandIn = (server, world) => {
+export const correctedCommitNote: SubstitutedValueCheck = (server, world) => {
   const own = standInsAt(server, world)?.commitIndex;
   const { core, name } = server;
   if (own === undefined || core === null) return undefined;
   let because = 'the report takes effect only with a later call';
   if (own < core.commitIndex) because = 'its snapshot or its applied entries reach that far';
   else if (own > core.log.lastIndex) because = 'its log ends there';
-  return substitute(
+  return substitutionRemark(
     `depends on a corrected commit index: in tick ${world.now}, the library reports ${own} on ${name}, and Whitewater counts ${core.commitIndex}, because ${because}`,
-    OWN_VALUE,
+    REPORT_OWN_VALUE_HINT,
   );
 };
 
@@ -33,13 +33,16 @@ export const correctedCommit: ValueStandIn = (server, world) => {
  * it temporarily puts back the library's own indexes, node by node, and names the node at which the result
  * flips.
  */
-export function decisiveCommit(world: World, ask: () => boolean): Remark | undefined {
+export function noteIfCommitCorrectionMatters(
+  world: World,
+  ask: () => boolean,
+): Remark | undefined {
   const corrected = world.nodes.flatMap((server) => {
     const own = standInsAt(server, world)?.commitIndex;
     const { core } = server;
     return own === undefined || core === null
       ? []
-      : { core, own, counted: core.commitIndex, remark: correctedCommit(server, world) };
+      : { core, own, counted: core.commitIndex, remark: correctedCommitNote(server, world) };
   });
   if (corrected.length === 0) return undefined;
   const answer = ask();
@@ -55,71 +58,71 @@ export function decisiveCommit(world: World, ask: () => boolean): Remark | undef
   return first;
 }
 
-const MEMBERS_FROM = {
+const CONFIGURATION_SOURCE_TEXT = {
   disk: 'read it from the disk at the restart',
   snapshot: 'read it from the installed snapshot',
   truncation: 'rolled it back when the log was truncated',
 };
 
-const BY_BEHAVIOUR = 'also check which nodes it needs to win an election or to commit';
+const CHECK_BY_BEHAVIOUR_HINT = 'also check which nodes it needs to win an election or to commit';
 
-const assumedMembers: ValueStandIn = (server, world) => {
+const inferredConfigurationNote: SubstitutedValueCheck = (server, world) => {
   const from = standInsAt(server, world)?.members;
   if (from === undefined) return undefined;
-  return substitute(
-    `depends on the configuration of ${server.name}, which the library does not report: Whitewater ${MEMBERS_FROM[from]}`,
-    BY_BEHAVIOUR,
+  return substitutionRemark(
+    `depends on the configuration of ${server.name}, which the library does not report: Whitewater ${CONFIGURATION_SOURCE_TEXT[from]}`,
+    CHECK_BY_BEHAVIOUR_HINT,
   );
 };
 
-const LOG_START_AFTER = {
+const LOG_START_CAUSE_TEXT = {
   restart: 'was restarted without the entries that its snapshot covers',
   compaction: 'has dropped entries that no snapshot covers',
   'covered-write': 'has rewritten entries that its snapshot covers',
 };
 
-const otherLogStart: ValueStandIn = (server, world) => {
+const differentLogStartNote: SubstitutedValueCheck = (server, world) => {
   const cause = standInsAt(server, world)?.logStart;
   if (cause === undefined) return undefined;
-  return substitute(
-    `depends on Whitewater’s copy of the log of ${server.name}, which begins at another entry: the library ${LOG_START_AFTER[cause]}`,
-    OWN_VALUE,
+  return substitutionRemark(
+    `depends on Whitewater’s copy of the log of ${server.name}, which begins at another entry: the library ${LOG_START_CAUSE_TEXT[cause]}`,
+    REPORT_OWN_VALUE_HINT,
   );
 };
 
-const lastReportedTerm: ValueStandIn = ({ id, name, condition, hasOpaqueDisk }) => {
+const lastReportedTermNote: SubstitutedValueCheck = ({ id, name, condition, hasOpaqueDisk }) => {
   if (condition !== 'down' || !hasOpaqueDisk) return undefined;
-  return substitute(
+  return substitutionRemark(
     `depends on the last term that ${name} reported, because Whitewater cannot read its disk`,
     `write \`restart ${id}\` first to get the stored term`,
   );
 };
 
-const heldBack: ValueStandIn = (server, world) => {
+const campaignBlockedByHostNote: SubstitutedValueCheck = (server, world) => {
   if (standInsAt(server, world)?.isHeldBack !== true) return undefined;
-  return substitute(
+  return substitutionRemark(
     `depends on the simulated host, which keeps the wiped ${server.name} from campaigning until it knows that it was added again`,
     'add the node under a new number',
   );
 };
 
-const stoppedByHost: ValueStandIn = ({ name, core, removalStops }) => {
+const stoppedByHostNote: SubstitutedValueCheck = ({ name, core, removalStops }) => {
   const removal = removalStops.at(-1);
   if (removal === undefined || (core?.configurationIndex ?? 0) > removal) return undefined;
-  return substitute(
+  return substitutionRemark(
     `depends on the simulated host, which stopped ${name}, because the library kept leading after its removal`,
     'write `no host help` above the removal',
   );
 };
 
-function assumedOption(option: keyof Options): ValueStandIn {
+function assumedOptionNote(option: keyof Options): SubstitutedValueCheck {
   return (_, { raft: { about } }) => {
     const isDerived = option === 'heartbeatTicks' && designOf(about).heartbeatsPerTimeout > 0;
     if (about.options?.has(option) !== false || option in about.fixed || isDerived)
       return undefined;
-    return substitute(
+    return substitutionRemark(
       `depends on Whitewater’s value of \`${option}\`, which the library neither takes nor declares`,
-      OWN_VALUE,
+      REPORT_OWN_VALUE_HINT,
     );
   };
 }
@@ -130,57 +133,59 @@ function countOf({ eventCounts }: Server, event: string): number {
   return counts.get(event) ?? 0;
 }
 
-const assumedRollback: ValueStandIn = (server) => {
+const inferredRollbackNote: SubstitutedValueCheck = (server) => {
   if (countOf(server, 'configuration-rolled-back') === 0) return undefined;
-  return substitute(
+  return substitutionRemark(
     `depends on an event that the library does not report: Whitewater inferred it when ${server.name} truncated a configuration entry`,
-    BY_BEHAVIOUR,
+    CHECK_BY_BEHAVIOUR_HINT,
   );
 };
 
-const assumedTransfer: ValueStandIn = (server) => {
+const inferredTransferNote: SubstitutedValueCheck = (server) => {
   const proven = countOf(server, 'timeout-now-sent') + countOf(server, 'transfer-aborted');
   if (countOf(server, 'transfer-started') <= proven) return undefined;
-  return substitute(
+  return substitutionRemark(
     `depends on an event that the library does not report: ${server.name} did not reject the transfer, but may have ignored it`,
     'wait for `event timeout-now-sent`',
   );
 };
 
-const guessedRejection: ValueStandIn = (server, world) => {
+const guessedRejectionNote: SubstitutedValueCheck = (server, world) => {
   if (standInsAt(server, world)?.hasGuessedRejection !== true) return undefined;
-  return substitute(
+  return substitutionRemark(
     `may depend on a guess: in edition ${world.edition.name}, a vote request that ${server.name} ignored counts as rejected`,
     'change the test to `edition 0.6`',
   );
 };
 
-/** The substitutions that can affect each property or event. `decisiveCommit` handles the commit index. */
-export const VALUE_STAND_INS: Readonly<Partial<Record<string, readonly ValueStandIn[]>>> = {
-  state: [stoppedByHost, heldBack],
-  term: [lastReportedTerm, heldBack],
-  config: [assumedMembers],
-  oldConfig: [assumedMembers],
-  learners: [assumedMembers],
-  committedConfig: [assumedMembers],
-  settledConfig: [assumedMembers],
-  firstIndex: [otherLogStart],
-  logLength: [otherLogStart],
-  log: [otherLogStart],
-  electionTimeout: [assumedOption('electionTimeoutTicksMax')],
-  ...Object.fromEntries(OPTION_NAMES.map((option) => [option, [assumedOption(option)]])),
-  'campaign-started': [heldBack],
-  'vote-requested': [heldBack],
-  'vote-refused': [guessedRejection],
-  'stepped-down': [stoppedByHost],
-  'configuration-rolled-back': [assumedRollback],
-  'transfer-started': [assumedTransfer],
+/** The substitutions that can affect each property or event. `noteIfCommitCorrectionMatters` handles the commit index. */
+export const SUBSTITUTED_VALUE_CHECKS: Readonly<
+  Partial<Record<string, readonly SubstitutedValueCheck[]>>
+> = {
+  state: [stoppedByHostNote, campaignBlockedByHostNote],
+  term: [lastReportedTermNote, campaignBlockedByHostNote],
+  config: [inferredConfigurationNote],
+  oldConfig: [inferredConfigurationNote],
+  learners: [inferredConfigurationNote],
+  committedConfig: [inferredConfigurationNote],
+  settledConfig: [inferredConfigurationNote],
+  firstIndex: [differentLogStartNote],
+  logLength: [differentLogStartNote],
+  log: [differentLogStartNote],
+  electionTimeout: [assumedOptionNote('electionTimeoutTicksMax')],
+  ...Object.fromEntries(OPTION_NAMES.map((option) => [option, [assumedOptionNote(option)]])),
+  'campaign-started': [campaignBlockedByHostNote],
+  'vote-requested': [campaignBlockedByHostNote],
+  'vote-refused': [guessedRejectionNote],
+  'stepped-down': [stoppedByHostNote],
+  'configuration-rolled-back': [inferredRollbackNote],
+  'transfer-started': [inferredTransferNote],
 };
 
 /** If the adapter does not report its log, `has not committed` can only check that a command is not applied. */
-export const unseenCommit: ValueStandIn = ({ hasOpaqueDisk }) => {
+export const unreportedCommitNote: SubstitutedValueCheck = ({ hasOpaqueDisk }) => {
   if (!hasOpaqueDisk) return undefined;
-  return substitute(
+  return substitutionRemark(
     'counts a command as committed only once it is applied, because the adapter does not report its log',
     'let the adapter report `writes`',
   );

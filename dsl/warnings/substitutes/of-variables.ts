@@ -7,19 +7,19 @@ import type { Scope } from '../../run/scope.ts';
 import { type Action, leavesOf } from '../../statements/kinds.ts';
 import type { Operand } from '../../syntax/ast.ts';
 import { checkOneNode } from '../../syntax/index.ts';
-import { operandText, resolved } from '../../syntax/operands.ts';
+import { operandText, withVariablesResolved } from '../../syntax/operands.ts';
 import type { Probe } from '../effects/probe.ts';
-import { substitute } from '../warning.ts';
+import { substitutionRemark } from '../warning.ts';
 
-export function oneOfSeveral(action: Action, scope: Scope): readonly Probe[] {
+export function multiNodeVariableProbes(action: Action, scope: Scope): readonly Probe[] {
   if (scope.variables.size === 0) return [];
   return leavesOf(action).flatMap((leaf) => {
     if (!('value' in leaf) || leaf.check !== checkOneNode) return [];
     const operand = leaf.value as Operand;
-    if (resolved(operand, scope.variables).kind !== 'set') return [];
+    if (withVariablesResolved(operand, scope.variables).kind !== 'set') return [];
     const ids = namedNodes(operand, scope);
     if (ids.length < 2) return [];
-    const remark = substitute(
+    const remark = substitutionRemark(
       `took only one of the nodes in \`${operandText(operand)}\`, which holds ${endpointNames(ids)}`,
       'store one node in the variable, such as `a follower`',
     );

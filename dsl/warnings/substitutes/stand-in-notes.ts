@@ -4,22 +4,26 @@
 import type { Ended } from '../../../core/client/index.ts';
 import { holds } from '../../conditions/evaluate.ts';
 import { namedNodes } from '../../run/actions/members.ts';
-import type { Place } from '../../run/frames.ts';
+import type { StatementContext } from '../../run/frames.ts';
 import type { Problem } from '../../run/results/result.ts';
 import type { RunState } from '../../run/run.ts';
 import type { Scope } from '../../run/scope.ts';
 import type { Action, Operand, Statement } from '../../syntax/ast.ts';
 import { traitsOf } from '../../syntax/traits.ts';
-import type { Noted } from '../effects/fault-watch.ts';
-import { isKept, type Remark } from '../warning.ts';
-import { type LineRead, readsOf } from './line-reads.ts';
-import { ofAcceptedOrder, ofRefusal, ofRejectedOrder } from './of-answers.ts';
-import { decisiveCommit } from './of-values.ts';
+import type { StatementRemark } from '../effects/fault-watch.ts';
+import { hasKeepComment, type Remark } from '../warning.ts';
+import { type NodeValueRead, readsOf } from './line-reads.ts';
+import {
+  ignoredOperationRemark,
+  rejectionOriginRemark,
+  hostRejectionRemark,
+} from './of-answers.ts';
+import { noteIfCommitCorrectionMatters } from './of-values.ts';
 
 export class StandInNotes {
   private readonly state: RunState;
-  private noted = new Map<Statement, Noted>();
-  private readonly reads = new Map<Action, readonly LineRead[]>();
+  private noted = new Map<Statement, StatementRemark>();
+  private readonly reads = new Map<Action, readonly NodeValueRead[]>();
   /** The first remark during the present wait, which counts only if the wait fails. */
   private duringWait: Remark | undefined;
 
@@ -34,23 +38,26 @@ export class StandInNotes {
     return copy;
   }
 
-  list(): readonly Noted[] {
-    return [...this.noted.values()].filter(({ place }) => !isKept(place, this.state.test));
+  list(): readonly StatementRemark[] {
+    return [...this.noted.values()].filter(({ place }) => !hasKeepComment(place, this.state.test));
   }
 
   /** Call after each statement. `action` may be nested in the statement at `place`, as after `expect error`. */
-  acted(place: Place, action: Action, problem: Problem | undefined): void {
+  acted(place: StatementContext, action: Action, problem: Problem | undefined): void {
     if (!this.isOpen(place) || ('isForCore' in action && action.isForCore === true)) return;
     if (problem !== undefined) {
       // Note a rejection only on a line that allows errors. Any other line fails with its own explanation.
       if (place.allowed !== undefined)
-        this.add(place, ofRejectedOrder(action, problem.refusal ?? ''));
+        this.add(place, hostRejectionRemark(action, problem.refusal ?? ''));
     } else if (action.kind === 'check' || !('condition' in action))
-      this.add(place, ofAcceptedOrder(action, this.scopeOf(place)) ?? this.ofValues(place, action));
+      this.add(
+        place,
+        ignoredOperationRemark(action, this.scopeOf(place)) ?? this.ofValues(place, action),
+      );
   }
 
   /** Call each time that a wait has evaluated its condition. */
-  waited(place: Place, answer: 'waiting' | 'over' | Problem): void {
+  waited(place: StatementContext, answer: 'waiting' | 'over' | Problem): void {
     const { action } = place.statement;
     if (!('condition' in action) || !this.isOpen(place)) return;
     if (answer === 'waiting') {
@@ -63,31 +70,32 @@ export class StandInNotes {
   }
 
   /** Call it whenever `always` or `never` looks at the cluster, and when a `when` or `whenever` fires. */
-  watched(place: Place): void {
+  watched(place: StatementContext): void {
     if (this.isOpen(place)) this.add(place, this.ofValues(place, place.statement.action));
   }
 
   /** Call it when the request of a line has ended with an error. */
-  rejected(place: Place, error: string, { refusal }: Ended): void {
-    if (refusal !== null && this.isOpen(place)) this.add(place, ofRefusal(place, error, refusal));
+  rejected(place: StatementContext, error: string, { refusal }: Ended): void {
+    if (refusal !== null && this.isOpen(place))
+      this.add(place, rejectionOriginRemark(place, error, refusal));
   }
 
   /** Whether a line can still get a note. */
-  private isOpen({ statement, isGenerated }: Place): boolean {
+  private isOpen({ statement, isGenerated }: StatementContext): boolean {
     const { world, isPlan } = this.state;
     if (world.raft.library === undefined || isPlan || isGenerated === true) return false;
     return !this.noted.has(statement);
   }
 
-  private add(place: Place, remark: Remark | undefined): void {
+  private add(place: StatementContext, remark: Remark | undefined): void {
     if (remark !== undefined) this.noted.set(place.statement, { place, remark });
   }
 
-  private scopeOf({ variables }: Place): Scope {
+  private scopeOf({ variables }: StatementContext): Scope {
     return { world: this.state.world, variables };
   }
 
-  private ofValues(place: Place, action: Action): Remark | undefined {
+  private ofValues(place: StatementContext, action: Action): Remark | undefined {
     const { world, test } = this.state;
     const reads = this.reads.get(action) ?? readsOf(action, test);
     this.reads.set(action, reads);
@@ -102,7 +110,7 @@ export class StandInNotes {
     return this.ofCommit(place, action);
   }
 
-  private ofCommit(place: Place, action: Action): Remark | undefined {
+  private ofCommit(place: StatementContext, action: Action): Remark | undefined {
     if (!('condition' in action)) return undefined;
     const { kind, condition } = action;
     const scope = this.scopeOf(place);
@@ -110,7 +118,7 @@ export class StandInNotes {
     // Evaluating a node that has not joined yet would create it, and a note must not change the run.
     const exists = (nodes: Operand): boolean =>
       namedNodes(nodes, scope).every((id) => id < scope.world.nodes.length);
-    return decisiveCommit(
+    return noteIfCommitCorrectionMatters(
       scope.world,
       () =>
         ([...traitsOf({ kind: 'always', condition }).nodes] as Operand[]).every(exists) &&

@@ -3,54 +3,65 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
-import { key } from '../client-requests.ts';
-import { type Context, group, ids, leaderAndOthers, present, type Step } from '../context.ts';
-import { outsidersOf } from '../operations.ts';
+import { drawKey } from '../client-requests.ts';
 import {
-  exposure,
+  type GeneratorContext,
+  nodeSetText,
+  ids,
+  leaderAndOthers,
+  everStartedNodes,
+  type GeneratorStep,
+} from '../context.ts';
+import { nonMembersOf } from '../operations.ts';
+import {
+  exposeDamage,
   freeClient,
-  nextTerm,
+  leadNewTerm,
   readFrom,
-  recoveryAround,
+  checkRecoveryRelyingOn,
   requestsToLeader,
-  timeoutOf,
-  wait,
+  minElectionTimeoutOf,
+  drawWait,
 } from './parts.ts';
 
-export function crossedOperations(context: Context): Step {
+export function overlappingOperations(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const leader = leaderAndOthers(context)?.leader.id ?? world.leader()?.id;
   if (leader === undefined) return null;
-  const others = ids(present(context)).filter((id) => id !== leader);
+  const others = ids(everStartedNodes(context)).filter((id) => id !== leader);
   const other = others.length === 0 ? leader : dice.pick(others);
-  const timeout = timeoutOf(context);
-  const first = operation(context, leader, other);
-  const steps: Step[] = [first];
+  const timeout = minElectionTimeoutOf(context);
+  const first = drawOperation(context, leader, other);
+  const steps: GeneratorStep[] = [first];
   // Sometimes repeat a transfer, as an operator would who sees no result.
   const isRepeated = first.startsWith('transfer') && dice.chance(40);
-  if (isRepeated) steps.push([wait(context, [2, timeout + 3, timeout + 3]), first]);
+  if (isRepeated) steps.push([drawWait(context, [2, timeout + 3, timeout + 3]), first]);
   for (let count = dice.pick([0, 1, 1, 1, 2, 2, 3]) - Number(isRepeated); count > 0; count--) {
-    const gap = wait(context, [0, 0, 1, 1, 2, 3, timeout + 2]);
-    steps.push([gap, (later) => operation(later, leader, other)]);
+    const gap = drawWait(context, [0, 0, 1, 1, 2, 3, timeout + 2]);
+    steps.push([gap, (later) => drawOperation(later, leader, other)]);
   }
-  const [fault, end] = obstacle(context, leader, other);
+  const [fault, end] = drawFaultAndRepair(context, leader, other);
   // Requests and a wait after the fault let the other node fall behind.
-  const lead = (later: Context): Step =>
+  const lead = (later: GeneratorContext): GeneratorStep =>
     later.world.leader()?.id === leader &&
-    later.dice.chance(45) && [requestsToLeader, wait(later, [-1, 3, timeout])];
+    later.dice.chance(45) && [requestsToLeader, drawWait(later, [-1, 3, timeout])];
   if (dice.chance(65)) steps.unshift([fault, lead]);
-  else steps.splice(dice.between(1, steps.length), 0, [wait(context, [0, 1, 1, 2, 3]), fault]);
-  const [second, secondEnd] = dice.chance(30) ? obstacle(context, leader, other) : [null, null];
+  else steps.splice(dice.between(1, steps.length), 0, [drawWait(context, [0, 1, 1, 2, 3]), fault]);
+  const [second, secondEnd] = dice.chance(30)
+    ? drawFaultAndRepair(context, leader, other)
+    : [null, null];
   return [
     steps,
-    wait(context, [-1, 1, 2, 4, timeout + 2, timeout + 2]),
+    drawWait(context, [-1, 1, 2, 4, timeout + 2, timeout + 2]),
     dice.chance(40) && [requestsToLeader, 'tick 3'],
     second,
-    wait(context, [-1, 3, timeout, 2 * timeout]),
-    dice.chance(35) && recoveryAround(other),
+    drawWait(context, [-1, 3, timeout, 2 * timeout]),
+    dice.chance(35) && checkRecoveryRelyingOn(other),
     end,
     secondEnd,
-    dice.chance(35) ? nextTerm(leader) : dice.chance(40) && exposure(dice.pick([leader, other])),
+    dice.chance(35)
+      ? leadNewTerm(leader)
+      : dice.chance(40) && exposeDamage(dice.pick([leader, other])),
   ];
 }
 
@@ -58,7 +69,7 @@ export function crossedOperations(context: Context): Step {
  * Draws one supported operation that involves `id` or `other`: a read, write, membership change, transfer,
  * compaction or campaign.
  */
-export function operation(context: Context, id: NodeId, other: NodeId): string {
+export function drawOperation(context: GeneratorContext, id: NodeId, other: NodeId): string {
   const { dice, world, newValue } = context;
   const { can } = world.raft.about;
   const weight = (capability: Parameters<typeof can.has>[0], value: number): number =>
@@ -69,8 +80,8 @@ export function operation(context: Context, id: NodeId, other: NodeId): string {
   const target = world.node(other).state === 'leader' ? id : other;
   return dice.weighted([
     [readFrom(context, asked), 5],
-    [`${client} writes ${key(context)} = ${newValue()} to ${id} without redirects`, 2],
-    [change(context, id, other), weight('changes', 8)],
+    [`${client} writes ${drawKey(context)} = ${newValue()} to ${id} without redirects`, 2],
+    [drawMembershipChange(context, id, other), weight('changes', 8)],
     [`transfer leadership to ${target}`, weight('transfer', 5)],
     [`compact ${asked}`, weight('snapshots', 1)],
     [`campaign ${target}${force}`, weight('campaign', 2)],
@@ -78,11 +89,11 @@ export function operation(context: Context, id: NodeId, other: NodeId): string {
 }
 
 /** Draws a membership change that concerns `id`, `other` or a new node. */
-export function change(context: Context, id: NodeId, other: NodeId): string {
+export function drawMembershipChange(context: GeneratorContext, id: NodeId, other: NodeId): string {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const { voters, learners } = newestConfiguration(world);
-  const newcomers = outsidersOf(context);
+  const newcomers = nonMembersOf(context);
   const [newcomer] = newcomers;
   const adds = newcomers.length > 0 ? 1 : 0;
   const member = dice.pick([id, other]);
@@ -102,17 +113,21 @@ export function change(context: Context, id: NodeId, other: NodeId): string {
 }
 
 /** Draws a fault on the leader or on `other`. Returns the step that injects it and the step that ends it. */
-function obstacle(context: Context, leader: NodeId, other: NodeId): readonly [Step, Step] {
+function drawFaultAndRepair(
+  context: GeneratorContext,
+  leader: NodeId,
+  other: NodeId,
+): readonly [GeneratorStep, GeneratorStep] {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const id = dice.chance(55) ? other : leader;
-  const rest = ids(present(context)).filter((one) => one !== leader && one !== other);
+  const rest = ids(everStartedNodes(context)).filter((one) => one !== leader && one !== other);
   const stored = can.has('late-write-errors') && dice.chance(40) ? ' after storing it' : '';
-  const slow = dice.pick([3, timeoutOf(context), 3 * timeoutOf(context)]);
-  return dice.weighted<readonly [Step, Step]>([
+  const slow = dice.pick([3, minElectionTimeoutOf(context), 3 * minElectionTimeoutOf(context)]);
+  return dice.weighted<readonly [GeneratorStep, GeneratorStep]>([
     [[null, null], 2],
     [[`isolate ${id}`, `heal ${id}`], 6],
-    [[`cut {${leader} ${other}} <-> ${group(rest)}`, 'heal'], rest.length > 0 ? 3 : 0],
+    [[`cut {${leader} ${other}} <-> ${nodeSetText(rest)}`, 'heal'], rest.length > 0 ? 3 : 0],
     [[`cut ${id} -> ${id === leader ? other : leader}`, `heal ${id}`], leader === other ? 0 : 2],
     [[`crash ${id}`, `restart ${id}`], 4],
     [[`pause ${id}`, `resume ${id} in any order`], 2],

@@ -1,10 +1,10 @@
 // A leader keeps running with a bad disk, and often with bad links, for several election timeouts.
 // Single faults seldom last that long. Source: P. Huang and others, "Gray failure", HotOS 2017.
 
-import { type Context, leaderAndOthers, type Step } from '../context.ts';
+import { type GeneratorContext, leaderAndOthers, type GeneratorStep } from '../context.ts';
 import { requestsToLeader, slowDisk } from './parts.ts';
 
-export function degradedLeaders(context: Context): Step {
+export function degradedLeaders(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;

@@ -1,17 +1,17 @@
 // A leadership transfer meets an obstacle: messages are late, or the target is slow or unreachable.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, leaderAndOthers, type Step } from '../context.ts';
-import { resumption } from '../node-faults.ts';
-import { operation } from './crossed-operations.ts';
+import { type GeneratorContext, leaderAndOthers, type GeneratorStep } from '../context.ts';
+import { resumeLine } from '../node-faults.ts';
+import { drawOperation } from './crossed-operations.ts';
 import {
-  aftermath,
+  drawFollowUp,
   election,
   readFrom,
-  requests,
+  drawSomeWrites,
   slowDisk,
-  timeoutOf,
-  wait,
+  minElectionTimeoutOf,
+  drawWait,
   waitUntil,
   writeThenRead,
 } from './parts.ts';
@@ -20,14 +20,14 @@ import { tuningOf } from '../tuning.ts';
 /** Ticks to wait for the transfer, often until it is aborted; -1 waits for a settled cluster. */
 const TRANSFER_WAITS: readonly number[] = [-1, 3, 12, 25, 25, 45];
 
-export function disturbedTransfers(context: Context): Step {
+export function disturbedTransfers(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const target = dice.pick(others);
   if (dice.chance(tuningOf(context.world).transferBackPercent))
-    return roundTrip(context, leader.id, target);
+    return transferAndBack(context, leader.id, target);
   const message = dice.pick([
     'timeout-now',
     'timeout-now',
@@ -47,39 +47,39 @@ export function disturbedTransfers(context: Context): Step {
   return [
     obstacle,
     `transfer leadership to ${target}`,
-    dice.chance(30) && requests(context),
-    wait(context, TRANSFER_WAITS),
+    dice.chance(30) && drawSomeWrites(context),
+    drawWait(context, TRANSFER_WAITS),
     dice.chance(50) && `isolate ${leader.id}`,
-    dice.chance(30) && [election(others, 85), wait(context, [0, 1, 5])],
+    dice.chance(30) && [election(others, 85), drawWait(context, [0, 1, 5])],
     obstacle === `hold ${message}` && delivery,
     obstacle === `isolate ${target}` && 'heal',
-    obstacle === `pause ${target}` && resumption(context, String(target)),
-    wait(context),
-    dice.chance(50) ? writeThenRead(context, leader.id) : aftermath(context, leader.id),
+    obstacle === `pause ${target}` && resumeLine(context, String(target)),
+    drawWait(context),
+    dice.chance(50) ? writeThenRead(context, leader.id) : drawFollowUp(context, leader.id),
   ];
 }
 
 /**
  * Transfers leadership away and back so fast that held messages of the first term arrive before they time out.
  */
-function roundTrip(context: Context, leader: NodeId, target: NodeId): Step {
+function transferAndBack(context: GeneratorContext, leader: NodeId, target: NodeId): GeneratorStep {
   const { dice, world } = context;
   const term = world.node(leader).core?.currentTerm ?? 0;
-  const handOver = (id: NodeId): Step => [
+  const handOver = (id: NodeId): GeneratorStep => [
     `transfer leadership to ${id}`,
-    waitUntil((later) => later.world.leader()?.id === id, timeoutOf(context)),
-    wait(context, [-1, 2, 3]),
+    waitUntil((later) => later.world.leader()?.id === id, minElectionTimeoutOf(context)),
+    drawWait(context, [-1, 2, 3]),
   ];
   return [
     `hold append-${dice.chance(70) ? 'request' : 'response'} of term ${term}`,
-    wait(context, [0, 1, 2]),
-    dice.chance(70) ? readFrom(context, leader) : operation(context, leader, target),
-    wait(context, [-1, -1, 1]),
+    drawWait(context, [0, 1, 2]),
+    dice.chance(70) ? readFrom(context, leader) : drawOperation(context, leader, target),
+    drawWait(context, [-1, -1, 1]),
     handOver(target),
     handOver(leader),
     dice.chance(40) && ((later) => readFrom(later, leader)),
     'release',
     'tick 4',
-    aftermath(context, leader),
+    drawFollowUp(context, leader),
   ];
 }

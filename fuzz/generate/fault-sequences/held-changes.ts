@@ -2,9 +2,23 @@
 
 import { isJoint, membersOf, type NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
-import { type Context, ids, leaderAndOthers, running, type Step } from '../context.ts';
-import { outsidersOf, reconfigurations } from '../operations.ts';
-import { aftermath, compaction, election, LONG_WAITS, requests, wait, waitUntil } from './parts.ts';
+import {
+  type GeneratorContext,
+  ids,
+  leaderAndOthers,
+  liveNodes,
+  type GeneratorStep,
+} from '../context.ts';
+import { nonMembersOf, reconfigurations } from '../operations.ts';
+import {
+  drawFollowUp,
+  compaction,
+  election,
+  LONG_WAIT_CHOICES,
+  drawSomeWrites,
+  drawWait,
+  waitUntil,
+} from './parts.ts';
 
 const NODES_MAX = 7;
 
@@ -12,62 +26,62 @@ const NODES_MAX = 7;
  * Changes the membership while some nodes cannot apply entries, and then lets those campaign. This targets
  * libraries in which a configuration takes effect only when it is applied.
  */
-export function unappliedChanges(context: Context): Step {
+export function unappliedChanges(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const slow = dice.chance(30) ? [leader.id] : dice.some(others);
   // The change may run twice: old and new quorums can be disjoint only after two additions or two removals.
-  const change = [dice.pick([reconfigurations, anotherVoter]), 'settle'];
+  const change = [dice.pick([reconfigurations, addVoterAndWait]), 'settle'];
   return [
     `pause apply on ${slow.join(' ')}`,
     change,
-    dice.chance(75) && [wait(context), change],
-    wait(context),
+    dice.chance(75) && [drawWait(context), change],
+    drawWait(context),
     dice.chance(25) && [`crash ${slow[0]}`, `restart ${slow[0]}`],
     dice.chance(40) && `isolate ${leader.id} for ${dice.between(10, 60)}`,
     dice.chance(20) ? `transfer leadership to ${slow[0]}` : election(slow, 50),
     dice.chance(50) && change,
-    wait(context, LONG_WAITS),
+    drawWait(context, LONG_WAIT_CHOICES),
     `resume apply on ${slow.join(' ')}`,
   ];
 }
 
-export function jointStays(context: Context): Step {
+export function stayInJointConfiguration(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const configuration = newestConfiguration(world);
   if (isJoint(configuration)) return 'leave joint';
-  const outsiders = newcomersOf(context);
+  const outsiders = addableNodes(context);
   const kept = dice.take(configuration.voters, configuration.voters.length - dice.between(0, 2));
   const voters = [...kept, ...dice.take(outsiders, dice.between(0, 2))];
   if (voters.length === 0) return null;
   const left = configuration.voters.filter((id) => !kept.includes(id));
   const demotes = left.length > 0 && world.raft.about.can.has('demotions') && dice.chance(35);
   const learners = demotes ? ` with learners {${dice.some(left).join(' ')}}` : '';
-  const trouble = dice.weighted<Step>([
+  const trouble = dice.weighted<GeneratorStep>([
     [null, 2],
-    [(later) => election(ids(running(later))), 3],
-    [(later) => [requests(later), 'settle', compaction(ids(running(later)))], 3],
+    [(later) => election(ids(liveNodes(later))), 3],
+    [(later) => [drawSomeWrites(later), 'settle', compaction(ids(liveNodes(later)))], 3],
     [left.length > 0 && `isolate ${left.join(' ')} for ${dice.between(10, 60)}`, 2],
-    [(later) => aftermath(later, later.world.leader()?.id ?? kept.at(0) ?? left[0]), 2],
+    [(later) => drawFollowUp(later, later.world.leader()?.id ?? kept.at(0) ?? left[0]), 2],
   ]);
   const restarted = dice.pick(configuration.voters);
   return [
     `reconfigure to {${voters.join(' ')}}${learners} staying joint`,
     waitUntil((later) => isJoint(newestConfiguration(later.world)), 8),
-    wait(context),
+    drawWait(context),
     trouble,
     dice.chance(30) && [`crash ${restarted}`, `restart ${restarted}`],
-    dice.chance(70) && [wait(context, LONG_WAITS), 'leave joint'],
+    dice.chance(70) && [drawWait(context, LONG_WAIT_CHOICES), 'leave joint'],
   ];
 }
 
 /** Adds a voter, and gives the leader some time to apply that. */
-function anotherVoter(context: Context): Step {
+function addVoterAndWait(context: GeneratorContext): GeneratorStep {
   const { world } = context;
-  const id = newcomersOf(context).at(0) ?? world.nodes.length;
-  const isDone = (later: Context): boolean => {
+  const id = addableNodes(context).at(0) ?? world.nodes.length;
+  const isDone = (later: GeneratorContext): boolean => {
     const configuration = later.world.leader()?.core?.configuration;
     return configuration?.voters.includes(id) === true && !isJoint(configuration);
   };
@@ -75,14 +89,14 @@ function anotherVoter(context: Context): Step {
 }
 
 /** Nodes that the implementation can add. */
-function newcomersOf(context: Context): readonly NodeId[] {
+function addableNodes(context: GeneratorContext): readonly NodeId[] {
   const { nodes, raft } = context.world;
   const isNew = (id: NodeId): boolean => (nodes.at(id)?.condition ?? 'absent') === 'absent';
-  return outsidersOf(context).filter((id) => raft.about.can.has('reused-ids') || isNew(id));
+  return nonMembersOf(context).filter((id) => raft.about.can.has('reused-ids') || isNew(id));
 }
 
 /** Sends an invalid or conflicting request to one node, which must reject it or handle it safely. */
-export function badRequests(context: Context): Step {
+export function badRequests(context: GeneratorContext): GeneratorStep {
   const { dice, world, newValue } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
@@ -92,9 +106,9 @@ export function badRequests(context: Context): Step {
   const follower = dice.pick(others);
   const member = dice.pick([follower, ...membersOf(configuration)]);
   const nonVoters = ids(world.nodes).filter((id) => !configuration.voters.includes(id));
-  const [stranger = member] = newcomersOf(context);
+  const [stranger = member] = addableNodes(context);
   const through = ` through ${leader.id}`;
-  const choices: readonly (readonly [Step, number])[] = [
+  const choices: readonly (readonly [GeneratorStep, number])[] = [
     [`client ${dice.between(1, 4)} sends ${newValue()} to ${follower} without redirects`, 2],
     [can.has('changes') && `remove ${member} through ${follower}`, 3],
     [can.has('changes') && [`add ${stranger}${through}`, `remove ${member}${through}`], 6],

@@ -2,11 +2,23 @@
 // a late message or a half-stored vote, then reach the next leader or candidate.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, group, type Step } from '../context.ts';
-import { betweenWrites, heartbeatsFirst, leaderAndVoters } from './interruptions.ts';
-import { burst, election, exposure, recoveryAround, timeoutOf, wait, waitUntil } from './parts.ts';
+import { type GeneratorContext, nodeSetText, type GeneratorStep } from '../context.ts';
+import {
+  failBetweenWrites,
+  reconnectWithHeartbeatsOnly,
+  leaderAndVoters,
+} from './interruptions.ts';
+import {
+  writeBurst,
+  election,
+  exposeDamage,
+  checkRecoveryRelyingOn,
+  minElectionTimeoutOf,
+  drawWait,
+  waitUntil,
+} from './parts.ts';
 
-export function interruptedElections(context: Context): Step {
+export function interruptedElections(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndVoters(context);
   if (cluster === null) return null;
@@ -18,7 +30,7 @@ export function interruptedElections(context: Context): Step {
 }
 
 /** Makes a node campaign, and does not wait for the result. */
-function campaign({ dice, world }: Context, id: NodeId): Step {
+function campaign({ dice, world }: GeneratorContext, id: NodeId): GeneratorStep {
   const { can } = world.raft.about;
   if (
     can.has('transfer') &&
@@ -34,7 +46,7 @@ function campaign({ dice, world }: Context, id: NodeId): Step {
   ];
 }
 
-function campaigns(id: NodeId): (context: Context) => boolean {
+function isCandidateCheck(id: NodeId): (context: GeneratorContext) => boolean {
   return ({ world }) => world.node(id).state === 'candidate';
 }
 
@@ -42,27 +54,31 @@ function campaigns(id: NodeId): (context: Context) => boolean {
  * Stalls a campaign at one step: its TimeoutNow, its disk write, its vote requests or their
  * responses.
  */
-function stalledCampaign(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+function stalledCampaign(
+  context: GeneratorContext,
+  leader: NodeId,
+  others: readonly NodeId[],
+): GeneratorStep {
   const { dice, world } = context;
   const id = dice.pick(others);
   const rivals = others.filter((other) => other !== id);
-  const timeout = timeoutOf(context);
+  const timeout = minElectionTimeoutOf(context);
   const [obstacle, end, isReplaced] = dice.weighted<readonly [string, string, boolean]>([
     [[`hold timeout-now to ${id}`, 'release', true], world.raft.about.can.has('transfer') ? 1 : 0],
     [[`disk ${id} full`, `disk ${id} works`, dice.chance(15)], 4],
     [[`hold vote-request from ${id}`, 'release', dice.chance(80)], 1],
     [[`hold vote-response to ${id}`, 'release', dice.chance(90)], 4],
   ]);
-  const start = [obstacle, campaign(context, id), waitUntil(campaigns(id), timeout)];
+  const start = [obstacle, campaign(context, id), waitUntil(isCandidateCheck(id), timeout)];
   if (!isReplaced || rivals.length === 0) {
     return [
       start,
       // Wait out the timeout, because a leader accepts no writes until it has aborted the transfer.
       `tick ${timeout + dice.between(2, 5)}`,
-      [burst(dice.between(1, 3)), 'tick 4'],
-      dice.chance(85) && recoveryAround(id),
+      [writeBurst(dice.between(1, 3)), 'tick 4'],
+      dice.chance(85) && checkRecoveryRelyingOn(id),
       end,
-      wait(context),
+      drawWait(context),
     ];
   }
   // A campaign lasts longer if the candidate's clock stops. Never with lease reads, because a
@@ -71,27 +87,33 @@ function stalledCampaign(context: Context, leader: NodeId, others: readonly Node
   return [
     start,
     isSlow && `clock ${id} stops ${7 * timeout}`,
-    wait(context, [-1, -1, 2, 4]),
+    drawWait(context, [-1, -1, 2, 4]),
     `isolate ${id}`,
     election([leader, ...rivals], 85),
-    dice.chance(50) && [burst(1), 'settle'],
-    dice.chance(80) ? heartbeatsFirst(context, id) : [`heal ${id}`, wait(context, [0, 2, 5])],
+    dice.chance(50) && [writeBurst(1), 'settle'],
+    dice.chance(80)
+      ? reconnectWithHeartbeatsOnly(context, id)
+      : [`heal ${id}`, drawWait(context, [0, 2, 5])],
     end,
-    wait(context, [-1, 3, 5]),
-    dice.chance(15) && exposure(id),
+    drawWait(context, [-1, 3, 5]),
+    dice.chance(15) && exposeDamage(id),
   ];
 }
 
 /** A node fails while it stores a vote. The next to request its vote is a former leader with an outdated log. */
-function interruptedVote(context: Context, earlier: NodeId, others: readonly NodeId[]): Step {
+function interruptedVote(
+  context: GeneratorContext,
+  earlier: NodeId,
+  others: readonly NodeId[],
+): GeneratorStep {
   const { dice, world } = context;
   const voter = dice.pick(others);
   const rest = others.filter((other) => other !== voter);
   const successor = dice.pick(rest);
   const candidate = rest.length > 1 && dice.chance(30) ? dice.pick(rest) : voter;
-  const timeout = timeoutOf(context);
+  const timeout = minElectionTimeoutOf(context);
   const { can } = world.raft.about;
-  const hasHeard = ({ world: later }: Context): boolean =>
+  const hasHeard = ({ world: later }: GeneratorContext): boolean =>
     later.node(voter).core?.leaderId === successor;
   return [
     // The voter misses this election, so its stored vote stays the one for the former leader.
@@ -99,14 +121,14 @@ function interruptedVote(context: Context, earlier: NodeId, others: readonly Nod
     election([successor], 100),
     waitUntil(hasHeard, timeout),
     `crash ${earlier}`,
-    [burst(dice.between(1, 2)), 'settle', 'tick 2'],
-    betweenWrites(voter, (later) => campaign(later, candidate)),
-    `cut {${earlier} ${voter}} <-> ${group(rest)}`,
+    [writeBurst(dice.between(1, 2)), 'settle', 'tick 2'],
+    failBetweenWrites(voter, (later) => campaign(later, candidate)),
+    `cut {${earlier} ${voter}} <-> ${nodeSetText(rest)}`,
     `restart ${earlier}`,
     can.has('campaign')
       ? `campaign ${earlier}`
-      : [`clock ${voter} stops ${2 * timeout}`, waitUntil(campaigns(earlier), 2 * timeout)],
-    wait(context, [3, 5, 8]),
+      : [`clock ${voter} stops ${2 * timeout}`, waitUntil(isCandidateCheck(earlier), 2 * timeout)],
+    drawWait(context, [3, 5, 8]),
     'heal',
   ];
 }

@@ -3,18 +3,23 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { presumedLeader } from '../../../sim/index.ts';
-import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
-import { resumption } from '../node-faults.ts';
-import { outsidersOf } from '../operations.ts';
 import {
-  aftermath,
-  burstTo,
+  type GeneratorContext,
+  nodeSetText,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
+import { resumeLine } from '../node-faults.ts';
+import { nonMembersOf } from '../operations.ts';
+import {
+  drawFollowUp,
+  writeBurstTo,
   election,
-  follows,
+  allFollow,
   fullCompaction,
-  recoveryOf,
+  checkMajorityRecovers,
   requestsToLeader,
-  wait,
+  drawWait,
   waitUntil,
 } from './parts.ts';
 import { tuningOf } from '../tuning.ts';
@@ -23,9 +28,13 @@ import { tuningOf } from '../tuning.ts';
  * The tuning for clusters that can elect a leader without both the absent node and the old leader. There, each
  * leader can be cut off with entries that its successor lacks.
  */
-const SPARE_VOTER = { cutsOldLeader: true, firstAheadPercent: 75, laterAheadPercent: 30 };
+const TUNING_WITH_SPARE_VOTER = {
+  cutsOldLeader: true,
+  firstAheadPercent: 75,
+  laterAheadPercent: 30,
+};
 
-export function longAbsences(context: Context): Step {
+export function longAbsences(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2) return null;
@@ -35,17 +44,17 @@ export function longAbsences(context: Context): Step {
   // The number of voters that can be away while a majority replaces a leader without its vote.
   const spare = (leader.core.configuration.voters.length - 3) >> 1;
   const idlePercent = spare > 0 ? idleAbsencePercents.withSpareVoter : idleAbsencePercents.without;
-  if (dice.chance(idlePercent)) return idleAbsence(context, leader.id, others);
+  if (dice.chance(idlePercent)) return absenceFromIdleCluster(context, leader.id, others);
   const limit = countsSpareVoters ? Math.max(1, spare) : others.length >> 1;
   const absent = dice.take(others, dice.chance(70) ? 1 : dice.between(1, limit));
   const { cutsOldLeader, firstAheadPercent, laterAheadPercent } =
-    spare > 0 ? SPARE_VOTER : noSpareVoter;
+    spare > 0 ? TUNING_WITH_SPARE_VOTER : noSpareVoter;
   const rest = [leader.id, ...others.filter((id) => !absent.includes(id))];
   const nodes = absent.join(' ');
   const [leave, comeBack] = dice.weighted([
     [[`isolate ${nodes}`, `heal ${nodes}`], 3],
     [[`crash ${nodes}`, `restart ${nodes}`], 1],
-    [[`pause ${nodes}`, resumption(context, nodes)], 1],
+    [[`pause ${nodes}`, resumeLine(context, nodes)], 1],
   ]);
   const leaders = [leader.id];
   for (let count = dice.between(missedLeadersMin, 3); count > 0; count--) {
@@ -63,23 +72,24 @@ export function longAbsences(context: Context): Step {
       // Cut off the old leader. Its longer log may keep it from voting, and it would replicate the divergent
       // entries.
       cutsOldLeader &&
-        `cut ${leaders[at]} -> ${group(rest.filter((other) => other !== leaders[at]))}`,
+        `cut ${leaders[at]} -> ${nodeSetText(rest.filter((other) => other !== leaders[at]))}`,
       election([id], 85),
       `heal ${rest.join(' ')}`,
       leave.startsWith('isolate') && leave,
-      waitUntil(follows(rest, id), 2 * timeout),
-      wait(context, [-1, -1, 3]),
-      dice.chance(isLast ? 85 : laterAheadPercent) && lastEntries(context, id, rest, reached),
+      waitUntil(allFollow(rest, id), 2 * timeout),
+      drawWait(context, [-1, -1, 3]),
+      dice.chance(isLast ? 85 : laterAheadPercent) &&
+        partlyReplicatedWrites(context, id, rest, reached),
     ];
   });
   return [
-    dice.chance(firstAheadPercent) && lastEntries(context, leader.id, rest, []),
+    dice.chance(firstAheadPercent) && partlyReplicatedWrites(context, leader.id, rest, []),
     leave,
     terms,
     comeBack,
     dice.chance(40) && election(absent),
     'heal',
-    aftermath(context, leader.id),
+    drawFollowUp(context, leader.id),
   ];
 }
 
@@ -87,9 +97,13 @@ export function longAbsences(context: Context): Step {
  * A follower or new member is isolated until the others have compacted their whole logs. It returns to an idle
  * cluster, so the leader must send a snapshot without being prompted by a write.
  */
-function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]): Step {
+function absenceFromIdleCluster(
+  context: GeneratorContext,
+  leader: NodeId,
+  others: readonly NodeId[],
+): GeneratorStep {
   const { dice, world } = context;
-  const outsiders = world.raft.about.can.has('changes') ? outsidersOf(context) : [];
+  const outsiders = world.raft.about.can.has('changes') ? nonMembersOf(context) : [];
   const isNew = outsiders.length > 0 && dice.chance(60);
   const absent = dice.pick(isNew ? outsiders : others);
   const rest = [leader, ...others.filter((id) => id !== absent)];
@@ -101,32 +115,32 @@ function idleAbsence(context: Context, leader: NodeId, others: readonly NodeId[]
     'tick 10',
     fullCompaction(rest),
     `heal ${absent}`,
-    wait(context),
+    drawWait(context),
     // Check now, because the next client request would hide a leader that does not help the node by itself.
-    tuningOf(world).checksIdleRecovery && recoveryWithLeader(absent),
+    tuningOf(world).checksIdleRecovery && checkRecoveryWithLeaderAnd(absent),
   ];
 }
 
 /** Checks that a majority with the leader and node `id` can recover on its own. */
-function recoveryWithLeader(id: NodeId): Step {
+function checkRecoveryWithLeaderAnd(id: NodeId): GeneratorStep {
   return ({ world }) => {
     const leader = presumedLeader(world)?.id ?? id;
-    return recoveryOf((majority) => majority.includes(id) && majority.includes(leader));
+    return checkMajorityRecovers((majority) => majority.includes(id) && majority.includes(leader));
   };
 }
 
 /** Sends the leader a burst of writes that, of the nodes in `among`, replicate only to `reached`. */
-function lastEntries(
-  context: Context,
+function partlyReplicatedWrites(
+  context: GeneratorContext,
   leader: NodeId,
   among: readonly NodeId[],
   reached: readonly NodeId[],
-): Step {
+): GeneratorStep {
   const missed = among.filter((id) => id !== leader && !reached.includes(id));
   return [
-    missed.length > 0 && `cut ${leader} -> ${group(missed)}`,
-    burstTo(leader, context.dice.between(1, 8)),
+    missed.length > 0 && `cut ${leader} -> ${nodeSetText(missed)}`,
+    writeBurstTo(leader, context.dice.between(1, 8)),
     'settle',
-    wait(context, [0, 1, 3]),
+    drawWait(context, [0, 1, 3]),
   ];
 }

@@ -1,18 +1,23 @@
 // A follower receives, applies and compacts entries, but its leader does not learn that it has them.
 // The leader then repeats entries, or sends a snapshot, from the start of the follower's log or before it.
 
-import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
+import {
+  type GeneratorContext,
+  nodeSetText,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
 import {
   compaction,
   election,
   fullCompaction,
-  recoveryWith,
+  checkRecoveryIfIncluding,
   requestsToLeader,
-  wait,
+  drawWait,
 } from './parts.ts';
 import { tuningOf } from '../tuning.ts';
 
-export function lostAcknowledgements(context: Context): Step {
+export function lostAcknowledgements(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null || cluster.others.length < 2) return null;
@@ -23,7 +28,7 @@ export function lostAcknowledgements(context: Context): Step {
   const heartbeat = ['settle', `tick ${leader.options.heartbeatTicks}`, 'settle'];
   const restart = ['settle', `crash ${follower}`, `restart ${follower}`];
   const unheard = [
-    `cut ${follower} -> ${group(rest)}`,
+    `cut ${follower} -> ${nodeSetText(rest)}`,
     // Try both cases: a new leader repeats its first append until it gets a response, and an established one
     // pipelines.
     dice.chance(50) && election(rest, 100),
@@ -34,9 +39,9 @@ export function lostAcknowledgements(context: Context): Step {
   const compacted = [compaction([follower]), dice.chance(25) && restart];
   const healed = [
     dice.chance(50) && requestsToLeader(context),
-    wait(context),
+    drawWait(context),
     `heal ${follower}`,
-    wait(context),
+    drawWait(context),
   ];
   if (!tuningOf(world).variesCompactionOrder || dice.chance(50))
     return [unheard, compacted, healed];
@@ -49,6 +54,6 @@ export function lostAcknowledgements(context: Context): Step {
     heartbeat,
     unheard,
     healed,
-    dice.chance(70) && recoveryWith(follower),
+    dice.chance(70) && checkRecoveryIfIncluding(follower),
   ];
 }

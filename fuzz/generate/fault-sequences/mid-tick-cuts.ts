@@ -2,20 +2,26 @@
 // a node hears only some of the answers.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, group, isOn, leaderAndOthers, type Step } from '../context.ts';
+import {
+  type GeneratorContext,
+  nodeSetText,
+  isFaultEnabled,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
 import { reconfigurations, transfers } from '../operations.ts';
-import { aftermath, election, requestsToLeader, wait } from './parts.ts';
+import { drawFollowUp, election, requestsToLeader, drawWait } from './parts.ts';
 
-export function midTickCuts(context: Context): Step {
+export function midTickCuts(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const other = dice.pick(others);
   const force = world.raft.about.can.has('forced-campaigns') ? ' by force' : '';
-  const [cause, sender] = dice.weighted<readonly [Step, NodeId]>([
+  const [cause, sender] = dice.weighted<readonly [GeneratorStep, NodeId]>([
     [[requestsToLeader, leader.id], 2],
-    [[reconfigurations, leader.id], isOn(context, 'reconfigurations') ? 2 : 0],
+    [[reconfigurations, leader.id], isFaultEnabled(context, 'reconfigurations') ? 2 : 0],
     [[transfers, leader.id], 1],
     [[`campaign ${other}${force}`, other], 1],
   ]);
@@ -23,8 +29,8 @@ export function midTickCuts(context: Context): Step {
   const cut = dice.pick(
     [
       `isolate ${sender}`,
-      `cut ${sender} -> ${group(rest)}`,
-      `cut ${sender} <-> ${group(dice.some(rest))}`,
+      `cut ${sender} -> ${nodeSetText(rest)}`,
+      `cut ${sender} <-> ${nodeSetText(dice.some(rest))}`,
       `partition ${sender} ${rest[0]} | ${rest.slice(1).join(' ')}`,
     ].slice(0, rest.length > 1 ? 4 : 3),
   );
@@ -35,18 +41,18 @@ export function midTickCuts(context: Context): Step {
     dice.chance(50)
       ? [`deliver next ${dice.between(1, 4 * others.length + 1)}`, cut, 'settle']
       : [
-          `when ${nextChange(context, dice.pick([sender, ...rest]))}: ${cut}`,
+          `when ${indexAdvancesCondition(context, dice.pick([sender, ...rest]))}: ${cut}`,
           `tick ${leader.options.electionTimeoutTicksMin}`,
         ],
     dice.chance(50) && election(rest),
-    aftermath(context, sender),
+    drawFollowUp(context, sender),
     dice.chance(70) && 'heal',
-    wait(context),
+    drawWait(context),
   ];
 }
 
 /** A condition that becomes true when the node's last index or commit index next grows. */
-function nextChange({ dice, world }: Context, id: NodeId): string {
+function indexAdvancesCondition({ dice, world }: GeneratorContext, id: NodeId): string {
   const { core } = world.node(id);
   return dice.pick([
     `${id}.lastIndex > ${core?.log.lastIndex ?? 0}`,

@@ -3,28 +3,34 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
-import { type Context, group, ids, leaderAndOthers, type Step } from '../context.ts';
-import { partialWritesOf } from '../host-faults.ts';
-import { outsidersOf } from '../operations.ts';
 import {
-  burst,
-  burstTo,
+  type GeneratorContext,
+  nodeSetText,
+  ids,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
+import { partialWritesOf } from '../host-faults.ts';
+import { nonMembersOf } from '../operations.ts';
+import {
+  writeBurst,
+  writeBurstTo,
   election,
-  exposure,
-  outrun,
-  recoveryOf,
-  timeoutOf,
-  wait,
+  exposeDamage,
+  compactPastNode,
+  checkMajorityRecovers,
+  minElectionTimeoutOf,
+  drawWait,
   waitUntil,
 } from './parts.ts';
 
 /** The node that is away, and the voters that it knows. */
-interface Absence {
+interface AbsentNodeView {
   readonly absent: NodeId;
   readonly known: readonly NodeId[];
 }
 
-export function missedChanges(context: Context): Step {
+export function missedChanges(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
@@ -34,7 +40,7 @@ export function missedChanges(context: Context): Step {
   const isVoter = voters.includes(absent);
   // With fewer than three voters, no change could commit without the absent one.
   if (isVoter && voters.length < 3) return null;
-  const timeout = timeoutOf(context);
+  const timeout = minElectionTimeoutOf(context);
   const [leave, comeBack] = dice.weighted([
     [[`isolate ${absent}`, `heal ${absent}`], 3],
     [[`crash ${absent}`, `restart ${absent}`], 1],
@@ -44,31 +50,37 @@ export function missedChanges(context: Context): Step {
   if (isVoter && dice.chance(world.node(absent).options.preVote ? 40 : 15)) {
     const followers = voters.filter((id) => id !== absent && id !== cluster.leader.id);
     const side = [absent, ...dice.take(followers, voters.length >> 1)];
-    return [leave, outvote(side, 4), interruptedReturn(side, comeBack)];
+    return [leave, turnIntoMinority(side, 4), crashDuringCatchUp(side, comeBack)];
   }
-  const changes = dice.weighted<Step>([
-    [Array<Step>(dice.pick([1, 1, 2, 3])).fill([(later) => change(later, absent), untilDone]), 4],
-    [exchange(absence, 4), isVoter ? 4 : 0],
+  const changes = dice.weighted<GeneratorStep>([
+    [
+      Array<GeneratorStep>(dice.pick([1, 1, 2, 3])).fill([
+        (later) => drawMissedChange(later, absent),
+        waitForPendingRequests,
+      ]),
+      4,
+    ],
+    [replaceKnownVoters(absence, 4), isVoter ? 4 : 0],
   ]);
   return [
     // Sometimes demote the node first. Learners are rare, so a promotion would otherwise seldom be missed.
-    isVoter && dice.chance(20) && [`demote ${absent}`, untilDone],
+    isVoter && dice.chance(20) && [`demote ${absent}`, waitForPendingRequests],
     leave,
     changes,
-    dice.chance(50) && [burst(1), 'tick 4'],
-    dice.chance(50) && ((later) => election(votersOf(later, absence).strangers, 85)),
-    dice.chance(25) && outrun(absent),
+    dice.chance(50) && [writeBurst(1), 'tick 4'],
+    dice.chance(50) && ((later) => election(knownAndUnknownVoters(later, absence).strangers, 85)),
+    dice.chance(25) && compactPastNode(absent),
     // Without pre-vote, often wait longer, so that the absent node raises its term.
-    wait(context, world.node(absent).options.preVote ? [0, 3] : [0, 5 * timeout, 5 * timeout]),
-    (later) => recoveryAmongStrangers(later, absence),
+    drawWait(context, world.node(absent).options.preVote ? [0, 3] : [0, 5 * timeout, 5 * timeout]),
+    (later) => checkRecoveryWithUnknownVoters(later, absence),
     comeBack,
-    wait(context),
-    dice.chance(30) && exposure(absent),
+    drawWait(context),
+    dice.chance(30) && exposeDamage(absent),
   ];
 }
 
 /** The other voters of the newest configuration, by whether the absent node knows them. */
-function votersOf({ world }: Context, { absent, known }: Absence) {
+function knownAndUnknownVoters({ world }: GeneratorContext, { absent, known }: AbsentNodeView) {
   const others = newestConfiguration(world).voters.filter((id) => id !== absent);
   return {
     acquaintances: others.filter((id) => known.includes(id)),
@@ -76,19 +88,19 @@ function votersOf({ world }: Context, { absent, known }: Absence) {
   };
 }
 
-function untilDone(context: Context): Step {
-  const isDone = ({ world }: Context): boolean =>
+function waitForPendingRequests(context: GeneratorContext): GeneratorStep {
+  const isDone = ({ world }: GeneratorContext): boolean =>
     [...world.clients.values()].every(({ outstanding }) => outstanding === null);
-  return ['settle', waitUntil(isDone, timeoutOf(context)), 'tick 2'];
+  return ['settle', waitUntil(isDone, minElectionTimeoutOf(context)), 'tick 2'];
 }
 
 /** Requests a membership change, and runs `next` only if the voters have changed. */
-function changeThen(line: string, next: Step): Step {
+function changeThen(line: string, next: GeneratorStep): GeneratorStep {
   return ({ world }) => {
     const before = newestConfiguration(world).voters.join();
     return [
       line,
-      untilDone,
+      waitForPendingRequests,
       (later) => newestConfiguration(later.world).voters.join() !== before && next,
     ];
   };
@@ -98,34 +110,36 @@ function changeThen(line: string, next: Step): Step {
  * Makes up to `changes` membership changes, until `side`, a majority of the old voters, is a minority of the
  * new. `side[0]` is the absent node.
  */
-function outvote(side: readonly NodeId[], changes: number): Step {
+function turnIntoMinority(side: readonly NodeId[], changes: number): GeneratorStep {
   return (context) => {
     const { dice, world } = context;
     const { voters } = newestConfiguration(world);
     const inside = side.filter((id) => voters.includes(id));
     if (changes === 0 || 2 * inside.length < voters.length) return null;
-    const newcomer = outsidersOf(context).find((id) => !side.includes(id));
+    const newcomer = nonMembersOf(context).find((id) => !side.includes(id));
     const leavers = inside.filter((id) => id !== side[0]);
     // The others must remain a majority without the absent node.
     const mayRemove = leavers.length > 0 && voters.length > 3;
     if (mayRemove && (newcomer === undefined || dice.chance(60)))
-      return changeThen(`remove ${dice.pick(leavers)}`, outvote(side, changes - 1));
-    return newcomer !== undefined && changeThen(`add ${newcomer}`, outvote(side, changes - 1));
+      return changeThen(`remove ${dice.pick(leavers)}`, turnIntoMinority(side, changes - 1));
+    return (
+      newcomer !== undefined && changeThen(`add ${newcomer}`, turnIntoMinority(side, changes - 1))
+    );
   };
 }
 
 /**
  * Replaces old voters by new ones, until the absent node can form a majority with nodes that it does not know.
  */
-function exchange(absence: Absence, changes: number): Step {
+function replaceKnownVoters(absence: AbsentNodeView, changes: number): GeneratorStep {
   return (context) => {
     const { dice } = context;
-    const { acquaintances, strangers } = votersOf(context, absence);
+    const { acquaintances, strangers } = knownAndUnknownVoters(context, absence);
     if (changes === 0 || strangers.length >= acquaintances.length) return null;
-    const newcomer = outsidersOf(context).find((id) => !absence.known.includes(id));
+    const newcomer = nonMembersOf(context).find((id) => !absence.known.includes(id));
     const adds = newcomer !== undefined && (strangers.length === 0 || dice.chance(35));
     const line = adds ? `add ${newcomer}` : `remove ${dice.pick(acquaintances)}`;
-    return changeThen(line, exchange(absence, changes - 1));
+    return changeThen(line, replaceKnownVoters(absence, changes - 1));
   };
 }
 
@@ -133,12 +147,15 @@ function exchange(absence: Absence, changes: number): Step {
  * Checks recovery in a majority with the absent node and as few as possible of the voters that it knows. If
  * there is a choice, none of those known voters is the leader.
  */
-function recoveryAmongStrangers(context: Context, absence: Absence): Step {
-  const { acquaintances, strangers } = votersOf(context, absence);
+function checkRecoveryWithUnknownVoters(
+  context: GeneratorContext,
+  absence: AbsentNodeView,
+): GeneratorStep {
+  const { acquaintances, strangers } = knownAndUnknownVoters(context, absence);
   const needed = (acquaintances.length + strangers.length + 1) >> 1;
   const fewest = Math.max(0, needed - strangers.length);
   const avoidedLeader = acquaintances.length > fewest ? context.world.leader()?.id : undefined;
-  return recoveryOf((majority) => {
+  return checkMajorityRecovers((majority) => {
     const known = majority.filter((id) => acquaintances.includes(id));
     return (
       majority.includes(absence.absent) &&
@@ -149,14 +166,14 @@ function recoveryAmongStrangers(context: Context, absence: Absence): Step {
 }
 
 /** The node crashes as it catches up. Then it campaigns among a majority of the voters that it knew. */
-function interruptedReturn(side: readonly NodeId[], comeBack: string): Step {
+function crashDuringCatchUp(side: readonly NodeId[], comeBack: string): GeneratorStep {
   const [absent] = side;
-  const storesEntries = ({ world }: Context): boolean =>
+  const storesEntries = ({ world }: GeneratorContext): boolean =>
     (world.node(absent).disk.pending.at(0)?.entries.length ?? 0) > 0;
   return (context) => [
     `disk ${absent} slow 2`,
     comeBack,
-    waitUntil(storesEntries, 2 * timeoutOf(context)),
+    waitUntil(storesEntries, 2 * minElectionTimeoutOf(context)),
     (later) => {
       // Keep all entries of the interrupted write, so that the node is likelier to win the election.
       const all = `${later.world.node(absent).disk.pending.at(0)?.entries.length ?? 0} entries`;
@@ -174,11 +191,11 @@ function interruptedReturn(side: readonly NodeId[], comeBack: string): Step {
       const rest = ids(world.nodes).filter((id) => !side.includes(id));
       return (
         rest.length > 0 && [
-          `cut ${group(side)} <-> ${group(rest)}`,
+          `cut ${nodeSetText(side)} <-> ${nodeSetText(rest)}`,
           election([absent], 85),
           rest
             .concat(absent)
-            .map((id) => (later) => later.world.node(id).state === 'leader' && burstTo(id, 1)),
+            .map((id) => (later) => later.world.node(id).state === 'leader' && writeBurstTo(id, 1)),
           'settle',
           'tick 3',
           'heal',
@@ -188,13 +205,13 @@ function interruptedReturn(side: readonly NodeId[], comeBack: string): Step {
   ];
 }
 
-function change(context: Context, absent: NodeId): Step {
+function drawMissedChange(context: GeneratorContext, absent: NodeId): GeneratorStep {
   const { dice, world } = context;
   const { voters, learners } = newestConfiguration(world);
   const others = voters.filter((id) => id !== absent);
-  const newcomer = outsidersOf(context).at(0);
+  const newcomer = nonMembersOf(context).at(0);
   const leaver = others.length === 0 ? absent : dice.pick(others);
-  return dice.weighted<Step>([
+  return dice.weighted<GeneratorStep>([
     [newcomer !== undefined && `add ${newcomer}`, voters.length > 4 ? 1 : 5],
     [`remove ${leaver}`, voters.length > 3 ? 6 : 2],
     [`demote ${dice.pick([leaver, absent])}`, 1],

@@ -3,30 +3,34 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { isReported } from '../../../sim/index.ts';
-import { type Context, leaderAndOthers, type Step } from '../context.ts';
+import { type GeneratorContext, leaderAndOthers, type GeneratorStep } from '../context.ts';
 import {
-  burst,
+  writeBurst,
   compaction,
   election,
-  exposure,
-  laterRead,
-  outrun,
+  exposeDamage,
+  readFromStaleNode,
+  compactPastNode,
   requestsToLeader,
-  timeoutOf,
+  minElectionTimeoutOf,
   waitUntil,
 } from './parts.ts';
 
-export function overdueMessages(context: Context): Step {
+export function overdueMessages(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const follower = dice.pick(others);
-  const timeout = timeoutOf(context);
-  const { before = null, messages, cause } = exchange(context, leader.id, follower, others);
+  const timeout = minElectionTimeoutOf(context);
+  const {
+    before = null,
+    messages,
+    cause,
+  } = drawMessageToDelay(context, leader.id, follower, others);
   const ticks = dice.between(2 * timeout + 5, 5 * timeout);
   const [, ends] = /((?: (?:from|to) \d+)+)/.exec(messages) ?? [];
-  const meanwhile = dice.weighted<Step>([
+  const meanwhile = dice.weighted<GeneratorStep>([
     // A vote or TimeoutNow becomes stale only in a new term, so never just wait with those.
     [null, /vote|timeout/.test(messages) ? 0 : 4],
     [election(others, 85), 2],
@@ -47,26 +51,26 @@ export function overdueMessages(context: Context): Step {
         // Write around the late message's arrival, so that it finds entries that are acknowledged but perhaps
         // not known to be committed.
         waitUntil((last) => last.world.now >= due - 6, ticks),
-        Array.from({ length: 3 }, () => [burst(1), 'tick 3']),
+        Array.from({ length: 3 }, () => [writeBurst(1), 'tick 3']),
       ];
     },
-    dice.chance(50) && exposure(follower),
+    dice.chance(50) && exposeDamage(follower),
   ];
 }
 
-interface Exchange {
-  readonly before?: Step;
+interface ProvokedMessage {
+  readonly before?: GeneratorStep;
   readonly messages: string;
-  readonly cause: Step;
+  readonly cause: GeneratorStep;
 }
 
 /** Draws the kind of message to delay, with the steps that make a node send it. */
-function exchange(
-  context: Context,
+function drawMessageToDelay(
+  context: GeneratorContext,
   leader: NodeId,
   follower: NodeId,
   others: readonly NodeId[],
-): Exchange {
+): ProvokedMessage {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const down = `from ${leader} to ${follower}`;
@@ -74,18 +78,18 @@ function exchange(
   const isRequest = dice.chance(70);
   const vote = `${world.node(follower).options.preVote && dice.chance(40) ? 'pre-' : ''}vote`;
   const append = (request: string): string => (isRequest ? request : `append-response ${up}`);
-  return dice.weighted<Exchange>([
+  return dice.weighted<ProvokedMessage>([
     [
       {
         messages: append(`append-request ${down} without entries`),
-        cause: dice.chance(40) && laterRead(context, leader),
+        cause: dice.chance(40) && readFromStaleNode(context, leader),
       },
       3,
     ],
     [{ messages: append(`append-request ${down} with entries`), cause: requestsToLeader }, 3],
     [
       {
-        before: [`isolate ${follower}`, outrun(follower)],
+        before: [`isolate ${follower}`, compactPastNode(follower)],
         messages: isRequest ? `snapshot-request ${down}` : `snapshot-response ${up}`,
         cause: `heal ${follower}`,
       },

@@ -2,35 +2,41 @@
 // count it for the new term nor forget what it has stored.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, ids, leaderAndOthers, running, type Step } from '../context.ts';
-import { compaction, election, requestsToLeader, wait, waitUntil } from './parts.ts';
+import {
+  type GeneratorContext,
+  ids,
+  leaderAndOthers,
+  liveNodes,
+  type GeneratorStep,
+} from '../context.ts';
+import { compaction, election, requestsToLeader, drawWait, waitUntil } from './parts.ts';
 
-export function overtakenWrites(context: Context): Step {
+export function writesAcrossTerms(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const isSnapshot = world.raft.about.can.has('snapshots') && dice.chance(50);
   const id = !isSnapshot && dice.chance(30) ? leader.id : dice.pick(others);
-  const rest = ids(running(context)).filter((other) => other !== id);
+  const rest = ids(liveNodes(context)).filter((other) => other !== id);
   return [
     isSnapshot
-      ? heldSnapshot(context, id, leader.id)
-      : [`disk ${id} full`, requestsToLeader(context), wait(context, [-1, 1, 3])],
+      ? stallSnapshotWrite(context, id, leader.id)
+      : [`disk ${id} full`, requestsToLeader(context), drawWait(context, [-1, 1, 3])],
     id === leader.id && `isolate ${id} for ${dice.between(5, 30)}`,
     election(dice.chance(20) ? [id] : rest.filter((other) => other !== leader.id), 85),
     dice.chance(50) && requestsToLeader,
-    wait(context),
-    dice.chance(30) && [`disk ${id} completes 1 write`, wait(context)],
+    drawWait(context),
+    dice.chance(30) && [`disk ${id} completes 1 write`, drawWait(context)],
     `disk ${id} works`,
-    wait(context),
+    drawWait(context),
     isSnapshot && dice.chance(40) && `snapshot ${id}`,
   ];
 }
 
 /** A follower falls behind the start of its leader's log, and begins to write the snapshot that it gets. */
-function heldSnapshot(context: Context, id: NodeId, leader: NodeId): Step {
-  const isWriting = ({ world }: Context): boolean =>
+function stallSnapshotWrite(context: GeneratorContext, id: NodeId, leader: NodeId): GeneratorStep {
+  const isWriting = ({ world }: GeneratorContext): boolean =>
     world.node(id).disk.pending.some(({ snapshot }) => snapshot !== null);
   const { electionTimeoutTicksMin } = context.world.node(leader).options;
   return [

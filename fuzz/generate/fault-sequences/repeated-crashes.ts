@@ -1,27 +1,36 @@
 // Nodes crash and restart, with something done to their disks in between.
 
-import { canLoseDisk, type Context, ids, isOn, present, running, type Step } from '../context.ts';
-import { election, requests, wait } from './parts.ts';
+import {
+  canLoseDisk,
+  type GeneratorContext,
+  ids,
+  isFaultEnabled,
+  everStartedNodes,
+  liveNodes,
+  type GeneratorStep,
+} from '../context.ts';
+import { election, drawSomeWrites, drawWait } from './parts.ts';
 
-export function repeatedCrashes(context: Context): Step {
+export function repeatedCrashes(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
-  const alive = ids(running(context));
+  const alive = ids(liveNodes(context));
   if (alive.length === 0) return null;
   const nodes = dice.take(alive, dice.pick([1, 1, 1, 2, alive.length]));
   return [
-    dice.chance(40) && [requests(context), wait(context)],
+    dice.chance(40) && [drawSomeWrites(context), drawWait(context)],
     `crash ${nodes.join(' ')}${dice.pick(['', '', '', ' with torn tail'])}`,
     damage(context, nodes[0] ?? 0),
-    wait(context),
+    drawWait(context),
     `restart ${nodes.join(' ')}`,
-    dice.chance(50) && election(ids(present(context))),
+    dice.chance(50) && election(ids(everStartedNodes(context))),
   ];
 }
 
 /** An entry or the snapshot on the disk of a crashed node is damaged. */
-function damage(context: Context, node: number): Step {
+function damage(context: GeneratorContext, node: number): GeneratorStep {
   const { dice, world } = context;
-  if (!isOn(context, 'corruptions') || !canLoseDisk(context, node) || !dice.chance(40)) return null;
+  if (!isFaultEnabled(context, 'corruptions') || !canLoseDisk(context, node) || !dice.chance(40))
+    return null;
   const { disk } = world.node(node);
   const first = disk.base.index + 1;
   const entry = disk.lastIndex >= first ? dice.between(first, disk.lastIndex) : 0;

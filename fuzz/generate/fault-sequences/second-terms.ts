@@ -2,26 +2,31 @@
 // its first term, such as counters, waiting reads or the progress of peers, is wrong in the second.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
 import {
-  aftermath,
+  type GeneratorContext,
+  nodeSetText,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
+import {
+  drawFollowUp,
   election,
-  laterRead,
-  recoveryWith,
+  readFromStaleNode,
+  checkRecoveryIfIncluding,
   requestsToLeader,
   requestsToOldLeader,
-  wait,
+  drawWait,
   waitUntil,
   writeThenRead,
 } from './parts.ts';
 
-export function secondTerms(context: Context): Step {
+export function reelectFormerLeader(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
   const { leader, others } = cluster;
   const { id, options } = leader;
-  const follows = (later: Context): boolean =>
+  const follows = (later: GeneratorContext): boolean =>
     others.includes(later.world.node(id).core?.leaderId ?? id);
   const isHandedBack = world.raft.about.can.has('transfer') && dice.chance(40);
   const stragglers = others.length > 1 && dice.chance(30) ? dice.take(others, 1) : [];
@@ -34,26 +39,26 @@ export function secondTerms(context: Context): Step {
       requestsToLeader(context),
       'settle',
     ]),
-    isEven ? `cut ${id} <-> ${group(successors)}` : `isolate ${id}`,
+    isEven ? `cut ${id} <-> ${nodeSetText(successors)}` : `isolate ${id}`,
     requestsToOldLeader(context, id),
-    wait(context, isEven ? [3, 5, 8] : [-1, 1, 3]),
+    drawWait(context, isEven ? [3, 5, 8] : [-1, 1, 3]),
     election(successors, 85),
-    isEven ? evenLogs(id) : dice.chance(40) && writeThenRead(context, id),
+    isEven ? matchOldLogLength(id) : dice.chance(40) && writeThenRead(context, id),
     `heal ${id}`,
     waitUntil(follows, options.electionTimeoutTicksMin),
     dice.chance(20) && `pause apply on ${id} for ${dice.between(5, 20)}`,
-    wait(context, [-1, -1, 2, 5]),
+    drawWait(context, [-1, -1, 2, 5]),
     isHandedBack ? `transfer leadership to ${id}` : election([id], 85),
     isEven && 'calm',
-    wait(context),
-    dice.chance(50) && recoveryWith(id),
-    dice.chance(30) && laterRead(context, id),
-    aftermath(context, id),
+    drawWait(context),
+    dice.chance(50) && checkRecoveryIfIncluding(id),
+    dice.chance(30) && readFromStaleNode(context, id),
+    drawFollowUp(context, id),
   ];
 }
 
 /** The new leader's log gets as long as the old one's, so that only the terms tell them apart. */
-function evenLogs(old: NodeId): Step {
+function matchOldLogLength(old: NodeId): GeneratorStep {
   return ({ world, newValue }) => {
     const leader = world.leader();
     if (leader === undefined) return null;

@@ -3,20 +3,20 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
-import type { Context, Step } from '../context.ts';
+import type { GeneratorContext, GeneratorStep } from '../context.ts';
 import {
-  burst,
-  burstTo,
+  writeBurst,
+  writeBurstTo,
   readFrom,
   requestsToLeader,
   slowDisk,
-  timeoutOf,
-  wait,
+  minElectionTimeoutOf,
+  drawWait,
   waitUntil,
 } from './parts.ts';
 import { tuningOf } from '../tuning.ts';
 
-export function soleVoters(context: Context): Step {
+export function soleVoters(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const leader = world.leader();
   if (leader?.isLive !== true) return null;
@@ -25,29 +25,29 @@ export function soleVoters(context: Context): Step {
   const verb = dice.pick(['demote', 'remove']);
   const crash = dice.pick([`crash ${id}`, `crash ${id}`, `crash ${id} with torn tail`]);
   const { hastyDeparturePercent, lastVoterLeavesPercent, readsFromSoleVoters } = tuningOf(world);
-  const leads = (later: Context): boolean => later.world.leader()?.id === id;
+  const leads = (later: GeneratorContext): boolean => later.world.leader()?.id === id;
   return [
     others.map((voter) =>
       dice.chance(hastyDeparturePercent)
-        ? hastyDeparture(`${verb} ${voter}`, id, voter)
+        ? cutOffDepartingVoter(`${verb} ${voter}`, id, voter)
         : [`${verb} ${voter}`, 'tick 12'],
     ),
     // The leader must reject this change, which would leave no voter.
     dice.chance(lastVoterLeavesPercent) && [`${verb} ${id} through ${id}`, 'settle'],
-    readsFromSoleVoters && [burst(1), 'settle'],
+    readsFromSoleVoters && [writeBurst(1), 'settle'],
     dice.chance(80) && slowDisk(context, String(id)),
     requestsToLeader(context),
-    wait(context, [1, 2, 3, 5, 12]),
+    drawWait(context, [1, 2, 3, 5, 12]),
     crash,
-    wait(context),
+    drawWait(context),
     `restart ${id}`,
     // Read right after the restart: a sole voter confirms a read alone, but may not know its commit index yet.
     readsFromSoleVoters && [
-      waitUntil(leads, 8 * timeoutOf(context)),
+      waitUntil(leads, 8 * minElectionTimeoutOf(context)),
       (later) => readFrom(later, id),
       'tick 2',
     ],
-    wait(context),
+    drawWait(context),
     dice.chance(50) && others.map((voter) => [`add ${voter}`, 'tick 12']),
   ];
 }
@@ -56,7 +56,7 @@ export function soleVoters(context: Context): Step {
  * Cuts off a voter as soon as it has stored its own removal or demotion, so later requests need the smaller
  * quorum.
  */
-function hastyDeparture(change: string, leader: NodeId, voter: NodeId): Step {
+function cutOffDepartingVoter(change: string, leader: NodeId, voter: NodeId): GeneratorStep {
   return (context) => {
     const { dice, world } = context;
     const { lastIndex } = world.node(voter).disk;
@@ -66,11 +66,11 @@ function hastyDeparture(change: string, leader: NodeId, voter: NodeId): Step {
       'settle',
       waitUntil((later) => later.world.node(voter).disk.lastIndex > lastIndex, 5),
       `cut ${leader} -> ${voter}`,
-      dice.chance(80) && burstTo(leader, 1),
+      dice.chance(80) && writeBurstTo(leader, 1),
       dice.chance(40) && ((later) => readFrom(later, leader)),
       'settle',
       'release',
-      `tick ${dice.pick([1, 1, 3]) * timeoutOf(context)}`,
+      `tick ${dice.pick([1, 1, 3]) * minElectionTimeoutOf(context)}`,
       `heal ${voter}`,
       'tick 3',
     ];

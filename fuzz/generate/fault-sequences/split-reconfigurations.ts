@@ -2,14 +2,14 @@
 
 import type { NodeId } from '../../../core/index.ts';
 import { newestConfiguration } from '../../../sim/index.ts';
-import type { Context, Step } from '../context.ts';
-import { election, LONG_WAITS, requests, wait } from './parts.ts';
+import type { GeneratorContext, GeneratorStep } from '../context.ts';
+import { election, LONG_WAIT_CHOICES, drawSomeWrites, drawWait } from './parts.ts';
 
 /**
  * The leader and a candidate each request a change that would make their own half a majority, while
  * a partition separates the two halves.
  */
-export function splitReconfigurations(context: Context): Step {
+export function splitReconfigurations(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const leader = world.leader();
   if (leader?.isLive !== true) return null;
@@ -22,20 +22,24 @@ export function splitReconfigurations(context: Context): Step {
   const isEarly = dice.chance(50);
   return [
     dice.chance(80) && removal(context, leader.id, rivals),
-    !isEarly && wait(context, [0, 1, 2]),
+    !isEarly && drawWait(context, [0, 1, 2]),
     `campaign ${rival}${dice.chance(85) ? ' by force' : ''}`,
-    wait(context, [1, 2, 2, 3, -1]),
+    drawWait(context, [1, 2, 2, 3, -1]),
     `partition ${own.join(' ')} | ${rivals.join(' ')}`,
     removal(context, rival, own),
-    dice.chance(50) ? wait(context, LONG_WAITS) : [wait(context), election(own, 85)],
-    dice.chance(50) && requests(context),
+    dice.chance(50) ? drawWait(context, LONG_WAIT_CHOICES) : [drawWait(context), election(own, 85)],
+    dice.chance(50) && drawSomeWrites(context),
     'settle',
     dice.chance(60) && 'heal',
   ];
 }
 
 /** A leader removes or demotes a node of the other half. */
-function removal({ dice }: Context, leader: NodeId, strangers: readonly NodeId[]): Step {
+function removal(
+  { dice }: GeneratorContext,
+  leader: NodeId,
+  strangers: readonly NodeId[],
+): GeneratorStep {
   if (strangers.length === 0) return null;
   const verb = dice.chance(80) ? 'remove' : 'demote';
   return `${verb} ${dice.pick(strangers)} through ${leader}`;

@@ -1,20 +1,25 @@
 // A leader is cut off and does not notice that another one has been elected. Later they meet.
 
 import type { NodeId } from '../../../core/index.ts';
-import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
+import {
+  type GeneratorContext,
+  nodeSetText,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
 import {
   election,
-  laterRead,
-  requests,
+  readFromStaleNode,
+  drawSomeWrites,
   requestsToLeader,
   requestsToOldLeader,
-  succession,
-  wait,
+  electSuccessor,
+  drawWait,
   waitUntil,
   writeThenRead,
 } from './parts.ts';
 
-interface Roles {
+interface StaleLeaderRoles {
   readonly leader: NodeId;
   /**
    * A follower that is cut off together with the leader, and so keeps following it; at most one.
@@ -27,7 +32,7 @@ interface Roles {
   readonly timeout: number;
 }
 
-export function staleLeaders(context: Context): Step {
+export function staleLeaders(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
   const cluster = leaderAndOthers(context);
   if (cluster === null) return null;
@@ -46,23 +51,23 @@ export function staleLeaders(context: Context): Step {
   const loneLeaderRequestPercent = isChallenged ? 15 : 35;
   return [
     isBehind && `isolate ${companions.join(' ')}`,
-    (isBehind || dice.chance(25)) && requests(context),
+    (isBehind || dice.chance(25)) && drawSomeWrites(context),
     // Let replication finish, because only a node with all entries can be elected.
     (isBehind || (isChallenged && dice.chance(70))) && 'settle',
-    dice.chance(isChallenged ? 10 : 40) && wait(context),
-    isChallenged ? challenge(context, roles) : isolation(context, roles),
+    dice.chance(isChallenged ? 10 : 40) && drawWait(context),
+    isChallenged ? challengeFromCutFollower(context, roles) : isolation(context, roles),
     dice.chance(hasCompanion ? 55 : loneLeaderRequestPercent) && [
       requestsToOldLeader(context, leader.id),
-      wait(context, [0, 1, 2, 5]),
+      drawWait(context, [0, 1, 2, 5]),
     ],
     hasCompanion && dice.chance(60)
-      ? restoration(context, roles)
-      : meeting(context, roles, isChallenged ? 75 : 45),
+      ? reelectOldLeader(context, roles)
+      : writeReadAndHeal(context, roles, isChallenged ? 75 : 45),
   ];
 }
 
 /** The leader is cut off, alone or with its companion, and the others elect a new one. */
-function isolation(context: Context, roles: Roles): Step {
+function isolation(context: GeneratorContext, roles: StaleLeaderRoles): GeneratorStep {
   const { dice } = context;
   const { leader, companions, isBehind, others, timeout } = roles;
   const companion = companions.join(' ');
@@ -71,35 +76,46 @@ function isolation(context: Context, roles: Roles): Step {
       ? `isolate ${leader}`
       : `partition ${leader} ${companion} | ${others.join(' ')}`,
     (isBehind || (companions.length > 0 && dice.chance(45))) && `isolate ${companion}`,
-    succession(context, others, timeout),
+    electSuccessor(context, others, timeout),
   ];
 }
 
 /** The new leader takes writes, a client may read from the old leader, and then the partition mostly heals. */
-function meeting(context: Context, { leader, companions }: Roles, readPercent: number): Step {
+function writeReadAndHeal(
+  context: GeneratorContext,
+  { leader, companions }: StaleLeaderRoles,
+  readPercent: number,
+): GeneratorStep {
   const { dice } = context;
   return [
     dice.chance(readPercent)
       ? writeThenRead(context, dice.pick([leader, ...companions]))
-      : [requestsToLeader(context), wait(context), dice.chance(50) && laterRead(context, leader)],
+      : [
+          requestsToLeader(context),
+          drawWait(context),
+          dice.chance(50) && readFromStaleNode(context, leader),
+        ],
     dice.chance(70) && 'heal',
-    wait(context),
-    dice.chance(20) && [election([leader]), requests(context), wait(context)],
+    drawWait(context),
+    dice.chance(20) && [election([leader]), drawSomeWrites(context), drawWait(context)],
   ];
 }
 
 /** The old leader leads again before its companion has learned of the other leader. */
-function restoration(context: Context, { leader, companions, others }: Roles): Step {
+function reelectOldLeader(
+  context: GeneratorContext,
+  { leader, companions, others }: StaleLeaderRoles,
+): GeneratorStep {
   const { dice } = context;
   const node = dice.pick([leader, ...companions, ...companions]);
   return [
     writeThenRead(context, node),
     'heal',
-    `cut ${group(companions)} <-> ${group(others)}`,
-    wait(context, [2, 3, 5, 8, 12]),
+    `cut ${nodeSetText(companions)} <-> ${nodeSetText(others)}`,
+    drawWait(context, [2, 3, 5, 8, 12]),
     election([leader], 85),
-    wait(context),
-    dice.chance(50) && laterRead(context, node),
+    drawWait(context),
+    dice.chance(50) && readFromStaleNode(context, node),
   ];
 }
 
@@ -108,7 +124,10 @@ function restoration(context: Context, { leader, companions, others }: Roles): S
  * nodes. The others may crash and restart first: they must still reject votes while the leader can
  * hold a lease.
  */
-function challenge(context: Context, { leader, others, timeout }: Roles): Step {
+function challengeFromCutFollower(
+  context: GeneratorContext,
+  { leader, others, timeout }: StaleLeaderRoles,
+): GeneratorStep {
   const { dice } = context;
   const challenger = dice.pick(others);
   const voters = others.filter((id) => id !== challenger).join(' ');

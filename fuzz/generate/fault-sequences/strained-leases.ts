@@ -5,18 +5,23 @@
 // 3. n2 campaigns. If it wins, a client writes to n2, and another reads from n0 by lease.
 
 import type { NodeId } from '../../../core/index.ts';
-import { key } from '../client-requests.ts';
-import { type Context, group, leaderAndOthers, type Step } from '../context.ts';
-import { election, follows, freeClient, timeoutOf, waitUntil } from './parts.ts';
+import { drawKey } from '../client-requests.ts';
+import {
+  type GeneratorContext,
+  nodeSetText,
+  leaderAndOthers,
+  type GeneratorStep,
+} from '../context.ts';
+import { election, allFollow, freeClient, minElectionTimeoutOf, waitUntil } from './parts.ts';
 
 /** A leader, the `voters` that uphold its lease, and the `rivals` that have lost contact with it. */
-interface Lease {
+interface LeaseRoles {
   readonly leader: NodeId;
   readonly voters: readonly NodeId[];
   readonly rivals: readonly NodeId[];
 }
 
-export function strainedLeases(context: Context): Step {
+export function leaseAttacks(context: GeneratorContext): GeneratorStep {
   const { dice, world } = context;
   const cluster = leaderAndOthers(context);
   if (cluster?.leader.options.leaseReads !== true) return null;
@@ -35,8 +40,10 @@ export function strainedLeases(context: Context): Step {
   return [
     world.lastFaultAt > 0 && dice.chance(70) && 'calm',
     'settle',
-    waitUntil(follows(others, id), timeoutOf(context)),
-    hasLateAnswers ? lateAnswers(context, lease) : strain(lease, temptation(context, lease)),
+    waitUntil(allFollow(others, id), minElectionTimeoutOf(context)),
+    hasLateAnswers
+      ? lateResponsesDuringLease(context, lease)
+      : challengeLease(lease, disturbLeaseVoters(context, lease)),
   ];
 }
 
@@ -44,19 +51,19 @@ export function strainedLeases(context: Context): Step {
  * Cuts the rivals off from the leader, runs `disturb`, and then tries to elect a new leader before the lease
  * ends.
  */
-function strain(lease: Lease, disturb: Step): Step {
+function challengeLease(lease: LeaseRoles, disturb: GeneratorStep): GeneratorStep {
   const { leader, voters, rivals } = lease;
-  const leads = ({ world }: Context): boolean => world.leader()?.id === leader;
+  const leads = ({ world }: GeneratorContext): boolean => world.leader()?.id === leader;
   return (context) => {
     if (!leads(context)) return null;
     const { dice } = context;
-    const timeout = timeoutOf(context);
-    const attempt = (among: readonly NodeId[]): Step => [
+    const timeout = minElectionTimeoutOf(context);
+    const attempt = (among: readonly NodeId[]): GeneratorStep => [
       (later) => leads(later) && election(among, 0),
       waitUntil((later) => !leads(later) || !isCampaigning(later, among), timeout >> 2),
     ];
     return [
-      `cut ${leader} <-> ${group(rivals)}`,
+      `cut ${leader} <-> ${nodeSetText(rivals)}`,
       `tick ${timeout + dice.between(0, timeout >> 1)}`,
       disturb,
       attempt(rivals),
@@ -70,39 +77,42 @@ function strain(lease: Lease, disturb: Step): Step {
   };
 }
 
-function isCampaigning({ world }: Context, nodes: readonly NodeId[]): boolean {
+function isCampaigning({ world }: GeneratorContext, nodes: readonly NodeId[]): boolean {
   return nodes.some((id) => world.node(id).state !== 'follower');
 }
 
 /** The old leader gets a read as soon as its successor has answered a write. */
-function staleRead(context: Context, old: NodeId): Step {
-  const name = key(context);
+function staleRead(context: GeneratorContext, old: NodeId): GeneratorStep {
+  const name = drawKey(context);
   const writer = freeClient(context);
-  const isAnswered = ({ world }: Context): boolean =>
+  const isAnswered = ({ world }: GeneratorContext): boolean =>
     (world.clients.get(writer)?.outstanding ?? null) === null;
   return [
     `client ${writer} writes ${name} = ${context.newValue()} to leader`,
     'settle',
-    waitUntil(isAnswered, timeoutOf(context) >> 1),
+    waitUntil(isAnswered, minElectionTimeoutOf(context) >> 1),
     (later) => `client ${freeClient(later)} reads ${name} by lease from ${old} without redirects`,
     'settle',
   ];
 }
 
-function restartOf(nodes: readonly NodeId[]): Step {
+function restartOf(nodes: readonly NodeId[]): GeneratorStep {
   return [`crash ${nodes.join(' ')}`, `restart ${nodes.join(' ')}`];
 }
 
 /** Isolates the leader, and draws an event that may make its voters disregard the lease. */
-function temptation(context: Context, { leader, voters }: Lease): Step {
+function disturbLeaseVoters(
+  context: GeneratorContext,
+  { leader, voters }: LeaseRoles,
+): GeneratorStep {
   const { dice, world } = context;
   const { can } = world.raft.about;
   const cut = `isolate ${leader}`;
   const transfer = ['hold timeout-now', `transfer leadership to ${dice.pick(voters)}`, 'settle'];
   // Sometimes wait until the leader has aborted the transfer, and may trust its lease again.
-  const delay = dice.chance(30) && `tick ${timeoutOf(context) + dice.between(1, 5)}`;
-  return dice.weighted<Step>([
-    [[cut, `tick ${timeoutOf(context) + dice.between(0, 1)}`], 2],
+  const delay = dice.chance(30) && `tick ${minElectionTimeoutOf(context) + dice.between(1, 5)}`;
+  return dice.weighted<GeneratorStep>([
+    [[cut, `tick ${minElectionTimeoutOf(context) + dice.between(0, 1)}`], 2],
     [[cut, restartOf(voters)], 2],
     [[cut, voters.map((voter) => election([voter], 0))], 4],
     [[cut, `forget leader ${voters.join(' ')}`], can.has('forget-leader') ? 3 : 0],
@@ -117,7 +127,10 @@ function temptation(context: Context, { leader, voters }: Lease): Step {
  * The leader transfers its leadership, and becomes one of the voters on which its successor's lease
  * rests. The rivals get the former leader's requests late, and respond during that lease.
  */
-function lateAnswers(context: Context, { leader: former, voters, rivals }: Lease): Step {
+function lateResponsesDuringLease(
+  context: GeneratorContext,
+  { leader: former, voters, rivals }: LeaseRoles,
+): GeneratorStep {
   const [leader, ...rest] = voters;
   const lease = { leader, voters: [former, ...rest], rivals };
   return [
@@ -125,8 +138,8 @@ function lateAnswers(context: Context, { leader: former, voters, rivals }: Lease
     `tick ${context.world.node(former).options.heartbeatTicks}`,
     `transfer leadership to ${leader}`,
     'settle',
-    waitUntil(follows([...lease.voters, ...rivals], leader), timeoutOf(context)),
-    strain(lease, [election(rivals, 0), `isolate ${leader}`, 'release', 'settle']),
+    waitUntil(allFollow([...lease.voters, ...rivals], leader), minElectionTimeoutOf(context)),
+    challengeLease(lease, [election(rivals, 0), `isolate ${leader}`, 'release', 'settle']),
     'release',
   ];
 }

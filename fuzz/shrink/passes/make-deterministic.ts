@@ -6,15 +6,15 @@ import { traitsOf } from '../../../dsl/index.ts';
 import { endpointName, isClient, type TraceEvent } from '../../../sim/index.ts';
 import {
   actionOf,
-  type Line,
+  type ScenarioLine,
   numberIn,
   ticksOf,
   verbOf,
   withLines,
-  type Written,
+  type LineOrText,
 } from '../../scenario/index.ts';
-import { type Draft, isSmaller } from '../draft.ts';
-import type { Pass, Search } from '../search.ts';
+import { type ShrinkDraft, isSmaller } from '../draft.ts';
+import type { ShrinkPass, ShrinkSearch } from '../search.ts';
 import { removeChunks } from './remove-lines.ts';
 
 /** If randomness affected more messages, the random lines stay. */
@@ -28,22 +28,22 @@ interface Insertion {
 }
 
 /** Replaces random loss by explicit `drop` lines, and then random latency by explicit `delay` lines. */
-export function* makeDeterministic(search: Search): Pass {
+export function* makeDeterministic(search: ShrinkSearch): ShrinkPass {
   yield* replaceLines(search, (line) => verbOf(line) === 'lose', dropsIn);
   yield* replaceLines(search, isDelay, delaysIn);
 }
 
-function isDelay(line: Line): boolean {
+function isDelay(line: ScenarioLine): boolean {
   return (
     ['delay', 'reorder'].includes(verbOf(line)) || line.text.startsWith('set network.latency ')
   );
 }
 
 function* replaceLines(
-  search: Search,
-  isReplaced: (line: Line) => boolean,
+  search: ShrinkSearch,
+  isReplaced: (line: ScenarioLine) => boolean,
   insertionsIn: (trace: readonly TraceEvent[]) => readonly Insertion[],
-): Pass {
+): ShrinkPass {
   const before = search.current;
   const kept = before.lines.filter((line) => !(isReplaced(line) && traitsOf(line.action).isRandom));
   if (kept.length === before.lines.length) return;
@@ -95,8 +95,8 @@ function nameOf(endpoint: number): string {
 }
 
 /** Inserts lines at their times. All waits become absolute times. */
-function withInsertions(draft: Draft, insertions: readonly Insertion[]): Draft {
-  const lines: Written[] = [];
+function withInsertions(draft: ShrinkDraft, insertions: readonly Insertion[]): ShrinkDraft {
+  const lines: LineOrText[] = [];
   let now = -1;
   let next = 0;
   const advanceTo = (time: number): void => {

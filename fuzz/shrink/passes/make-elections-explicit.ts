@@ -2,23 +2,29 @@
 // when timers expire, so other passes can remove its waits. This helps only tests that stay large because of
 // their timers.
 
-import { type Line, optionsIn, rewritten, ticksOf, withAdded } from '../../scenario/index.ts';
-import { type Step, stepsOf } from '../explicit-drafts.ts';
-import type { Pass, Search } from '../search.ts';
+import {
+  type ScenarioLine,
+  parseClusterOptions,
+  rewriteLines,
+  ticksOf,
+  withAddedOptions,
+} from '../../scenario/index.ts';
+import { type TracedLine, tracedLinesOf } from '../explicit-drafts.ts';
+import type { ShrinkPass, ShrinkSearch } from '../search.ts';
 
 /**
  * Settings that leave elections to explicit `campaign` statements: timeouts that rarely or never
  * expire and, as a last resort, no pre-vote or check-quorum, so that voters do not protect the
  * current leader.
  */
-const OPTIONS = [
+const TIMERLESS_OPTIONS = [
   'electionTimeout 10..100000',
   'electionTimeout 1000',
   'electionTimeout 1000, prevote off, checkquorum off',
 ];
 
 /** A campaign that a timer started, or a leader that stepped down because no quorum answered. */
-interface Expiry {
+interface TimerExpiry {
   readonly verb: 'campaign' | 'step down';
   readonly node: number;
   /** Ticks since the start of the wait. */
@@ -27,25 +33,26 @@ interface Expiry {
 }
 
 /** Makes elections explicit in the first way that still fails. */
-export function* makeElectionsExplicit(search: Search): Pass {
+export function* makeElectionsExplicit(search: ShrinkSearch): ShrinkPass {
   const { current, reproducer } = search;
-  const expiries = expiriesIn(stepsOf(current, reproducer.run(current, { trace: true })));
+  const expiries = expiriesIn(tracedLinesOf(current, reproducer.run(current, { trace: true })));
   if (expiries.flat().length === 0) return;
-  const brief = rewritten(current, (line, at) => {
+  const brief = rewriteLines(current, (line, at) => {
     const won = expiries[at].filter(({ isWon }) => isWon);
     if (won.length === 0) return line;
     return won.flatMap(({ node }) => [`campaign ${node} by force`, 'settle']);
   });
-  const exact = rewritten(current, (line, at) => splitWait(line, expiries[at]));
+  const exact = rewriteLines(current, (line, at) => splitWait(line, expiries[at]));
   for (const draft of [brief, exact]) {
     if (yield { larger: draft }) return;
-    for (const text of OPTIONS) if (yield { larger: withAdded(draft, optionsIn(text)) }) return;
+    for (const text of TIMERLESS_OPTIONS)
+      if (yield { larger: withAddedOptions(draft, parseClusterOptions(text)) }) return;
   }
 }
 
 /** For each line, the campaigns and step-downs that timers caused during it. Empty unless the line is a wait. */
-function expiriesIn(steps: readonly Step[]): Expiry[][] {
-  const expiries = steps.map((): Expiry[] => []);
+function expiriesIn(steps: readonly TracedLine[]): TimerExpiry[][] {
+  const expiries = steps.map((): TimerExpiry[] => []);
   const preCandidates = new Set<number>();
   for (const [at, { line, start, events }] of steps.entries()) {
     for (const { change, tick, node } of ticksOf(line) === undefined ? [] : events) {
@@ -70,7 +77,7 @@ function expiriesIn(steps: readonly Step[]): Expiry[][] {
 /**
  * Splits a wait where timers expired, and puts the statements in between that have the same effect.
  */
-function splitWait(wait: Line, here: readonly Expiry[]): readonly string[] {
+function splitWait(wait: ScenarioLine, here: readonly TimerExpiry[]): readonly string[] {
   if (here.length === 0) return [wait.text];
   const texts: string[] = [];
   let past = 0;

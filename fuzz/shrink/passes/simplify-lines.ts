@@ -5,24 +5,24 @@ import {
   actionOf,
   actionsIn,
   actionText,
-  type Change,
-  type Line,
-  linesIn,
+  type PartRewriter,
+  type ScenarioLine,
+  parseValidLines,
   numberIn,
   numberOperand,
-  type Part,
+  type StatementTreeNode,
   partsIn,
-  rewritten,
-  spliced,
-  textWith,
+  rewriteLines,
+  spliceLines,
+  rewrittenText,
   verbOf,
 } from '../../scenario/index.ts';
-import type { Draft } from '../draft.ts';
-import type { Pass, Search } from '../search.ts';
+import type { ShrinkDraft } from '../draft.ts';
+import type { ShrinkPass, ShrinkSearch } from '../search.ts';
 import { simplerTexts, wordsIn } from '../simpler-texts.ts';
 
 /** Writes each line with fewer words and lower numbers. */
-export function* simplifyLines(search: Search): Pass {
+export function* simplifyLines(search: ShrinkSearch): ShrinkPass {
   const { reproducer } = search;
   // The check that failed must stay as it is.
   const failed = reproducer.isFailedCheck ? reproducer.hit(search.current)?.at : null;
@@ -35,13 +35,14 @@ export function* simplifyLines(search: Search): Pass {
 }
 
 /** Returns whether the line has become simpler. */
-function* simplifyLine({ current, reproducer }: Search, at: number): Pass<boolean> {
+function* simplifyLine({ current, reproducer }: ShrinkSearch, at: number): ShrinkPass<boolean> {
   const old = current.lines[at];
-  const texts = reproducer.isFrugal ? likelyTexts(old) : simplerTexts(old);
-  for (const line of linesIn(current, [...plainerTexts(old), ...texts])) {
+  const texts = reproducer.isFrugal ? cheapSimplifications(old) : simplerTexts(old);
+  for (const line of parseValidLines(current, [...plainerTexts(old), ...texts])) {
     // Skip a shorthand whose standard form has more words: it parses, but is no easier to read.
     if (wordsIn(actionText(line.action)).length > wordsIn(line.text).length) continue;
-    if (!writesTarget(line.text, old) && (yield spliced(current, at, 1, line))) return true;
+    if (!turnsTargetIntoValue(line.text, old) && (yield spliceLines(current, at, 1, line)))
+      return true;
   }
   return false;
 }
@@ -50,7 +51,7 @@ function* simplifyLine({ current, reproducer }: Search, at: number): Pass<boolea
  * The simplifications that are worth a small budget: dropping a line's last words, and any for a line with a
  * range or percentage. Lower numbers seldom make a test easier to read.
  */
-function likelyTexts(line: Line): readonly string[] {
+function cheapSimplifications(line: ScenarioLine): readonly string[] {
   const { text, action } = line;
   if (text.includes('\n')) return [];
   const isRandom = partsIn(action).some((part) => part.kind === 'range' || 'percent' in part);
@@ -61,14 +62,14 @@ function likelyTexts(line: Line): readonly string[] {
  * Whether dropping words has turned a write's target into its value, as from `x = v1 to leader` to
  * `x = leader`.
  */
-function writesTarget(simpler: string, line: Line): boolean {
+function turnsTargetIntoValue(simpler: string, line: ScenarioLine): boolean {
   const target = actionsIn(line).find((action) => action.kind === 'clientWrites')?.to;
   if (!target || !('text' in target)) return false;
   return simpler.includes(` = ${target.text}`) && !line.text.includes(` = ${target.text}`);
 }
 
 /** Other statements that are plainer and often have the same effect. */
-function plainerTexts(line: Line): readonly string[] {
+function plainerTexts(line: ScenarioLine): readonly string[] {
   const isRequest = verbOf(line) === 'client' || line.action.kind === 'keepBusy';
   return [...(isRequest ? ['client foo'] : []), ...plainerActions(line.action).map(actionText)];
 }
@@ -98,7 +99,7 @@ function plainerActions(action: Action): readonly Action[] {
 }
 
 /** Lets as few clients as possible send requests. */
-function* lowerClientNumbers(search: Search): Pass {
+function* lowerClientNumbers(search: ShrinkSearch): ShrinkPass {
   const numbers = partsIn(search.current.lines).flatMap((part) => clientIn(part) ?? []);
   for (const client of [...new Set(numbers)].sort((a, b) => b - a)) {
     const end = search.reproducer.isFrugal ? Math.min(2, client) : client;
@@ -109,17 +110,17 @@ function* lowerClientNumbers(search: Search): Pass {
 }
 
 /** The client that makes a request, that a condition is about, or that a word such as `c1` names. */
-function clientIn(part: Part): number | undefined {
+function clientIn(part: StatementTreeNode): number | undefined {
   if (part.kind === 'word') return clientIndex(part.text);
   if ('client' in part) return part.client.value;
   return 'number' in part ? numberIn(part.number) : undefined;
 }
 
-function withClient({ current }: Search, client: number, lower: number): Draft {
-  const lowered: Change = (part) => {
+function withClient({ current }: ShrinkSearch, client: number, lower: number): ShrinkDraft {
+  const lowered: PartRewriter = (part) => {
     if (clientIn(part) !== client) return undefined;
     if (part.kind === 'word') return { ...part, text: `c${lower}` };
     return { ...part, ['client' in part ? 'client' : 'number']: numberOperand(lower) };
   };
-  return rewritten(current, (line) => current.language(textWith(line, lowered)) ?? line);
+  return rewriteLines(current, (line) => current.language(rewrittenText(line, lowered)) ?? line);
 }

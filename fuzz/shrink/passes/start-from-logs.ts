@@ -2,28 +2,33 @@
 
 import { traitsOf } from '../../../dsl/index.ts';
 import type { Server, World } from '../../../sim/index.ts';
-import { actionOf, optionsIn, withAdded, withLines } from '../../scenario/index.ts';
-import type { Draft } from '../draft.ts';
+import {
+  actionOf,
+  parseClusterOptions,
+  withAddedOptions,
+  withLines,
+} from '../../scenario/index.ts';
+import type { ShrinkDraft } from '../draft.ts';
 import { withLowerIndex } from '../log-indexes.ts';
-import type { Pass, Search } from '../search.ts';
+import type { ShrinkPass, ShrinkSearch } from '../search.ts';
 
 /** The most lines at which to try cutting off the beginning. */
-const PLACES_MAX = 40;
+const CUT_POINTS_MAX = 40;
 /** Longer logs would be harder to read than the lines they replace. */
-const LOG_MAX = 16;
+const INITIAL_LOG_LENGTH_MAX = 16;
 /** In longer drafts, it is worth trying to keep the faults set before the new start. */
 const SHORT_LINES_MAX = 8;
 
 /** Tries the latest start first, because that start saves the most lines. */
-export function* startFromLogs(search: Search): Pass {
+export function* startFromLogs(search: ShrinkSearch): ShrinkPass {
   const { current: draft, reproducer } = search;
   const { length } = draft.lines;
-  const stride = Math.max(1, Math.ceil(length / PLACES_MAX));
+  const stride = Math.max(1, Math.ceil(length / CUT_POINTS_MAX));
   for (let count = length - 1; count > 0; count -= stride) {
     const world = reproducer.worldAfter(withLines(draft, draft.lines.slice(0, count)));
     yield null;
     if (world === null) continue;
-    for (const start of startsIn(world)) {
+    for (const start of initialLogCandidates(world)) {
       for (const started of draftsFrom(draft, start, world.leader()?.id ?? null, count)) {
         if (yield started) return;
       }
@@ -36,13 +41,13 @@ export function* startFromLogs(search: Search): Pass {
  * with and without the lasting faults of the skipped lines.
  */
 function draftsFrom(
-  draft: Draft,
-  { logs, removed }: Start,
+  draft: ShrinkDraft,
+  { logs, removed }: InitialLogsCandidate,
   leader: number | null,
   count: number,
-): readonly Draft[] {
+): readonly ShrinkDraft[] {
   const text = logs.map((log) => `[${log.join(' ')}]`).join(' ');
-  const started = withAdded(draft, optionsIn(`logs ${text}`));
+  const started = withAddedOptions(draft, parseClusterOptions(`logs ${text}`));
   const rest = draft.lines
     .slice(count)
     .map((line) => (actionOf(line, 'compact') ? withLowerIndex(line, removed) : line));
@@ -56,7 +61,7 @@ function draftsFrom(
   );
 }
 
-interface Start {
+interface InitialLogsCandidate {
   readonly logs: Logs;
   /** How many entries that all logs share were removed. */
   readonly removed: number;
@@ -69,7 +74,7 @@ type Logs = readonly (readonly number[])[];
  * Candidate initial logs from the world: whole, with their common prefix cut to one entry, and without that
  * prefix.
  */
-function startsIn(world: World): readonly Start[] {
+function initialLogCandidates(world: World): readonly InitialLogsCandidate[] {
   const { voters, learners } = world.initialConfiguration;
   const complete = world.nodes.slice(0, voters.length + learners.length).map(termsOf);
   let shared = 0;
@@ -78,7 +83,7 @@ function startsIn(world: World): readonly Start[] {
     shared += 1;
   return [...new Set([0, Math.max(0, shared - 1), shared])]
     .map((removed) => ({ removed, logs: complete.map((log) => log.slice(removed)) }))
-    .filter(({ logs }) => logs.every((log) => log.length <= LOG_MAX))
+    .filter(({ logs }) => logs.every((log) => log.length <= INITIAL_LOG_LENGTH_MAX))
     .filter(({ logs }) => logs.some((log) => log.length > 0))
     .map(({ removed, logs }) => ({ removed, logs: withLowTerms(logs) }));
 }

@@ -6,45 +6,45 @@ import {
   actionOf,
   actionsIn,
   idsOf,
-  type Line,
-  linesIn,
+  type ScenarioLine,
+  parseValidLines,
   optionsOf,
   renumbered,
   resized,
-  spliced,
+  spliceLines,
   verbOf,
   withLines,
   withOptions,
 } from '../../scenario/index.ts';
 import { type ClusterState, clusterStateOf } from '../cluster-state.ts';
-import type { Draft } from '../draft.ts';
+import type { ShrinkDraft } from '../draft.ts';
 import { logIndexIn, withLowerIndex } from '../log-indexes.ts';
-import type { Pass, Search } from '../search.ts';
+import type { ShrinkPass, ShrinkSearch } from '../search.ts';
 import { isWait } from '../waits.ts';
 import { withRelativeTimes } from './shorten-times.ts';
 
 /** The shortest prefix worth replacing. A shorter one is cheaper to remove line by line. */
-const BEGINNING_MIN = 14;
+const PREFIX_LINES_MIN = 14;
 /** Each try keeps this percentage of the lines that the previous try kept. */
 const GROWTH_PERCENT = 130;
 
 /** Tries the latest start first, because that start saves the most, and costs the least. */
-export function* startLate(search: Search): Pass {
+export function* replacePrefixWithState(search: ShrinkSearch): ShrinkPass {
   const { current: draft, reproducer } = search;
   const { length } = draft.lines;
-  if (length < 2 * BEGINNING_MIN || reproducer.isFailedCheck) return;
+  if (length < 2 * PREFIX_LINES_MIN || reproducer.isFailedCheck) return;
   const states: (ClusterState | undefined)[] = [];
   const { starts } = reproducer.run(draft, {
     onLine: (at, world) => (states[at] = clusterStateOf(world)),
   });
-  for (let kept = 1; length - kept >= BEGINNING_MIN; kept += 1) {
+  for (let kept = 1; length - kept >= PREFIX_LINES_MIN; kept += 1) {
     const from = length - kept;
     const state = states[from];
     if (state === undefined) continue;
     const setup = draft.lines.slice(0, from).filter((line) => actionOf(line, 'set', 'setting'));
-    const end = withRelativeTimes(spliced(draft, 0, from), starts.slice(from));
-    for (const { lines: rest } of endings(state, end)) {
-      if (yield startedIn(state, withLines(draft, setup), rest, search)) return;
+    const end = withRelativeTimes(spliceLines(draft, 0, from), starts.slice(from));
+    for (const { lines: rest } of suffixCandidates(state, end)) {
+      if (yield draftStartingFrom(state, withLines(draft, setup), rest, search)) return;
     }
     kept = Math.floor((kept * GROWTH_PERCENT) / 100);
   }
@@ -54,18 +54,18 @@ export function* startLate(search: Search): Pass {
  * The kept lines as they are and, if requests were pending at the cut, also with a write that stands for
  * those.
  */
-function endings({ hasRequests, leader }: ClusterState, end: Draft): Draft[] {
+function suffixCandidates({ hasRequests, leader }: ClusterState, end: ShrinkDraft): ShrinkDraft[] {
   const at = end.lines.findIndex(isWait);
   if (!hasRequests || at < 0 || end.lines.some((line) => verbOf(line) === 'client')) return [end];
-  return [end, spliced(end, at, 0, `client 1 sends v00 to ${leader}`)];
+  return [end, spliceLines(end, at, 0, `client 1 sends v00 to ${leader}`)];
 }
 
-function startedIn(
+function draftStartingFrom(
   state: ClusterState,
-  setup: Draft,
-  rest: readonly Line[],
-  { reproducer }: Search,
-): Draft | null {
+  setup: ShrinkDraft,
+  rest: readonly ScenarioLine[],
+  { reproducer }: ShrinkSearch,
+): ShrinkDraft | null {
   const { voters, learners } = state;
   const options = optionsOf(setup).filter(({ kind }) => kind !== 'logs');
   const empty = withOptions(setup, options);
@@ -74,9 +74,9 @@ function startedIn(
   const order = [...new Set([...voters, ...learners, ...rest.flatMap(actionsIn).flatMap(addedBy)])];
   const newNumber = (node: number): number | null =>
     order.includes(node) ? order.indexOf(node) : null;
-  const numbered = (texts: readonly string[]): Draft =>
-    withLines(sized, renumbered(linesIn(setup, [...setup.lines, ...texts]), newNumber));
-  const opening = openingOf(state, rest);
+  const numbered = (texts: readonly string[]): ShrinkDraft =>
+    withLines(sized, renumbered(parseValidLines(setup, [...setup.lines, ...texts]), newNumber));
+  const opening = linesToRecreateState(state, rest);
   let shift = 0;
   if (rest.some(logIndexIn)) {
     const lastIndex = reproducer.worldAfter(numbered(opening))?.leader()?.core.log.lastIndex;
@@ -86,7 +86,10 @@ function startedIn(
 }
 
 /** Elects the leader, gives a value to each key that is read later, and brings the faults back. */
-function openingOf({ leader, compacted, faults }: ClusterState, rest: readonly Line[]): string[] {
+function linesToRecreateState(
+  { leader, compacted, faults }: ClusterState,
+  rest: readonly ScenarioLine[],
+): string[] {
   const reads = rest.flatMap(actionsIn).filter((action) => action.kind === 'clientReads');
   const keys = new Set(reads.flatMap(({ key }) => (key.kind === 'word' ? key.text : [])));
   const writes = [...keys].map((key, at) => `client ${at + 1} writes ${key} = v0 to ${leader}`);

@@ -7,7 +7,7 @@ import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PropertyId } from '../../common/findings/properties.ts';
-import type { PeerResponse, Request } from '../../listener.ts';
+import type { PeerResponse, ClientOrReadRequest } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from './ledger.ts';
@@ -16,21 +16,21 @@ import type { Ledger } from './ledger.ts';
  * Violations of these properties get no details about the whole run, because their facts already name the
  * cause.
  */
-const OF_READS: readonly PropertyId[] = ['linearizability', 'confirmed-reads'];
+const READ_PROPERTIES: readonly PropertyId[] = ['linearizability', 'confirmed-reads'];
 
 /** The granted votes that have reached a candidate in its latest term, including duplicates. */
-interface Granted {
+interface ReceivedGrants {
   readonly term: Term;
   readonly voters: readonly NodeId[];
 }
 
 /** Among a term's AppendEntries whose leaderCommit was beyond their last entry: the lowest such last index. */
-interface ShortRequest {
+interface AppendBelowLeaderCommit {
   readonly term: Term;
   readonly end: LogIndex;
 }
 
-interface Truncated {
+interface HighestTruncation {
   readonly incarnation: number;
   readonly index: LogIndex;
 }
@@ -57,9 +57,9 @@ export class Causes {
   /** By node: where its log ended after the last truncation that came without new entries. */
   private truncatedTo: readonly (LogIndex | undefined)[] = [];
   /** By node: the highest index that it has truncated. */
-  private truncated: readonly (Truncated | undefined)[] = [];
-  private granted: readonly (Granted | undefined)[] = [];
-  private shortRequests: readonly (ShortRequest | undefined)[] = [];
+  private truncated: readonly (HighestTruncation | undefined)[] = [];
+  private granted: readonly (ReceivedGrants | undefined)[] = [];
+  private shortRequests: readonly (AppendBelowLeaderCommit | undefined)[] = [];
   /** By node: the last term in which it received a response with a later term, and did not adopt that term. */
   private outdatedIn: readonly (Term | undefined)[] = [];
   /**
@@ -68,7 +68,7 @@ export class Causes {
    */
   private rejectedProbes: readonly (readonly boolean[] | undefined)[] = [];
 
-  requested(request: Request): void {
+  requested(request: ClientOrReadRequest): void {
     if (request.kind !== 'client-request') return;
     this.hasChange ||= request.ask.kind === 'change';
     this.hasTransfer ||= request.ask.kind === 'transfer';
@@ -84,11 +84,11 @@ export class Causes {
       if (leaderCommit <= end) return;
       const old = this.shortRequests.at(to);
       if (old === undefined || term > old.term || (term === old.term && end < old.end))
-        this.shortRequests = replaced(this.shortRequests, to, { term, end });
+        this.shortRequests = withItemAt(this.shortRequests, to, { term, end });
     } else if (kind === 'snapshot-request') {
       const { core, incarnation } = nodes[to];
       const { index, indexTerm } = packet;
-      this.snapshotIn = replaced(this.snapshotIn, to, incarnation);
+      this.snapshotIn = withItemAt(this.snapshotIn, to, incarnation);
       this.hasSnapshotOverEntries ||=
         core !== null &&
         (index < core.log.lastIndex ||
@@ -98,14 +98,14 @@ export class Causes {
       const earlier = this.granted.at(to);
       if (term < (earlier?.term ?? 0)) return;
       const voters = earlier?.term === term ? earlier.voters : [];
-      this.granted = replaced(this.granted, to, { term, voters: [...voters, from] });
+      this.granted = withItemAt(this.granted, to, { term, voters: [...voters, from] });
     }
   }
 
   private offered({ id, core }: Server, first: LogIndex): void {
     const isCovered = first <= (core?.snapshot?.index ?? 0);
     if (isCovered !== (this.gotCoveredEntries.at(id) ?? false))
-      this.gotCoveredEntries = replaced(this.gotCoveredEntries, id, isCovered);
+      this.gotCoveredEntries = withItemAt(this.gotCoveredEntries, id, isCovered);
   }
 
   operationFailed({ core }: Server): void {
@@ -119,7 +119,7 @@ export class Causes {
   }
 
   private noteResponse({ id, currentTerm }: NodeView, response: PeerResponse, before: Before) {
-    if (response.term > currentTerm) this.outdatedIn = replaced(this.outdatedIn, id, currentTerm);
+    if (response.term > currentTerm) this.outdatedIn = withItemAt(this.outdatedIn, id, currentTerm);
     if (before.nextIndex <= before.matchIndex) return;
     const isRejected =
       response.kind === 'append-response' &&
@@ -128,8 +128,8 @@ export class Causes {
       before.nextIndex <= before.lastIndex;
     const byPeer = this.rejectedProbes.at(id);
     if (isRejected === (byPeer?.at(response.from) ?? false)) return;
-    const changed = replaced(byPeer ?? [], response.from, isRejected);
-    this.rejectedProbes = replaced(this.rejectedProbes, id, changed);
+    const changed = withItemAt(byPeer ?? [], response.from, isRejected);
+    this.rejectedProbes = withItemAt(this.rejectedProbes, id, changed);
   }
 
   /** A log that ended at `oldEnd` has changed from `from` on. */
@@ -144,12 +144,12 @@ export class Causes {
     from: LogIndex,
     oldEnd: LogIndex,
   ): void {
-    if (log.lastIndex < from) this.truncatedTo = replaced(this.truncatedTo, id, log.lastIndex);
+    if (log.lastIndex < from) this.truncatedTo = withItemAt(this.truncatedTo, id, log.lastIndex);
     const earlier = this.truncated.at(id);
     let highest = earlier?.incarnation === incarnation ? earlier.index : 0;
     if (from <= oldEnd && oldEnd > highest) {
       highest = oldEnd;
-      this.truncated = replaced(this.truncated, id, { incarnation, index: highest });
+      this.truncated = withItemAt(this.truncated, id, { incarnation, index: highest });
     }
     for (let index = from; index <= Math.min(highest, log.lastIndex); index++)
       this.hasChangeOverEntry ||= log.entryAt(index)?.kind === 'configuration';
@@ -164,7 +164,7 @@ export class Causes {
    * have left behind.
    */
   ofRun(property: PropertyId, nodes: readonly Server[]): string[] {
-    if (OF_READS.includes(property)) return [];
+    if (READ_PROPERTIES.includes(property)) return [];
     const hasSnapshot = ({ id, disk, core }: Server): boolean =>
       (core?.snapshot ?? disk.snapshot) !== null || this.snapshotIn.at(id) !== undefined;
     const endsAtTruncation = ({ id, core, hasStorageError }: Server): boolean =>
@@ -237,7 +237,7 @@ export class Causes {
 }
 
 /** Details that tell panics with the same message apart: whether any node is writing, or is a sole voter. */
-export function unusualStates(nodes: readonly Server[]): string[] {
+export function panicStateDetails(nodes: readonly Server[]): string[] {
   const isAlone = ({ id, core }: Server): boolean =>
     core !== null && isSoleVoter(core.configuration, id);
   return [
@@ -250,7 +250,7 @@ export function unusualStates(nodes: readonly Server[]): string[] {
  * The detail for a node that acted without a quorum, if its supporters are a quorum of some other
  * configuration.
  */
-export function otherQuorum(
+export function otherQuorumDetails(
   ledger: Ledger,
   server: Server,
   supports: (id: NodeId) => boolean,
@@ -263,7 +263,7 @@ export function otherQuorum(
 }
 
 /** The newest committed configuration in the log of a node that still uses an earlier one. */
-export function unusedConfiguration(
+export function newerCommittedConfigurationInLog(
   { configurations, committed }: Ledger,
   { log, configurationIndex }: NodeView,
 ): Ledger['configurations'][number] | undefined {
@@ -275,7 +275,7 @@ export function unusedConfiguration(
   );
 }
 
-function replaced<Item>(items: readonly Item[], id: NodeId, item: Item): Item[] {
+function withItemAt<Item>(items: readonly Item[], id: NodeId, item: Item): Item[] {
   const copy = items.slice();
   copy[id] = item;
   return copy;

@@ -17,24 +17,28 @@ import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
 import type { PropertyId } from '../../common/findings/properties.ts';
-import type { Listener, Request } from '../../listener.ts';
+import type { Listener, ClientOrReadRequest } from '../../listener.ts';
 import type { Before } from '../../server/before.ts';
 import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { ApplyResult } from '../../server/state-machine.ts';
 import type { World } from '../../world.ts';
-import { blockedCommit, isInBlockedCall, mayLinger } from '../design.ts';
+import { commitHiddenByWrite, isInBlockedCall, mayRemovedLeaderLinger } from '../design.ts';
 import { openRuleBook, type RuleBook } from '../rule-book.ts';
-import { noteAnnounced, noteApplied, noteCommit } from './replication/commits.ts';
-import { adoptApplied, noteRequest, startConfigurations } from './replication/configurations.ts';
-import { judgeDeferred } from './elections/hidden-terms.ts';
-import { noteFirstAct, noteLeaderStatus } from './elections/leaders.ts';
+import { noteAnnouncedCommit, noteApplied, noteCommit } from './replication/commits.ts';
+import {
+  recordAppliedConfigurations,
+  noteMembershipRequest,
+  startConfigurations,
+} from './replication/configurations.ts';
+import { resolveDeferredBreaches } from './elections/hidden-terms.ts';
+import { noteFirstActAsLeader, noteLeaderStatus } from './elections/leaders.ts';
 import { type CheckedWorld, Ledger, NO_SENT_VOTE, NO_VOTE } from './ledger.ts';
 import {
   forgetUnsent,
   isCommittedSnapshot,
   noteEntries,
-  noteInstalled,
+  noteSnapshotInstalled,
   noteLogChange,
 } from './replication/logs.ts';
 import { noteRestart, noteSentVote, noteStored } from './elections/votes.ts';
@@ -62,7 +66,7 @@ export class SafetyChecker extends Ledger implements Listener {
   constructor(world: CheckedWorld, off: Iterable<PropertyId>) {
     super(world);
     this.off = new Set(off);
-    this.mayLinger = mayLinger(world);
+    this.mayLinger = mayRemovedLeaderLinger(world);
     this.isOfLibrary = 'library' in world.raft && world.raft.library !== undefined;
     // A user's program may pass only a `CheckedWorld`. The rules that this class triggers read no more than
     // that.
@@ -94,7 +98,7 @@ export class SafetyChecker extends Ledger implements Listener {
    * none.
    */
   blockedCommit(leader: NodeView, from: ConfigurationAt): LogIndex {
-    return blockedCommit(this.world, leader, from, leader.log.lastIndex);
+    return commitHiddenByWrite(this.world, leader, from, leader.log.lastIndex);
   }
 
   /** A wiped node rejoins under its old identity. Its disk is empty, but its earlier votes still bind it. */
@@ -123,10 +127,10 @@ export class SafetyChecker extends Ledger implements Listener {
     this.deferred = this.deferred.filter(({ id }) => id !== server.id);
   }
 
-  requested(_server: Server, node: NodeView, request: Request): void {
+  requested(_server: Server, node: NodeView, request: ClientOrReadRequest): void {
     this.causes.requested(request);
     if (request.kind === 'client-request' && request.ask.kind === 'change')
-      noteRequest(this, node, request.ask.change);
+      noteMembershipRequest(this, node, request.ask.change);
   }
 
   restoring(server: Server, snapshot: Snapshot): void {
@@ -143,7 +147,7 @@ export class SafetyChecker extends Ledger implements Listener {
     if (!this.isChecked(server)) return;
     const covered = (node.snapshot ?? snapshot).index;
     if (this.isOfLibrary) this.backlog.replacing(server, this.world.before.commitIndex + 1);
-    noteInstalled(this, server, node, covered + 1, before.lastIndex);
+    noteSnapshotInstalled(this, server, node, covered + 1, before.lastIndex);
     server.chain = this.chainsUpTo(covered);
     startConfigurations(this, server, node);
     this.noteSnapshotOf(server, node, snapshot);
@@ -182,7 +186,7 @@ export class SafetyChecker extends Ledger implements Listener {
     const isSure =
       isSoleVoter(node.configuration, server.id) || !isInBlockedCall(this.world, server);
     if (leads && isSure && this.actedInTerm[server.id] !== term)
-      noteFirstAct(this, server, node, term);
+      noteFirstActAsLeader(this, server, node, term);
     if (index > this.committedIndex) noteApplied(this, server, node, entry);
   }
 
@@ -217,7 +221,7 @@ export class SafetyChecker extends Ledger implements Listener {
   delivered(packet: Packet): void {
     this.causes.delivered(packet, this.world.nodes);
     if (!this.isOfLibrary) return;
-    if (this.deferred.length > 0) judgeDeferred(this);
+    if (this.deferred.length > 0) resolveDeferredBreaches(this);
     const { kind, to } = packet;
     if (kind === 'append-request' || kind === 'snapshot-request') {
       this.newestLeaderTerm[to] = Math.max(this.newestLeaderTerm[to], packet.term);
@@ -336,11 +340,11 @@ export class SafetyChecker extends Ledger implements Listener {
     const { id, core } = sender;
     if (core === null) return;
     if (this.actedInTerm[id] !== term || !this.wasElected(id, term))
-      noteFirstAct(this, sender, core, term);
+      noteFirstActAsLeader(this, sender, core, term);
     if (this.votes[id].get(term) === id && mayVote(core.configuration, id))
       this.rules.reliesOnVote(sender, term, id);
     if (commitIndex > this.believedCommit(core) && commitIndex > this.committedIndex)
-      noteAnnounced(this, sender, core, commitIndex);
+      noteAnnouncedCommit(this, sender, core, commitIndex);
   }
 
   private believedCommit({ commitIndex }: NodeView): LogIndex {
@@ -389,7 +393,7 @@ export class SafetyChecker extends Ledger implements Listener {
       if (before.matchIndex >= 0 && isSameTerm) this.noteProgress(server, node, before, peer);
     }
     if (configurationIndex > 0 && configurationIndex > (server.configurations.at(-1)?.index ?? 0))
-      adoptApplied(this, server, node);
+      recordAppliedConfigurations(this, server, node);
     if (kind === 'leader' && (changedFrom > 0 || before.role !== 'leader'))
       rules.leaderAppended(server, node, before, changedFrom);
   }

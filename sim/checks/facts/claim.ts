@@ -13,7 +13,7 @@ import type { Exemption } from '../waivers.ts';
 import type { CheckedWorld } from './ledger.ts';
 
 /**
- * The exemption of the election rules that call `Claim.putOff`. A deposed leader can seem to lead the next
+ * The exemption of the election rules that call `StatusClaim.putOff`. A deposed leader can seem to lead the next
  * term:
  *
  * 1. n0 leads term 1 and is cut off. n1 wins term 2.
@@ -30,7 +30,7 @@ export const DEPOSED_DURING_WRITE: Exemption = {
  * The claim to lead or to have committed that the rules are checking now. `server` is set only between
  * `begin` and `end`, within one call of a node, so a copy of the world needs none of this state.
  */
-export class Claim {
+export class StatusClaim {
   /**
    * Whether the ledger records every claim. True if conventions fail the run, because a false claim then ends
    * it.

@@ -75,7 +75,7 @@ interface Acknowledgements {
  * Identifies the request that a response follows. For a library, `id` may be a guess, so `newestRequest`, the
  * last request that had reached the sender, takes precedence.
  */
-interface Dated {
+interface AnsweredRequestIds {
   readonly id: MessageId;
   readonly newestRequest?: MessageId;
 }
@@ -84,9 +84,9 @@ interface Dated {
  * How many earlier sets of acknowledgements are kept for each leader. A write may hide a commit or a read
  * until the leader has crashed, or leads another term.
  */
-const FORMER_KEPT = 3;
+const FORMER_ACKNOWLEDGEMENTS_KEPT = 3;
 
-type Answer = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
+type BallotResponse = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
 
 /**
  * What the messages of a run prove. Acknowledgements are kept by term and never merged, because a leader may
@@ -247,11 +247,11 @@ export class Evidence implements Listener {
       // A library may confirm its leadership with message types that are not part of Raft.
       const { to, from, term } = packet;
       if (this.world.nodes[to].core?.currentTerm !== term) return;
-      noteRequest(this.recordOf(to, term, from), from, packet);
+      noteAnsweredRequest(this.recordOf(to, term, from), from, packet);
     }
   }
 
-  private noteVote({ kind, from: voter, to, term }: Answer): void {
+  private noteVote({ kind, from: voter, to, term }: BallotResponse): void {
     if (kind === 'pre-vote-response') {
       const known = this.preVotes[to];
       if (known === undefined) return;
@@ -275,7 +275,10 @@ export class Evidence implements Listener {
     return during !== undefined && this.world.now <= during.end ? during.voters : undefined;
   }
 
-  private noteBallot({ kind, from, to, term, granted }: Answer, stage: 'sent' | 'received'): void {
+  private noteBallot(
+    { kind, from, to, term, granted }: BallotResponse,
+    stage: 'sent' | 'received',
+  ): void {
     const campaign = this.campaigns[to];
     if (campaign?.pre !== (kind === 'pre-vote-response')) return;
     // Match only real votes by term, because a pre-vote response may carry the voter's term.
@@ -293,7 +296,7 @@ export class Evidence implements Listener {
     const known = this.recordOf(id, term, by);
     known.lastAnswers[by] = ++this.answers;
     if (response.matchIndex > known.indexes[by]) known.indexes[by] = response.matchIndex;
-    noteRequest(known, by, response);
+    noteAnsweredRequest(known, by, response);
   }
 
   private recordOf(id: NodeId, term: Term, peer: NodeId): Acknowledgements {
@@ -305,7 +308,10 @@ export class Evidence implements Listener {
   private retire(id: NodeId): void {
     const known = this.acknowledgements[id];
     if (known === undefined) return;
-    this.former[id] = [copyOf(known), ...(this.former[id] ?? []).slice(0, FORMER_KEPT - 1)];
+    this.former[id] = [
+      copyOf(known),
+      ...(this.former[id] ?? []).slice(0, FORMER_ACKNOWLEDGEMENTS_KEPT - 1),
+    ];
   }
 
   /**
@@ -376,7 +382,11 @@ export class Evidence implements Listener {
   }
 }
 
-function noteRequest({ requests }: Acknowledgements, peer: NodeId, answer: Dated): void {
+function noteAnsweredRequest(
+  { requests }: Acknowledgements,
+  peer: NodeId,
+  answer: AnsweredRequestIds,
+): void {
   const request = answer.newestRequest ?? answer.id;
   if (request > requests[peer]) requests[peer] = request;
 }

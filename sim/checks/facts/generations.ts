@@ -5,7 +5,10 @@ import { hasMajority } from '../../common/majority.ts';
 import { isRunning, type RunningServer } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 
-export function runningIn({ nodes }: World, generation: number): readonly RunningServer[] {
+export function runningInGeneration(
+  { nodes }: World,
+  generation: number,
+): readonly RunningServer[] {
   return nodes.filter(isRunning).filter((server) => server.generation === generation);
 }
 

@@ -8,13 +8,13 @@ import type { World } from '../../world.ts';
 import type { Breach } from '../rule.ts';
 import type { Ledger } from './ledger.ts';
 
-type Words = Pick<Breach, 'headline' | 'story'>;
+type HeadlineAndStory = Pick<Breach, 'headline' | 'story'>;
 
 /**
  * A client's request as an operation of the linearizability check, with the ids and ticks that a report
  * needs.
  */
-export interface Asked {
+export interface HistoryRequest {
   readonly operation: HistoryOperation;
   readonly request: RequestId;
   readonly sentAt: number;
@@ -32,7 +32,7 @@ export function supportText(what: string, peers: readonly NodeId[]): string {
  * The headline "Lost write" if the committed entry at `index` is a command. Empty for a no-op or a
  * configuration.
  */
-export function lostWrite({ committed, seen }: Ledger, index: LogIndex): Words {
+export function lostWriteHeadline({ committed, seen }: Ledger, index: LogIndex): HeadlineAndStory {
   const chain = committed.at(index)?.chain;
   const entry = chain === undefined ? undefined : seen.withChain(index, chain)?.entry;
   return entry?.kind === 'command' ? { headline: 'Lost write' } : {};
@@ -42,7 +42,10 @@ export function lostWrite({ committed, seen }: Ledger, index: LogIndex): Words {
  * The headline and summary "Stale read" if a non-linearizable window ends with a write, followed by a read of
  * an older value. Otherwise empty.
  */
-export function staleRead(world: World, window: readonly Asked[]): Words {
+export function staleReadHeadline(
+  world: World,
+  window: readonly HistoryRequest[],
+): HeadlineAndStory {
   const [write, read] = window.slice(-2);
   if (window.length < 2 || write.answer === null || read.answer === null) return {};
   const { call, outcome, returnedAt, invokedAt } = write.operation;
@@ -69,7 +72,7 @@ export function staleRead(world: World, window: readonly Asked[]): Words {
 }
 
 /** The term that a node led as it answered a request. Undefined if it did not lead, or no trace shows it. */
-function leaderTermAt({ trace }: World, { request, answer }: Asked): number | undefined {
+function leaderTermAt({ trace }: World, { request, answer }: HistoryRequest): number | undefined {
   let term: number | undefined;
   for (const { node, kind, change, message } of trace?.events ?? []) {
     if (node !== answer?.by) continue;

@@ -4,7 +4,7 @@ import type { World } from '../../world.ts';
 /**
  * The base of the trackers that keep state for several rules in one world, and raise events for those rules.
  */
-export abstract class Keeper {
+export abstract class FactTracker {
   protected readonly world: World;
   protected readonly rules: RuleBook;
 

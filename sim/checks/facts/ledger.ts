@@ -20,13 +20,13 @@ import type { Evidence } from './evidence.ts';
 import type { WorldView } from '../../listener.ts';
 import type { Server } from '../../server/server.ts';
 import type { EvidenceKind } from '../../common/findings/strictness.ts';
-import { Backlog } from './replication/backlog.ts';
+import { DelayedWorkTracker } from './replication/backlog.ts';
 import { Causes } from './causes.ts';
-import { Claim } from './claim.ts';
+import { StatusClaim } from './claim.ts';
 import type { DeferredBreach } from './elections/hidden-terms.ts';
-import type { KeptEntries } from './replication/kept-entries.ts';
-import { Orders } from './elections/orders.ts';
-import { chainAfter, SeenEntries } from './replication/seen-entries.ts';
+import type { EntriesKeptAfterSnapshot } from './replication/kept-entries.ts';
+import { CampaignOrders } from './elections/orders.ts';
+import { chainedHashAfter, SeenEntries } from './replication/seen-entries.ts';
 import type { SentVote } from './elections/votes.ts';
 
 /** An entry that was committed. */
@@ -44,7 +44,7 @@ export interface Committed {
  * A commit up to `index` that a status claimed, and that the ledger has not accepted. The node's log then
  * ended at `lastIndex`, and it may have used any configuration in `by`.
  */
-interface DoubtedCommit {
+interface UnacceptedCommitClaim {
   readonly index: LogIndex;
   readonly lastIndex: LogIndex;
   readonly by: readonly Configuration[];
@@ -54,10 +54,10 @@ interface DoubtedCommit {
  * A term that a disk had before it stored a later one, with the end of its log then. `before` links to the
  * previous such term.
  */
-interface LeftTerm {
+interface PastTermOnDisk {
   readonly term: Term;
   readonly lastIndex: LogIndex;
-  readonly before: LeftTerm | undefined;
+  readonly before: PastTermOnDisk | undefined;
 }
 
 /**
@@ -156,7 +156,7 @@ export class Ledger {
   /** The second and later leaders of a term, in a run that has continued after that violation. */
   rivals: readonly { readonly id: NodeId; readonly term: Term }[] = [];
   /** @internal */
-  readonly claim: Claim;
+  readonly claim: StatusClaim;
   /**
    * By term: the first node that has acted as its leader.
    * @internal
@@ -177,7 +177,7 @@ export class Ledger {
    * By node: its last commit that only its status shows, and that broke a rule.
    * @internal
    */
-  doubtedCommit: (DoubtedCommit | undefined)[] = [];
+  doubtedCommit: (UnacceptedCommitClaim | undefined)[] = [];
   /** @internal */
   lastVote: SentVote[] = [];
   /**
@@ -196,7 +196,7 @@ export class Ledger {
    */
   gotWhileWriting: (ReadonlyMap<Term, LogIndex> | undefined)[] = [];
   /** @internal */
-  backlog = new Backlog();
+  backlog = new DelayedWorkTracker();
   /**
    * The violations that wait for the end of a node's writes, which may show that they are legal.
    * @internal
@@ -206,9 +206,9 @@ export class Ledger {
    * The conflicting entries that nodes have kept after installing a snapshot, and must still drop.
    * @internal
    */
-  keptEntries: readonly KeptEntries[] = [];
+  keptEntries: readonly EntriesKeptAfterSnapshot[] = [];
   /** @internal */
-  orders = new Orders();
+  orders = new CampaignOrders();
   /** @internal */
   causes = new Causes();
   /**
@@ -220,7 +220,7 @@ export class Ledger {
   durable: {
     readonly term: Term;
     readonly votedFor: NodeId;
-    readonly left?: LeftTerm | undefined;
+    readonly left?: PastTermOnDisk | undefined;
     /** The opaque state that a library stored together with this term and vote. */
     readonly state?: string | undefined;
     /** The last term in which the disk had the node's vote for itself. */
@@ -246,7 +246,7 @@ export class Ledger {
 
   constructor(world: CheckedWorld) {
     this.world = world;
-    this.claim = new Claim(world);
+    this.claim = new StatusClaim(world);
     this.givenIndex = designOf(world.raft.about).firstEntry === 'none' ? 0 : 1;
     const configuration = world.nodes.at(0)?.initialConfiguration;
     if (configuration !== undefined) this.configurations.push({ index: 0, configuration });
@@ -330,7 +330,7 @@ export class Ledger {
     for (; index < this.committedIndex; index++) {
       const entry = disk.entryAt(index + 1);
       if (entry === undefined) break;
-      chain = chainAfter(chain, entry);
+      chain = chainedHashAfter(chain, entry);
       if (chain !== this.committed.chain[index + 1]) break;
     }
     return index;
@@ -366,7 +366,7 @@ export class Ledger {
     for (let index = this.committed.length; index <= (snapshot?.index ?? 0); index++) {
       const entry = disk.entryAt(index);
       if (entry === undefined) break;
-      commit(chainAfter(this.committed.chain[index - 1], entry), entry.term);
+      commit(chainedHashAfter(this.committed.chain[index - 1], entry), entry.term);
     }
     const newest = this.configurations.at(-1)?.index ?? -1;
     if (snapshot !== null && snapshot.configurationIndex > newest) {

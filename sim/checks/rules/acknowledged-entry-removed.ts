@@ -1,7 +1,7 @@
 import {
   deferForNewerLeader,
-  STORES_NEWER_TERM,
-  writtenTerm,
+  STORING_NEWER_TERM_EXEMPTION,
+  termAfterPendingWrites,
 } from '../facts/elections/hidden-terms.ts';
 import { rule } from '../rule.ts';
 
@@ -13,7 +13,7 @@ export const acknowledgedEntryRemoved = rule({
   says: 'A follower keeps acknowledged entries until the term ends.',
   source: 'paper Figure 2',
   exemptions: {
-    'during-write': STORES_NEWER_TERM,
+    'during-write': STORING_NEWER_TERM_EXEMPTION,
   },
   on: {
     entryRemoved(
@@ -34,7 +34,7 @@ export const acknowledgedEntryRemoved = rule({
       };
       const code = 'acknowledged-entry-removed';
       if (!deferForNewerLeader(check, { id, term, code, breach })) return check.fail(id, breach);
-      if (writtenTerm(check, server) > term) return check.exempt('during-write');
+      if (termAfterPendingWrites(check, server) > term) return check.exempt('during-write');
       // The node may already follow the newer leader and store its term next, so the evidence is weaker.
       check.fail(id, { ...breach, evidence: 'convention' });
     },

@@ -1,6 +1,6 @@
 import type { AppendResponse, LogIndex, SnapshotResponse, Term } from '../../../core/index.ts';
 import type { Server } from '../../server/server.ts';
-import { stores } from '../facts/replication/disks.ts';
+import { hasStoredEntry } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { type Check, rule } from '../rule.ts';
 
@@ -32,7 +32,8 @@ export const entriesNotDurable = rule({
       if (index > disk.coveredIndex) return checkBeyondDisk(check, server, response);
       const stored = disk.writtenAt(index)?.term;
       const isOther =
-        stored !== undefined && stored !== (termOf(check, server, response) ?? stored);
+        stored !== undefined &&
+        stored !== (acknowledgedEntryTerm(check, server, response) ?? stored);
       if (!isOther && index <= disk.lastIndex) return;
       if (index <= (disk.snapshot?.index ?? 0)) return check.exempt('under-snapshot');
       const expected = `less than ${index}, where its disk has an entry of term ${stored ?? 0}`;
@@ -66,7 +67,7 @@ export const acknowledgesOtherEntries = rule({
       const { core } = server;
       if (index >= leader.chain.length && core?.log.termAt(index) === term)
         return check.exempt('unreported-entries');
-      if (isLate(server, term) && hadEntries(check.ledger, server, leader, response))
+      if (hasLeftTerm(server, term) && hadEntries(check.ledger, server, leader, response))
         return check.exempt('replaced-since');
       check.fail(server.id, {
         details: check.ledger.causes.ofSender(leader, index),
@@ -79,7 +80,7 @@ export const acknowledgesOtherEntries = rule({
   },
 });
 
-type Response = AppendResponse | SnapshotResponse;
+type ReplicationResponse = AppendResponse | SnapshotResponse;
 
 /**
  * Checks an acknowledgement of entries beyond the end of the sender's disk. Such a response is legal if it
@@ -94,7 +95,7 @@ type Response = AppendResponse | SnapshotResponse;
 function checkBeyondDisk(
   check: Check<unknown, 'replaced-since' | 'replaced-before-write'>,
   server: Server,
-  response: Response,
+  response: ReplicationResponse,
 ): void {
   const { id, disk } = server;
   const { term, matchIndex: index } = response;
@@ -119,7 +120,7 @@ function checkBeyondDisk(
 function wereNeverWritten(
   ledger: Ledger,
   { id, disk }: Server,
-  { term, matchIndex }: Response,
+  { term, matchIndex }: ReplicationResponse,
 ): boolean {
   return matchIndex <= (ledger.gotWhileWriting[id]?.get(term) ?? 0) && disk.readableTerm > term;
 }
@@ -128,7 +129,11 @@ function wereNeverWritten(
  * The term of the last acknowledged entry. Undefined if the receiver no longer leads that term, or
  * if its log differs from the follower's.
  */
-function termOf({ world, ledger }: Check, server: Server, response: Response): Term | undefined {
+function acknowledgedEntryTerm(
+  { world, ledger }: Check,
+  server: Server,
+  response: ReplicationResponse,
+): Term | undefined {
   const { kind, to, matchIndex: index } = response;
   if (kind === 'snapshot-response') return ledger.committed.at(index)?.term;
   const leader = world.nodes[to];
@@ -137,21 +142,28 @@ function termOf({ world, ledger }: Check, server: Server, response: Response): T
 }
 
 /** Whether this is an AppendEntries response whose receiver still leads the response's term. */
-function isToLeader({ core }: Server, { kind, term }: Response): boolean {
+function isToLeader({ core }: Server, { kind, term }: ReplicationResponse): boolean {
   return kind === 'append-response' && core?.currentTerm === term && core.role.kind === 'leader';
 }
 
-function isLate({ core }: Server, term: Term): boolean {
+function hasLeftTerm({ core }: Server, term: Term): boolean {
   return core !== null && core.currentTerm > term;
 }
 
 /** Whether a follower had the entries that it acknowledges, before its log changed. */
-function hadEntries(ledger: Ledger, server: Server, leader: Server, response: Response): boolean {
+function hadEntries(
+  ledger: Ledger,
+  server: Server,
+  leader: Server,
+  response: ReplicationResponse,
+): boolean {
   const { matchIndex: index } = response;
   const entry = leader.core?.log.entryAt(index);
   if (wereNeverWritten(ledger, server, response)) return true;
   if (entry === undefined) return false;
-  return stores(server, entry) || ledger.backlog.hadEntry(server.id, index, leader.chain[index]);
+  return (
+    hasStoredEntry(server, entry) || ledger.backlog.hadEntry(server.id, index, leader.chain[index])
+  );
 }
 
 function reportNotDurable(check: Check, server: Server, index: LogIndex, expected: string): void {

@@ -1,5 +1,5 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
-import { isNewer } from '../facts/elections/receivers.ts';
+import { isMoreUpToDate } from '../facts/elections/receivers.ts';
 import { rule } from '../rule.ts';
 
 // A response may leave late, like a delayed message. So the rule fails only on a response that the node
@@ -39,7 +39,7 @@ export const answersBelowVote = rule({
           (index < core.log.baseIndex
             ? check.ledger.committed.at(index)?.term
             : core.log.termAt(index)) ?? Infinity;
-        if (!isNewer(index, entryTerm, vote.lastIndex, vote.lastTerm)) return;
+        if (!isMoreUpToDate(index, entryTerm, vote.lastIndex, vote.lastTerm)) return;
         if (entryTerm > term) return check.exempt('replaced-since');
         does = `acknowledges entry ${positionName(index, entryTerm)} to ${endpointName(to)}`;
       } else if (!vote.hasRestarted) return check.exempt('late-vote');

@@ -19,9 +19,9 @@ export const commandNotProposed = rule({
       const verb = isRestored ? 'loads a snapshot with' : 'applies';
       check.fail(server.id, {
         facts: [isRestored ? 'from-snapshot' : 'from-log'],
-        message: `${server.name} ${verb} ${nameOf(entry)}, which no client has proposed`,
+        message: `${server.name} ${verb} ${appliedCommandText(entry)}, which no client has proposed`,
         expected: 'only the `data` of a call `propose`',
-        observed: nameOf(entry),
+        observed: appliedCommandText(entry),
         why: [
           `if that is an entry of the library’s own, such as a no-op, the adapter must leave it out of \`${isRestored ? 'restored' : 'applied'}\``,
         ],
@@ -49,9 +49,9 @@ export const commandsDiffer = rule({
       check.fail(server.id, {
         facts: [isRestored ? 'from-snapshot' : 'from-log'],
         about: { nodes: [first.by], index: entry.index, requests: [request, entry.request] },
-        message: `${name} ${verb} ${nameOf(entry)} as command ${entry.index}, but ${who} applied ${nameOf(first.entry)} there in tick ${first.tick}`,
-        expected: nameOf(first.entry),
-        observed: nameOf(entry),
+        message: `${name} ${verb} ${appliedCommandText(entry)} as command ${entry.index}, but ${who} applied ${appliedCommandText(first.entry)} there in tick ${first.tick}`,
+        expected: appliedCommandText(first.entry),
+        observed: appliedCommandText(entry),
         why:
           answer === undefined
             ? []
@@ -63,7 +63,7 @@ export const commandsDiffer = rule({
   },
 });
 
-function nameOf({ command, request }: Entry): string {
+function appliedCommandText({ command, request }: Entry): string {
   const text = `\`${commandText(command).slice(0, 80)}\``;
   return request.sequence === 0 ? text : `${text} (${requestName(request)})`;
 }

@@ -2,14 +2,14 @@ import type { ConfigurationAt, Entry, LogIndex, NodeId, Term } from '../../../co
 import { entryText } from '../../common/text/describe-entry.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName, positionName } from '../../common/endpoint.ts';
-import { haveSameMembers, quorumOf } from '../../common/majority.ts';
+import { haveSameMembers, commitQuorumTestOf } from '../../common/majority.ts';
 import { isReported } from '../../common/declared/model.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import { writtenMembersOf } from '../../common/written-members.ts';
 import type { Server } from '../../server/server.ts';
-import { stores } from '../facts/replication/disks.ts';
+import { hasStoredEntry } from '../facts/replication/disks.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { chainAfter } from '../facts/replication/seen-entries.ts';
+import { chainedHashAfter } from '../facts/replication/seen-entries.ts';
 import { type Breach, type Check, rule } from '../rule.ts';
 
 export const uncommittedEntryApplied = rule({
@@ -60,8 +60,8 @@ export const otherEntryApplied = rule({
   },
   on: {
     libraryWrote(check, server, write) {
-      if (write.kind === 'covered-apply' && contradicts(check.ledger, server, write.entry))
-        check.fail(server.id, otherEntry(check.ledger, server, write.entry));
+      if (write.kind === 'covered-apply' && differsFromCommitted(check.ledger, server, write.entry))
+        check.fail(server.id, wrongEntryAppliedBreach(check.ledger, server, write.entry));
       if (write.kind !== 'stored-members') return;
       const { id, name } = server;
       const { index, configuration } = write.members;
@@ -82,7 +82,7 @@ export const otherEntryApplied = rule({
       // If conventions fail the run, `uncommitted-entry-applied` already reports an entry beyond commitIndex.
       if (index >= committed.length || (claim.isTrusted && index > node.commitIndex)) return;
       if (committed.chain[index] !== seen.chainOf(server.chain[index - 1], entry))
-        check.fail(server.id, otherEntry(check.ledger, server, entry));
+        check.fail(server.id, wrongEntryAppliedBreach(check.ledger, server, entry));
     },
   },
 });
@@ -105,7 +105,7 @@ function isCommittedBeyondLog({ ledger }: Check, node: NodeView, { index, term }
  * only its term and command are compared. If nothing is committed there, `snapshot-not-committed`
  * fails instead.
  */
-function contradicts(ledger: Ledger, { generation }: Server, entry: Entry): boolean {
+function differsFromCommitted(ledger: Ledger, { generation }: Server, entry: Entry): boolean {
   const { index, term, command } = entry;
   if (generation !== ledger.generation || index > ledger.committedIndex) return false;
   const known = ledger.seen.withChain(index, ledger.committed.chain[index])?.entry;
@@ -113,12 +113,16 @@ function contradicts(ledger: Ledger, { generation }: Server, entry: Entry): bool
   return known.term !== term || (known.kind === 'command' && known.command !== command);
 }
 
-function otherEntry({ committed, seen }: Ledger, { name }: Server, entry: Entry): Breach {
+function wrongEntryAppliedBreach(
+  { committed, seen }: Ledger,
+  { name }: Server,
+  entry: Entry,
+): Breach {
   const { index } = entry;
   const { by, chain, term } = committed.get(index);
   const other = seen.withChain(index, chain)?.entry;
   const about = { nodes: [by], index };
-  if (other !== undefined && chainAfter(0, other) === chainAfter(0, entry)) {
+  if (other !== undefined && chainedHashAfter(0, other) === chainedHashAfter(0, entry)) {
     return {
       facts: ['same-term'],
       about,
@@ -157,7 +161,7 @@ function mayBeAppliedUnseen(
   if (index <= ledger.committedIndex) return ledger.committed.term[index] === entry.term;
   // Replicas alone commit nothing (Figure 8). A voter counts only with an entry of the leader's own term.
   const counts = (voter: NodeId, term: Term): boolean => {
-    if (!stores(world.nodes[voter], entry)) return false;
+    if (!hasStoredEntry(world.nodes[voter], entry)) return false;
     const end =
       voter === id || !isReported(world.raft.about, 'messages')
         ? world.nodes[voter].disk.lastIndex
@@ -169,6 +173,6 @@ function mayBeAppliedUnseen(
     ([term, leader]) =>
       leader === id &&
       term >= entry.term &&
-      quorumOf(world.raft.about)(members, (voter) => counts(voter, term)),
+      commitQuorumTestOf(world.raft.about)(members, (voter) => counts(voter, term)),
   );
 }

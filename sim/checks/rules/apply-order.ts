@@ -12,7 +12,8 @@ export const entrySkipped = rule({
   reports: ['status', 'writes'],
   on: {
     applyInDoubt(check, server, _node, { index }) {
-      if (index > server.machine.lastApplied + 1) check.fail(server.id, outOfOrder(server, index));
+      if (index > server.machine.lastApplied + 1)
+        check.fail(server.id, outOfOrderBreach(server, index));
     },
   },
 });
@@ -24,12 +25,13 @@ export const entryAppliedAgain = rule({
   says: 'Between restarts, a node applies each index once.',
   on: {
     applyInDoubt(check, server, _node, { index }) {
-      if (index <= server.machine.lastApplied) check.fail(server.id, outOfOrder(server, index));
+      if (index <= server.machine.lastApplied)
+        check.fail(server.id, outOfOrderBreach(server, index));
     },
   },
 });
 
-function outOfOrder({ name, machine: { lastApplied } }: Server, index: LogIndex): Breach {
+function outOfOrderBreach({ name, machine: { lastApplied } }: Server, index: LogIndex): Breach {
   return {
     about: { index },
     message: `${name} applies entry ${index} after entry ${lastApplied}`,

@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/index.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { newestBase } from '../facts/replication/snapshots.ts';
+import { logBaseAfterPendingWrites } from '../facts/replication/snapshots.ts';
 import { type Check, like, rule } from '../rule.ts';
 
 export const logGrows = rule({
@@ -21,7 +21,7 @@ export const logGrows = rule({
   on: {
     logStaysLong(check, server, node, limit) {
       const { baseIndex } = node.log;
-      if (newestBase(server.disk).index >= baseIndex)
+      if (logBaseAfterPendingWrites(server.disk).index >= baseIndex)
         reportGrowth(check, server, node, { baseIndex, limit, where: 'in its log' });
     },
   },
@@ -35,7 +35,7 @@ export const diskGrows = rule({
   source: 'thesis 5.1.2',
   on: {
     logStaysLong(check, server, node, limit) {
-      const baseIndex = newestBase(server.disk).index;
+      const baseIndex = logBaseAfterPendingWrites(server.disk).index;
       if (baseIndex < node.log.baseIndex)
         reportGrowth(check, server, node, { baseIndex, limit, where: 'on its disk' });
     },

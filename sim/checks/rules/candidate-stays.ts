@@ -1,4 +1,4 @@
-import { heldUp, isHeldUp, wasHeldUp } from '../hold-ups.ts';
+import { holdUpExemptions, isHeldUp, wasHeldUp } from '../hold-ups.ts';
 import { rule } from '../rule.ts';
 
 export const candidateStays = rule({
@@ -10,12 +10,15 @@ export const candidateStays = rule({
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   exemptions: {
-    ...heldUp(['blocking-write'], 'it follows after any request that it accepts between writes'),
+    ...holdUpExemptions(
+      ['blocking-write'],
+      'it follows after any request that it accepts between writes',
+    ),
     hurried: {
       when: 'the node was just told to campaign, and may show its role before its new term',
       still: 'an order explains one campaign, within one election timeout',
     },
-    ...heldUp(['pause'], 'the rule applies again one election timeout after the pause'),
+    ...holdUpExemptions(['pause'], 'the rule applies again one election timeout after the pause'),
   },
   on: {
     candidateAccepted(check, server, { currentTerm: term }) {

@@ -8,7 +8,7 @@ import type {
 } from '../../../core/index.ts';
 import { clientEndpoint, endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint, isMember } from '../../common/majority.ts';
-import { excuses } from '../excuses.ts';
+import { finalCheckExemptions } from '../excuses.ts';
 import { rule } from '../rule.ts';
 
 export const changeNotCommitted = rule({
@@ -20,7 +20,7 @@ export const changeNotCommitted = rule({
   source: 'paper 6',
   needs: ['own-host'],
   exemptions: {
-    ...excuses('recovery'),
+    ...finalCheckExemptions('recovery'),
     'deposed-leader': {
       when: 'before edition 1.1, the host lets a deposed leader answer that nothing has to change',
       still: 'an earlier committed configuration had the change',
@@ -39,7 +39,7 @@ export const changeNotCommitted = rule({
     changeReported(check, { request, answeredBy }, change) {
       const { ledger, state, world } = check;
       let known: ConfigurationAt | undefined = ledger.committedConfiguration;
-      while (known !== undefined && !shows(known.configuration, change))
+      while (known !== undefined && !includesChange(known.configuration, change))
         known = ledger.configurationAt(known.index - 1);
       if (known !== undefined && known.index >= (state.since.get(keyOf(request)) ?? 0)) return;
       if (known !== undefined && world.edition.confirmsNoChange !== true)
@@ -64,14 +64,14 @@ function keyOf({ client, sequence }: RequestId): string {
  * Whether a configuration includes the requested change. The client's `isDone` is under test, so it is not
  * reused.
  */
-function shows(configuration: Configuration, change: MemberChange): boolean {
+function includesChange(configuration: Configuration, change: MemberChange): boolean {
   const { voters, learners } = configuration;
   if (isJoint(configuration) && !(change.kind === 'set' && change.joint === 'stay')) return false;
   switch (change.kind) {
     case 'set':
       return (
         change.joint === 'leave' ||
-        (areSame(voters, change.voters) && areSame(learners, change.learners ?? learners))
+        (haveSameIds(voters, change.voters) && haveSameIds(learners, change.learners ?? learners))
       );
     case 'remove':
       return !isMember(configuration, change.node);
@@ -86,6 +86,6 @@ function shows(configuration: Configuration, change: MemberChange): boolean {
   }
 }
 
-function areSame(some: readonly NodeId[], others: readonly NodeId[]): boolean {
+function haveSameIds(some: readonly NodeId[], others: readonly NodeId[]): boolean {
   return some.every((id) => others.includes(id)) && others.every((id) => some.includes(id));
 }

@@ -1,5 +1,5 @@
 import { positionName } from '../../common/endpoint.ts';
-import { isNewer } from '../facts/elections/receivers.ts';
+import { isMoreUpToDate } from '../facts/elections/receivers.ts';
 import { rule } from '../rule.ts';
 
 export const claimsBetterLog = rule({
@@ -24,7 +24,7 @@ export const claimsBetterLog = rule({
     requestsVote(check, { id, name, core }, { term, lastLogIndex, lastLogTerm }) {
       if (core === null) return;
       const { lastIndex, lastTerm } = core.log;
-      if (!isNewer(lastLogIndex, lastLogTerm, lastIndex, lastTerm)) return;
+      if (!isMoreUpToDate(lastLogIndex, lastLogTerm, lastIndex, lastTerm)) return;
       const hasEnded =
         core.currentTerm === term ? core.role.kind !== 'candidate' : core.currentTerm > term;
       const hasLost = [...check.ledger.leaders].some(

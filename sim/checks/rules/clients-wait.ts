@@ -1,7 +1,7 @@
 import { clientName, WORLD } from '../../common/endpoint.ts';
 import { grouped } from '../../common/text/grouped.ts';
 import { rule } from '../rule.ts';
-import { excuses } from '../excuses.ts';
+import { finalCheckExemptions } from '../excuses.ts';
 
 export const clientsWait = rule({
   property: 'convergence',
@@ -14,7 +14,7 @@ export const clientsWait = rule({
   level: 'expectation',
   reports: [],
   parts: ['waiting-clients'],
-  exemptions: excuses('still-busy', 'long-command'),
+  exemptions: finalCheckExemptions('still-busy', 'long-command'),
   on: {
     leftWaiting(check, clients, ticks, idleTicks, isLivelock) {
       const first = clientName(clients[0].number);

@@ -19,12 +19,13 @@ export const commitFalls = rule({
   },
   on: {
     commitIndexChanged(check, server, node, before) {
-      if (node.commitIndex < before.commitIndex) check.fail(server.id, fall(server, node, before));
+      if (node.commitIndex < before.commitIndex)
+        check.fail(server.id, commitFallBreach(server, node, before));
     },
   },
 });
 
-function fall(server: Server, { commitIndex }: NodeView, before: Before): Breach {
+function commitFallBreach(server: Server, { commitIndex }: NodeView, before: Before): Breach {
   return {
     about: { index: before.commitIndex },
     message: `${server.name}’s commitIndex falls from ${before.commitIndex} to ${commitIndex}`,

@@ -1,14 +1,24 @@
 import type { NodeId } from '../../../core/index.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
-import { checkGap, OMISSIONS } from '../../common/findings/gaps.ts';
+import { notCheckedGap, NOT_CHECKED_REASONS } from '../../common/findings/gaps.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { blocksOnWrites, rpcTicksOf } from '../design.ts';
-import { clearTicks, INTERVAL, isClear } from '../facts/replication/clear-link.ts';
-import { type CommitStall, IDLE_TRIPS } from '../facts/replication/commit-stalls.ts';
-import { heldUp, holdUpOf, isHeldUp, WAITING, type WaitWaiver } from '../hold-ups.ts';
-import { commitFacts } from '../facts/replication/lag.ts';
+import { blocksOnWrites, rpcTimeoutTicks } from '../design.ts';
+import {
+  healthyLinkGraceTicks,
+  PROGRESS_CHECK_INTERVAL,
+  isLinkHealthy,
+} from '../facts/replication/clear-link.ts';
+import { type CommitStall, IDLE_ROUND_TRIPS_MIN } from '../facts/replication/commit-stalls.ts';
+import {
+  holdUpExemptions,
+  currentHoldUpExemption,
+  isHeldUp,
+  WAITING_HOLD_UPS,
+  type WaitExemption,
+} from '../hold-ups.ts';
+import { commitStallFacts } from '../facts/replication/lag.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
 
 /** How long a leader with a full or failing disk may block the others, in longest election timeouts. */
@@ -22,14 +32,17 @@ export const quorumIsReady = rule({
   says: 'A leader commits or steps down if any quorum can store its entries.',
   source: 'thesis 10.2.1',
   exemptions: {
-    ...heldUp(['blocking-write', 'withheld-entries'], 'a leader that is not blocked commits'),
+    ...holdUpExemptions(
+      ['blocking-write', 'withheld-entries'],
+      'a leader that is not blocked commits',
+    ),
     'paused-goroutine': {
       when: 'a goroutine is paused on the leader, or on a peer whose acknowledgement it needs',
       still: 'a leader that is not paused commits with any quorum of the other nodes',
     },
-    ...heldUp(['shutdown'], 'the shutdown of another node is no reason'),
+    ...holdUpExemptions(['shutdown'], 'the shutdown of another node is no reason'),
     'unseen-wait': {
-      when: OMISSIONS['unseen-wait'],
+      when: NOT_CHECKED_REASONS['unseen-wait'],
       still: 'it commits with any healthy quorum that gets all its messages',
     },
   },
@@ -37,10 +50,10 @@ export const quorumIsReady = rule({
     commitStalls(check, server, _node, stall) {
       if (isHeldUp(check.world, server, ['shutdown'])) return check.exempt('shutdown');
       // A library with `rpcTimeout` ignores late responses, so a response that has arrived may not count.
-      const countsAll = rpcTicksOf(check.world, server.options) === 0;
+      const countsAll = rpcTimeoutTicks(check.world, server.options) === 0;
       const probes = countsAll && check.world.raft.about.can.has('probing-heartbeats');
-      if (countsAll) checkPeers(check, server, stall, probes);
-      if (!probes) checkClearPeers(check, server, stall);
+      if (countsAll) checkRespondingQuorum(check, server, stall, probes);
+      if (!probes) checkReachableQuorum(check, server, stall);
     },
   },
 });
@@ -58,7 +71,7 @@ export const fullDisk = rule({
       when: 'the adapter does not list `stalled-disks`',
       still: 'the run warns, and the leader commits once its disk has room',
     },
-    ...heldUp(['pause'], 'the leader steps down in time once its own goroutines run'),
+    ...holdUpExemptions(['pause'], 'the leader steps down in time once its own goroutines run'),
   },
   on: {
     commitStalls(check, server, { options }, stall) {
@@ -70,7 +83,7 @@ export const fullDisk = rule({
         isBlocked && options.checkQuorum ? (stall.blockedSince ?? ownTicks) : null;
       const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
       if (stall.blockedSince === null || ownTicks - stall.blockedSince <= bound) return;
-      const canWrite = writersBeside(world, server);
+      const canWrite = canWritePredicate(world, server);
       if (!hasMajority(stall.configuration, canWrite)) return;
       if (stall.isPaused) return check.exempt('paused-goroutine');
       const quorum = { bound, counts: canWrite, does: 'is running and can write' };
@@ -78,7 +91,8 @@ export const fullDisk = rule({
         return reportStall(check, server, stall, quorum);
       check.exempt('not-promised');
       // A leader that is blocked in a write still reports that it leads after another node has replaced it.
-      if (world.leader() !== server) return world.noteGap(checkGap('full-disk', 'not-promised'));
+      if (world.leader() !== server)
+        return world.noteGap(notCheckedGap('full-disk', 'not-promised'));
       if (world.warnings.some(({ rule }) => rule === 'full-disk')) return;
       const breach = stallBreach(world, server, stall, quorum);
       const message = `${breach.message}; its own disk has been full since tick ${disk.fullSince}`;
@@ -108,7 +122,8 @@ export const failingDisk = rule({
       const first = state.first[id];
       const spell = `${term} ${commitIndex} ${failingSince}`;
       const bound = BAD_DISK_TIMEOUTS * options.electionTimeoutTicksMax;
-      if (!hasMajority(configuration, writersBeside(world, server))) state.first[id] = undefined;
+      if (!hasMajority(configuration, canWritePredicate(world, server)))
+        state.first[id] = undefined;
       else if (first?.spell !== spell) state.first[id] = { spell, at: ownTicks };
       else if (ownTicks - first.at > bound)
         check.fail(id, {
@@ -122,15 +137,20 @@ export const failingDisk = rule({
 });
 
 /** Returns a predicate: whether a node of this leader's cluster is running and can write to its disk. */
-function writersBeside({ nodes }: World, { generation }: Server): (id: NodeId) => boolean {
+function canWritePredicate({ nodes }: World, { generation }: Server): (id: NodeId) => boolean {
   const takesWrites = ({ disk }: Server): boolean => disk.fullSince < 0 && disk.failingSince < 0;
   return (id) =>
     nodes.at(id)?.generation === generation && nodes[id].isLive && takesWrites(nodes[id]);
 }
 
-type StallCheck = Check<unknown, WaitWaiver | 'unseen-wait'>;
+type StallCheck = Check<unknown, WaitExemption | 'unseen-wait'>;
 
-function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probes: boolean): void {
+function checkRespondingQuorum(
+  check: StallCheck,
+  server: Server,
+  stall: CommitStall,
+  probes: boolean,
+): void {
   const { world } = check;
   const { id, ownTicks, options } = server;
   const hasAll = (other: NodeId): boolean =>
@@ -141,7 +161,7 @@ function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probe
       return hasAll(other);
     // Heartbeats may get through while entries are lost. So answered heartbeats show that a peer is ready
     // only if they also probe for missing entries.
-    return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_TRIPS : hasAll(other);
+    return probes ? (stall.trips[other]?.count ?? 0) >= IDLE_ROUND_TRIPS_MIN : hasAll(other);
   };
   const isReady = (other: NodeId): boolean =>
     seemsReady(other) && (hasAll(other) || !isPaused(world, other));
@@ -150,7 +170,9 @@ function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probe
     stall.readySince = null;
     return;
   }
-  let holdUp = blocksOnWrites(world) ? holdUpOf(world, server, WAITING) : undefined;
+  let holdUp = blocksOnWrites(world)
+    ? currentHoldUpExemption(world, server, WAITING_HOLD_UPS)
+    : undefined;
   if (stall.isPaused || !hasMajority(stall.configuration, isReady)) holdUp = 'paused-goroutine';
   if (holdUp !== undefined && world.now - stall.since > bound) check.exempt(holdUp);
   stall.readySince = holdUp === undefined ? (stall.readySince ?? ownTicks) : null;
@@ -166,24 +188,25 @@ function checkPeers(check: StallCheck, server: Server, stall: CommitStall, probe
  * Fails a leader that commits nothing although a quorum is idle and gets all of its messages. No design
  * permits that.
  */
-function checkClearPeers(check: StallCheck, server: Server, stall: CommitStall): void {
+function checkReachableQuorum(check: StallCheck, server: Server, stall: CommitStall): void {
   const { world } = check;
   const { now } = world;
   const { sent } = stall;
   stall.sent = world.lastMessageId;
   const isIdle = (id: NodeId): boolean =>
     id === server.id ||
-    ((stall.trips[id]?.count ?? 0) >= IDLE_TRIPS && (stall.busyAt[id] ?? 0) < now - INTERVAL);
+    ((stall.trips[id]?.count ?? 0) >= IDLE_ROUND_TRIPS_MIN &&
+      (stall.busyAt[id] ?? 0) < now - PROGRESS_CHECK_INTERVAL);
   const isReady = (id: NodeId): boolean =>
-    isIdle(id) && isClear(world, server, id, now - INTERVAL, sent);
+    isIdle(id) && isLinkHealthy(world, server, id, now - PROGRESS_CHECK_INTERVAL, sent);
   stall.clearSince = hasMajority(stall.configuration, isReady) ? (stall.clearSince ?? now) : null;
-  const bound = clearTicks(world, server);
+  const bound = healthyLinkGraceTicks(world, server);
   if (stall.clearSince === null) {
     if (now - stall.since <= bound || !hasMajority(stall.configuration, isIdle)) return;
     const runs = (id: NodeId): boolean => isIdle(id) && !isPaused(world, id);
     if (stall.isPaused || !hasMajority(stall.configuration, runs))
       return check.exempt('paused-goroutine');
-    world.noteGap(checkGap('slow-commits', 'unseen-wait'));
+    world.noteGap(notCheckedGap('slow-commits', 'unseen-wait'));
     check.exempt('unseen-wait');
   } else if (now - stall.clearSince > bound)
     reportStall(check, server, stall, {
@@ -201,13 +224,13 @@ function isPaused(world: World, id: NodeId): boolean {
  * For the report: the nodes with which a leader could have committed within `bound` ticks. `does` describes
  * them.
  */
-interface Quorum {
+interface ReadyQuorum {
   readonly bound: number;
   readonly counts: (id: NodeId) => boolean;
   readonly does: string;
 }
 
-function reportStall(check: Check, server: Server, stall: CommitStall, quorum: Quorum): void {
+function reportStall(check: Check, server: Server, stall: CommitStall, quorum: ReadyQuorum): void {
   check.world.checks.commitStalls.restart(server.id);
   check.fail(server.id, stallBreach(check.world, server, stall, quorum));
 }
@@ -216,7 +239,7 @@ function stallBreach(
   world: World,
   server: Server,
   stall: CommitStall,
-  { bound, counts, does }: Quorum,
+  { bound, counts, does }: ReadyQuorum,
 ): Breach {
   const { name, disk } = server;
   const voters = [...world.nodes.keys()].filter(
@@ -224,7 +247,7 @@ function stallBreach(
   );
   const full = disk.fullSince < 0 ? '' : `; its disk has been full since tick ${disk.fullSince}`;
   return {
-    facts: commitFacts(world, server, stall.lastIndex),
+    facts: commitStallFacts(world, server, stall.lastIndex),
     message: `${name} keeps leading without committing ${positionName(stall.lastIndex, stall.term)}, although a quorum (${endpointNames(voters)}) ${does}`,
     expected: `it commits or steps down within ${bound} ticks`,
     observed: `its commitIndex stays at ${stall.commitIndex}${full}`,

@@ -1,6 +1,6 @@
 import { WORLD } from '../../common/endpoint.ts';
 import { crashFacts } from '../../common/findings/panic-message.ts';
-import { unusualStates } from '../facts/causes.ts';
+import { panicStateDetails } from '../facts/causes.ts';
 import { rule } from '../rule.ts';
 
 export const crash = rule({
@@ -36,22 +36,22 @@ export const crash = rule({
       const isImpossible = check.ledger.askedVoters.some((voters) => voters.length === 0);
       const details = [
         ...(isImpossible ? ['no-voters-requested'] : []),
-        ...unusualStates(check.world.nodes),
+        ...panicStateDetails(check.world.nodes),
         ...check.ledger.causes.ofPanic(),
       ];
-      check.fail(WORLD, { facts: crashFacts(said), details, ...panicOf(said), ...words });
+      check.fail(WORLD, { facts: crashFacts(said), details, ...panicHeadline(said), ...words });
     },
   },
 });
 
 /** A headline quotes at most this many characters of a panic message. */
-const QUOTED_MAX = 80;
+const PANIC_QUOTE_LENGTH_MAX = 80;
 
 /** Makes a headline from the first line of a panic message. Returns no headline if the message is empty. */
-function panicOf(said: string): { headline?: string } {
+function panicHeadline(said: string): { headline?: string } {
   const [line] = said.trim().split('\n', 1);
   const words = [...line.slice(0, 1_000).replace(/^panic: /i, '')];
   if (words.length === 0) return {};
-  const cut = words.length > QUOTED_MAX ? '…' : '';
-  return { headline: `Panic: ${words.slice(0, QUOTED_MAX).join('')}${cut}` };
+  const cut = words.length > PANIC_QUOTE_LENGTH_MAX ? '…' : '';
+  return { headline: `Panic: ${words.slice(0, PANIC_QUOTE_LENGTH_MAX).join('')}${cut}` };
 }

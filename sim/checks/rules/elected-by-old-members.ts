@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority } from '../../common/majority.ts';
-import { unusedConfiguration } from '../facts/causes.ts';
+import { newerCommittedConfigurationInLog } from '../facts/causes.ts';
 import { rule } from '../rule.ts';
 
 export const electedByOldMembers = rule({
@@ -22,7 +22,7 @@ export const electedByOldMembers = rule({
     votesCounted(check, { id, name }, node, { term, voted, hasQuorum }) {
       const { configuration } = node;
       if (!hasQuorum) return;
-      const newer = unusedConfiguration(check.ledger, node);
+      const newer = newerCommittedConfigurationInLog(check.ledger, node);
       const campaign = check.ledger.world.evidence?.campaignOf(id);
       const isKnown = campaign?.term === term && !campaign.pre;
       const isAbsent = (voter: NodeId): boolean =>

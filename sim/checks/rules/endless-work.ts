@@ -6,7 +6,7 @@ import type { World } from '../../world.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
 
 /** With more messages in flight than this, a report samples only those due in the next `SAMPLE_TICKS` ticks. */
-const LISTED_MAX = 100_000;
+const LISTED_PACKETS_MAX = 100_000;
 const SAMPLE_TICKS = 60;
 
 export const endlessCall = rule({
@@ -28,7 +28,7 @@ export const endlessCall = rule({
         'answers to reads': reads.count,
         events: events.count,
       }).sort(([, one], [, other]) => other - one);
-      report(check, what === 'messages' ? sent : [], {
+      reportEndlessWork(check, what === 'messages' ? sent : [], {
         message: `a call of a node does not end: its list of ${what} has grown to ${grouped(count)}`,
         expected: 'no more output than the logs and the requests can explain',
         observed: `${grouped(count)} ${what} from one call`,
@@ -47,8 +47,8 @@ export const endlessTick = rule({
       if (of !== 'tick') return;
       const { world } = check;
       const most = grouped(world.eventsMax);
-      report(check, inFlight(world), {
-        ...busyLoop(world),
+      reportEndlessWork(check, inFlight(world), {
+        ...busyLoopHint(world),
         message: `a tick does not end: tick ${world.now} has more than ${most} events`,
         expected: `at most ${most} events in one tick`,
         observed: `${most} events; messages still in flight: ${grouped(world.network.wheel.count)}`,
@@ -78,8 +78,8 @@ export const endlessExchange = rule({
       const { world } = check;
       const most = grouped(overrun.deliveries);
       const packets = inFlight(world).filter(({ from, to }) => !isClient(from) && !isClient(to));
-      report(check, packets, {
-        ...busyLoop(world),
+      reportEndlessWork(check, packets, {
+        ...busyLoopHint(world),
         message: `messages go in circles: after ${most} deliveries in tick ${world.now}, the cluster has not settled`,
         expected: `no messages in flight after at most ${most} deliveries`,
         observed: `messages still in flight: ${grouped(world.network.wheel.count)}`,
@@ -98,7 +98,7 @@ export const flood = rule({
       if (of !== 'traffic') return;
       const { world } = check;
       const count = grouped(world.network.wheel.count);
-      report(check, inFlight(world), {
+      reportEndlessWork(check, inFlight(world), {
         message: `messages multiply without end: ${count} are in flight in tick ${world.now}`,
         expected: 'no message that causes more than one other again and again',
         observed: `${count} messages in flight`,
@@ -111,7 +111,7 @@ export const flood = rule({
  * A hint about busy polling, for adapters that do not report `writes`. Such an adapter may run a whole
  * server, whose retry loops rely on requests taking time.
  */
-function busyLoop({ raft }: World): Pick<Breach, 'why'> {
+function busyLoopHint({ raft }: World): Pick<Breach, 'why'> {
   if (isReported(raft.about, 'writes')) return {};
   return {
     why: [
@@ -125,11 +125,11 @@ function busyLoop({ raft }: World): Pick<Breach, 'why'> {
  * route.
  */
 function inFlight({ network: { wheel }, now }: World): readonly Packet[] {
-  if (wheel.count > LISTED_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
+  if (wheel.count > LISTED_PACKETS_MAX) return wheel.dueNext(now, now + SAMPLE_TICKS);
   return wheel.list(now).map(({ travelling }) => travelling.packet);
 }
 
-function report(check: Check, packets: readonly Packet[], breach: Breach): void {
+function reportEndlessWork(check: Check, packets: readonly Packet[], breach: Breach): void {
   const typical = mostFrequent(packets);
   check.fail(WORLD, {
     ...breach,
@@ -137,12 +137,12 @@ function report(check: Check, packets: readonly Packet[], breach: Breach): void 
       // The fact omits "request" or "response", because chance decides which of the two is in flight.
       facts: [`${typical.kind.replace(/-(request|response)$/, '')}-messages`],
       about: { nodes: [typical.from, typical.to].filter((end) => !isClient(end)) },
-      why: [`the most frequent message is ${routeOf(typical)}`, ...(breach.why ?? [])],
+      why: [`the most frequent message is ${routeText(typical)}`, ...(breach.why ?? [])],
     }),
   });
 }
 
-function routeOf({ kind, from, to }: Packet): string {
+function routeText({ kind, from, to }: Packet): string {
   return `${kind} from ${endpointName(from)} to ${endpointName(to)}`;
 }
 
@@ -151,7 +151,7 @@ function mostFrequent(packets: readonly Packet[]): Packet | undefined {
   let typical = packets.at(0);
   let most = 0;
   for (const packet of packets) {
-    const route = routeOf(packet);
+    const route = routeText(packet);
     const count = (counts.get(route) ?? 0) + 1;
     counts.set(route, count);
     if (count > most) {

@@ -2,8 +2,8 @@ import type { LogIndex } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
-import type { Removal } from '../facts/replication/logs.ts';
-import { lostWrite } from '../facts/harm.ts';
+import type { RemovedEntry } from '../facts/replication/logs.ts';
+import { lostWriteHeadline } from '../facts/harm.ts';
 import { type Check, like, rule } from '../rule.ts';
 
 const HEADLINE = 'Committed entry removed';
@@ -59,7 +59,7 @@ export const entryReplaced = rule({
 function checkRemoval(
   check: Check<unknown, 'committed-later'>,
   server: Server,
-  { index, entry, how, isCommitted, isCommittedLater }: Removal,
+  { index, entry, how, isCommitted, isCommittedLater }: RemovedEntry,
 ): void {
   if (isCommittedLater) return check.exempt('committed-later');
   if (!isCommitted) return;
@@ -68,7 +68,7 @@ function checkRemoval(
   check.fail(id, {
     ...(isOnMajority(check, server, index)
       ? { headline: HEADLINE }
-      : lostWrite(check.ledger, index)),
+      : lostWriteHeadline(check.ledger, index)),
     facts: [how],
     details: check.ledger.causes.ofLog(server),
     about: { index, term: check.ledger.committed.at(index)?.term },

@@ -5,7 +5,7 @@ import { rule } from '../rule.ts';
  * A snapshot download: consecutive round trips in which a read-only peer got chunks from one source, and
  * committed nothing.
  */
-interface Transfer {
+interface SnapshotDownload {
   readonly source: NodeId;
   readonly commitIndex: LogIndex;
   /** The sum of both nodes' incarnations, which changes if either node restarts. */
@@ -21,7 +21,7 @@ interface Transfer {
  * Extra chunks that a download may take, because its first round trips may only end a download from another
  * source.
  */
-const SPARE_PIECES = 4;
+const EXTRA_CHUNKS_ALLOWED = 4;
 
 export const peerStarves = rule({
   property: 'convergence',
@@ -31,7 +31,7 @@ export const peerStarves = rule({
   says: 'A read-only peer whose source keeps answering completes a snapshot, also under load.',
   source: 'paper 7',
   needs: ['read-only-peers'],
-  state: () => ({ transfers: [] as (Transfer | undefined)[] }),
+  state: () => ({ transfers: [] as (SnapshotDownload | undefined)[] }),
   on: {
     fetched(check, { id, name, incarnation }, { commitIndex }, response) {
       const { world, state } = check;
@@ -56,7 +56,7 @@ export const peerStarves = rule({
         at: source.ownTicks,
         lastId: world.lastMessageId,
       };
-      if (capacity <= 2 * snapshot.size + SPARE_PIECES * snapshotChunkSize) return;
+      if (capacity <= 2 * snapshot.size + EXTRA_CHUNKS_ALLOWED * snapshotChunkSize) return;
       state.transfers[id] = undefined;
       check.fail(id, {
         about: { nodes: [id, source.id] },

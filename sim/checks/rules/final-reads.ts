@@ -1,55 +1,55 @@
 import { endpointName } from '../../common/endpoint.ts';
-import type { MissingRead } from '../../liveness/fresh-reads.ts';
-import { excuses } from '../excuses.ts';
-import { type Check, reportMissing, rule } from '../rule.ts';
+import type { UnservedRead } from '../../liveness/fresh-reads.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { type Check, reportNotRecovered, rule } from '../rule.ts';
 
-const ABOUT_READS = {
+const FINAL_READ_RULE_FIELDS = {
   property: 'convergence',
   evidence: 'outcome',
   source: 'thesis 6.4',
   reports: ['status'],
   needs: ['reads'],
   parts: ['final-reads'],
-  exemptions: excuses('slow-messages', 'leader-changed'),
+  exemptions: finalCheckExemptions('slow-messages', 'leader-changed'),
 } as const;
 
 export const leaderIgnoresRead = rule({
-  ...ABOUT_READS,
+  ...FINAL_READ_RULE_FIELDS,
   code: 'leader-ignores-read',
   headline: 'Leader does not answer reads',
   says: 'After faults end, the leader answers a new read.',
   on: {
     stalled(check, { read }) {
-      if (read?.isAtLeader === true && !read.isRefused) reportSilence(check, read);
+      if (read?.isAtLeader === true && !read.isRefused) reportUnansweredRead(check, read);
     },
   },
 });
 
 export const memberIgnoresRead = rule({
-  ...ABOUT_READS,
+  ...FINAL_READ_RULE_FIELDS,
   code: 'member-ignores-read',
   headline: 'Node does not answer reads',
   says: 'After faults end, every member answers or rejects a new read.',
   on: {
     stalled(check, { read }) {
-      if (read?.isAtLeader === false) reportSilence(check, read);
+      if (read?.isAtLeader === false) reportUnansweredRead(check, read);
     },
   },
 });
 
 export const leaderRefusesRead = rule({
-  ...ABOUT_READS,
+  ...FINAL_READ_RULE_FIELDS,
   code: 'leader-refuses-read',
   headline: 'Leader rejects reads',
   says: 'After faults end, the leader does not reject a new read.',
   on: {
     stalled(check, { read }) {
       if (read?.isRefused === true)
-        reportMissing(check, `${endpointName(read.node)} leads and rejects a new read`);
+        reportNotRecovered(check, `${endpointName(read.node)} leads and rejects a new read`);
     },
   },
 });
 
-function reportSilence(check: Check, { node }: MissingRead): void {
-  reportMissing(check, `${endpointName(node)} does not answer a new read`);
+function reportUnansweredRead(check: Check, { node }: UnservedRead): void {
+  reportNotRecovered(check, `${endpointName(node)} does not answer a new read`);
 }

@@ -1,4 +1,4 @@
-import { originOf } from '../facts/replication/logs.ts';
+import { snapshotFact } from '../facts/replication/logs.ts';
 import { rule } from '../rule.ts';
 
 export const gapBeforeLog = rule({
@@ -13,7 +13,7 @@ export const gapBeforeLog = rule({
     logBegins(check, server, { log: { baseIndex } }, covered) {
       if (baseIndex <= covered) return;
       check.fail(server.id, {
-        facts: [originOf(server)],
+        facts: [snapshotFact(server)],
         about: { index: baseIndex },
         message: `${server.name} has neither a snapshot nor entries between ${covered} and ${baseIndex}`,
         expected: `a log that begins at or before entry ${covered + 1}`,

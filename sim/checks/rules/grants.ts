@@ -1,6 +1,6 @@
 import { endpointName, positionName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import { type Grant, isBehind } from '../facts/elections/receivers.ts';
+import { type GrantedVote, isCandidateLogBehind } from '../facts/elections/receivers.ts';
 import { type Breach, rule } from '../rule.ts';
 
 /**
@@ -10,7 +10,7 @@ import { type Breach, rule } from '../rule.ts';
  * 2. n2 appends n0's no-op, so its log is now ahead of the log that the RequestVote advertises.
  * 3. The RequestVote arrives, and n2 grants it.
  */
-const WINNER = {
+const VOTE_FOR_WINNER_EXEMPTION = {
   when: 'the candidate has already won that term, so the vote decides nothing',
   still: 'every vote for another candidate, or before the victory, is checked',
 };
@@ -22,10 +22,10 @@ export const voteForShorterLog = rule({
   evidence: 'act',
   says: 'A node votes only for a log at least as up to date as its own.',
   source: 'paper 5.4.1',
-  exemptions: { winner: WINNER },
+  exemptions: { winner: VOTE_FOR_WINNER_EXEMPTION },
   on: {
     granted(check, server, grant) {
-      const breach = grant.isPre ? undefined : outdatedLog(server, grant);
+      const breach = grant.isPre ? undefined : outdatedLogBreach(server, grant);
       if (breach === undefined) return;
       if (check.ledger.wasElected(grant.candidate, grant.term)) return check.exempt('winner');
       check.fail(server.id, breach);
@@ -48,7 +48,7 @@ export const preVoteForShorterLog = rule({
   },
   on: {
     granted(check, server, grant) {
-      const breach = grant.isPre ? outdatedLog(server, grant) : undefined;
+      const breach = grant.isPre ? outdatedLogBreach(server, grant) : undefined;
       if (breach === undefined) return;
       if (grant.requests.some(({ wasBehindDisk }) => !wasBehindDisk))
         return check.exempt('during-write');
@@ -66,7 +66,7 @@ export const voteNotAskedFor = rule({
   source: 'paper Figure 2',
   reports: ['status', 'messages'],
   exemptions: {
-    winner: WINNER,
+    winner: VOTE_FOR_WINNER_EXEMPTION,
     'earlier-term-in-reply': {
       when: 'a server has adopted the term of an RPC, but its reply has an earlier term',
       still: 'the reply binds the node in the term of its request',
@@ -76,7 +76,10 @@ export const voteNotAskedFor = rule({
     granted(check, server, grant) {
       if (grant.isPre || grant.requests.length > 0) return;
       if (check.ledger.wasElected(grant.candidate, grant.term)) return check.exempt('winner');
-      check.fail(server.id, wrongTerm(server, grant, 'no request of that term has reached it'));
+      check.fail(
+        server.id,
+        wrongTermBreach(server, grant, 'no request of that term has reached it'),
+      );
     },
   },
 });
@@ -95,38 +98,38 @@ export const voteInOldTerm = rule({
       if (grant.requests.at(-1)?.objection === 'old-term')
         check.fail(
           server.id,
-          wrongTerm(server, grant, 'it was in a later term when the request arrived'),
+          wrongTermBreach(server, grant, 'it was in a later term when the request arrived'),
         );
     },
   },
 });
 
-function outdatedLog(server: Server, grant: Grant): Breach | undefined {
+function outdatedLogBreach(server: Server, grant: GrantedVote): Breach | undefined {
   const { core } = server;
   const { candidate, term, requests } = grant;
   const asked = requests.at(-1);
   if (asked?.objection !== 'shorter-log' || core === null) return undefined;
-  if (!requests.every(({ request }) => isBehind(request, server))) return undefined;
+  if (!requests.every(({ request }) => isCandidateLogBehind(request, server))) return undefined;
   const { lastLogIndex, lastLogTerm } = asked.request;
   const byLog = lastLogTerm === core.log.lastTerm ? 'same-last-term' : 'earlier-last-term';
   return {
     details: [asked.wasStored ? 'vote-was-stored' : byLog],
     about: { nodes: [candidate], term },
-    message: `${giving(server, grant)}, although its own log is more up to date`,
+    message: `${grantText(server, grant)}, although its own log is more up to date`,
     expected: `a log that ends at ${positionName(core.log.lastIndex, core.log.lastTerm)} or later`,
     observed: `the log of ${endpointName(candidate)} ends at ${positionName(lastLogIndex, lastLogTerm)}`,
   };
 }
 
-function wrongTerm(server: Server, grant: Grant, although: string): Breach {
+function wrongTermBreach(server: Server, grant: GrantedVote, although: string): Breach {
   return {
     about: { nodes: [grant.candidate], term: grant.term },
-    message: `${giving(server, grant)}, although ${although}`,
+    message: `${grantText(server, grant)}, although ${although}`,
     expected: 'it rejects a request of an earlier term',
     observed: 'it grants its vote',
   };
 }
 
-function giving({ name }: Server, { candidate, term, isPre }: Grant): string {
+function grantText({ name }: Server, { candidate, term, isPre }: GrantedVote): string {
   return `${name} gives ${endpointName(candidate)} its ${isPre ? 'pre-vote' : `vote of term ${term}`}`;
 }

@@ -8,7 +8,7 @@ import { like, rule } from '../rule.ts';
 // 1. n1 restarts, so it knows no leader, and grants n2 a pre-vote.
 // 2. n2 enters term 2. Its RequestVote is delayed, and n1 hears from the leader n0 again.
 // 3. The RequestVote arrives, and n1 begins a blocking write of term 2. Its status still shows term 1.
-const DURING_WRITE = {
+const PRE_VOTE_ONLY_EXEMPTION = {
   when: 'pre-vote is on, leases are off, and so far only a write shows the candidate’s term',
   still: 'no candidate wins a pre-vote while a quorum hears the leader',
 };
@@ -23,7 +23,7 @@ export const leaderHeedsCandidate = rule({
   source: 'thesis 4.2.3',
   reports: ['status', 'messages'],
   needs: ['check-quorum'],
-  exemptions: { 'during-write': DURING_WRITE },
+  exemptions: { 'during-write': PRE_VOTE_ONLY_EXEMPTION },
   on: {
     heedsCandidate(check, server, node, { candidate, term: currentTerm }, contacts) {
       const { id, name } = server;
@@ -48,7 +48,7 @@ export const followerHeedsCandidate = rule({
   guardsSafety: 'with-leases',
   says: 'A follower with check-quorum ignores unforced campaigns while it hears a live leader.',
   exemptions: {
-    'during-write': DURING_WRITE,
+    'during-write': PRE_VOTE_ONLY_EXEMPTION,
     'own-leader': {
       when: 'the candidate is the follower’s leader, which has therefore stepped down',
       still: 'the follower ignores all other candidates',

@@ -1,7 +1,7 @@
 import { endpointNames } from '../../common/endpoint.ts';
-import { EXCUSES } from '../../common/findings/gaps.ts';
-import { excuses } from '../excuses.ts';
-import { reportMissing, rule } from '../rule.ts';
+import { EXEMPTION_REASONS } from '../../common/findings/gaps.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { reportNotRecovered, rule } from '../rule.ts';
 
 export const idleMemberBehind = rule({
   property: 'convergence',
@@ -13,9 +13,9 @@ export const idleMemberBehind = rule({
   reports: [],
   parts: ['catch-up'],
   exemptions: {
-    ...excuses('slow-messages', 'short-terms', 'unknown-leader'),
+    ...finalCheckExemptions('slow-messages', 'short-terms', 'unknown-leader'),
     'damaged-leader': {
-      when: EXCUSES['damaged-leader'],
+      when: EXEMPTION_REASONS['damaged-leader'],
       still:
         'members that have rejected no damaged entry catch up; if they are no quorum, to the leader’s commit index',
     },
@@ -32,7 +32,7 @@ export const idleMemberBehind = rule({
     stalled(check, { idleBehind: behind }) {
       if (behind.length === 0) return;
       const verb = behind.length === 1 ? 'does' : 'do';
-      reportMissing(
+      reportNotRecovered(
         check,
         `${endpointNames(behind)} ${verb} not apply committed entries while the cluster is idle`,
       );

@@ -21,11 +21,11 @@ export const noVotersLeft = rule({
   level: 'harm',
   on: {
     coreEvent(check, server, event) {
-      const step = stepOf(server, event);
+      const step = transitionOf(server, event);
       if (step === undefined || !leavesNoVoter(server, step)) return;
       const facts = [step.old.voters.length === 1 ? 'last-voter' : 'several-voters'];
       check.fail(server.id, {
-        ...wrongStep(step, 'a change that leaves no voter is rejected'),
+        ...forbiddenChangeBreach(step, 'a change that leaves no voter is rejected'),
         facts,
       });
     },
@@ -60,13 +60,16 @@ export const jointLeftUnasked = rule({
         state.askedUpTo = Math.min(state.askedUpTo, node.configurationIndex);
     },
     coreEvent(check, server, event) {
-      const step = stepOf(server, event);
+      const step = transitionOf(server, event);
       if (step?.old.staysJoint !== true || isJoint(step.next)) return;
       const leads = server.state === 'leader';
       if (leads) check.state.isOpen = false;
       if (step.oldIndex <= check.state.askedUpTo || leavesNoVoter(server, step)) return;
       if (check.world.generation > 0 && !leads) return check.exempt('recovery');
-      check.fail(server.id, wrongStep(step, 'the configuration stays joint until `leave joint`'));
+      check.fail(
+        server.id,
+        forbiddenChangeBreach(step, 'the configuration stays joint until `leave joint`'),
+      );
     },
   },
 });
@@ -97,14 +100,14 @@ export const nothingToLeave = rule({
       }
       const message = `${name} appends entry ${index} to leave a joint configuration, but its configuration is ${configurationText(before.configuration)}`;
       const expected = '`leave joint` is rejected unless the configuration is joint';
-      check.fail(id, wrongStep({ index, message }, expected));
+      check.fail(id, forbiddenChangeBreach({ index, message }, expected));
     },
   },
 });
 
-type Step = NonNullable<ReturnType<typeof stepOf>>;
+type ConfigurationTransition = NonNullable<ReturnType<typeof transitionOf>>;
 
-function stepOf({ name, configurations }: Server, event: CoreEvent) {
+function transitionOf({ name, configurations }: Server, event: CoreEvent) {
   if (event.kind !== 'configuration-adopted') return undefined;
   const { index, configuration: next } = event;
   const old = configurations.findLast((known) => known.index < index);
@@ -114,11 +117,14 @@ function stepOf({ name, configurations }: Server, event: CoreEvent) {
   return { index, oldIndex: old.index, old: old.configuration, next, message };
 }
 
-function leavesNoVoter({ state }: Server, { next }: Step): boolean {
+function leavesNoVoter({ state }: Server, { next }: ConfigurationTransition): boolean {
   return next.voters.length === 0 && state === 'leader';
 }
 
-function wrongStep({ index, message }: Pick<Step, 'index' | 'message'>, expected: string): Breach {
+function forbiddenChangeBreach(
+  { index, message }: Pick<ConfigurationTransition, 'index' | 'message'>,
+  expected: string,
+): Breach {
   const observed = `entry ${index} changes the configuration`;
   return { facts: [], about: { index }, message, expected, observed };
 }

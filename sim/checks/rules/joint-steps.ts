@@ -29,7 +29,11 @@ export const jointStepMissing = rule({
       const report = (expected: string, weaker?: Pick<Breach, 'evidence'>): void =>
         isBootstrap(check.ledger, node, next)
           ? check.exempt('bootstrap')
-          : check.fail(server.id, { ...wrongStep(check, node, old, next), expected, ...weaker });
+          : check.fail(server.id, {
+              ...wrongTransitionBreach(check, node, old, next),
+              expected,
+              ...weaker,
+            });
       if (isJoint(configuration)) {
         if (countChanged(old.voters, configuration.outgoing) > 0)
           report(`a joint configuration out of ${configurationText(old)}`);
@@ -79,9 +83,13 @@ export const jointLeftWrongly = rule({
       const { configuration } = next;
       const expected = configurationText({ ...old, outgoing: [] });
       const report = (weaker?: Pick<Breach, 'evidence'>): void =>
-        check.fail(server.id, { ...wrongStep(check, node, old, next), expected, ...weaker });
+        check.fail(server.id, {
+          ...wrongTransitionBreach(check, node, old, next),
+          expected,
+          ...weaker,
+        });
       if (isJoint(configuration) || !areSameNodes(old.voters, configuration.voters)) {
-        if (!isAskedTurn(check.ledger, old, configuration)) report();
+        if (!isRequestedChangeOfTarget(check.ledger, old, configuration)) report();
         return;
       }
       if (countChanged(old.learners, configuration.learners) === 0) return;
@@ -125,7 +133,11 @@ function isBootstrap(
  * Whether a joint configuration is abandoned for voters that an operator has requested. That is safe if
  * `next` keeps either half of `old`, because every joint quorum overlaps the quorums of both halves.
  */
-function isAskedTurn({ askedVoters }: Ledger, old: Configuration, next: Configuration): boolean {
+function isRequestedChangeOfTarget(
+  { askedVoters }: Ledger,
+  old: Configuration,
+  next: Configuration,
+): boolean {
   const kept = isJoint(next) ? next.outgoing : next.voters;
   return (
     [old.voters, old.outgoing].some((half) => countChanged(half, kept) === 0) &&
@@ -133,7 +145,12 @@ function isAskedTurn({ askedVoters }: Ledger, old: Configuration, next: Configur
   );
 }
 
-function wrongStep(check: Check, node: NodeView, old: Configuration, next: ConfigurationAt) {
+function wrongTransitionBreach(
+  check: Check,
+  node: NodeView,
+  old: Configuration,
+  next: ConfigurationAt,
+) {
   const { index, configuration } = next;
   const does = check.world.raft.about.membersCountOn === 'apply' ? 'applies' : 'appends';
   return {

@@ -29,10 +29,11 @@ export const leaderNeverElected = rule({
   on: {
     followerChanged(check, server, node) {
       const { ledger } = check;
-      if (!namesOther(ledger, node) || ledger.hasLed(node.leaderId, -1, node.currentTerm)) return;
+      if (!namesUnelectedLeader(ledger, node) || ledger.hasLed(node.leaderId, -1, node.currentTerm))
+        return;
       if (mayHaveWonUnseen(ledger, node)) return check.exempt('during-write');
       if (namesCandidate(ledger, node)) return check.exempt('leader-hint');
-      check.fail(server.id, wrongLeader(ledger, server, node));
+      check.fail(server.id, wrongLeaderBreach(ledger, server, node));
     },
   },
 });
@@ -57,18 +58,18 @@ export const leaderOfEarlierTerm = rule({
     followerChanged(check, server, node, before) {
       const { ledger, world } = check;
       const { leaderId, currentTerm: term } = node;
-      if (!namesOther(ledger, node) || !ledger.hasLed(leaderId, -1, term)) return;
+      if (!namesUnelectedLeader(ledger, node) || !ledger.hasLed(leaderId, -1, term)) return;
       const isKept = leaderId === before.leaderId || term !== before.term;
       const isHint = isKept && node.log.termAt(node.commitIndex) !== term;
       if (isHint && !world.raft.about.can.has('exact-leader')) return check.exempt('leader-hint');
       if (mayHaveWonUnseen(ledger, node, term)) return check.exempt('during-write');
-      check.fail(server.id, wrongLeader(ledger, server, node));
+      check.fail(server.id, wrongLeaderBreach(ledger, server, node));
     },
   },
 });
 
 /** Whether a node names a leader that was not elected in the node's current term. */
-function namesOther(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolean {
+function namesUnelectedLeader(ledger: Ledger, { leaderId, currentTerm }: NodeView): boolean {
   return leaderId !== NOBODY && !ledger.wasElected(leaderId, currentTerm);
 }
 
@@ -121,7 +122,7 @@ function namesCandidate(
   return (world.nodes.at(leaderId)?.campaigns.length ?? 0) > 0;
 }
 
-function wrongLeader(
+function wrongLeaderBreach(
   { leaders }: Ledger,
   server: Server,
   { leaderId, currentTerm: term }: NodeView,

@@ -9,13 +9,13 @@
 import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import { hasKeptRole } from '../facts/elections/leaders.ts';
+import { keepsLeadingInHigherTerm } from '../facts/elections/leaders.ts';
 import { type Check, rule } from '../rule.ts';
 
 /** With `interleavesIo`, a node may wait this many ticks for I/O that Whitewater does not see as a write. */
 const UNSEEN_IO_TICKS = 3;
 
-interface Update {
+interface PendingStepDown {
   /** The term in which the node was elected. */
   readonly from: Term;
   /** The node's own clock when it adopted the higher term, or when it was last seen writing since. */
@@ -37,16 +37,17 @@ export const leaderAdoptsTerm = rule({
       still: 'the node has stepped down after that',
     },
   },
-  state: () => ({ updates: new Map<NodeId, Update>() }),
+  state: () => ({ updates: new Map<NodeId, PendingStepDown>() }),
   on: {
     changed(check, server, node, before) {
       const { updates } = check.state;
-      if (hasKeptRole(node, before) && !updates.has(server.id))
+      if (keepsLeadingInHigherTerm(node, before) && !updates.has(server.id))
         updates.set(server.id, { from: before.term, activeAt: server.ownTicks });
-      judge(check, server);
+      checkPendingStepDown(check, server);
     },
     tickEnded(check) {
-      for (const id of check.state.updates.keys()) judge(check, check.world.nodes[id]);
+      for (const id of check.state.updates.keys())
+        checkPendingStepDown(check, check.world.nodes[id]);
     },
     crashing({ state }, { id }) {
       state.updates.delete(id);
@@ -54,8 +55,8 @@ export const leaderAdoptsTerm = rule({
   },
 });
 
-function judge(
-  check: Check<{ updates: Map<NodeId, Update> }, 'during-write'>,
+function checkPendingStepDown(
+  check: Check<{ updates: Map<NodeId, PendingStepDown> }, 'during-write'>,
   server: Server,
 ): void {
   const { world, state, ledger } = check;

@@ -4,7 +4,7 @@ import type { Server } from '../../server/server.ts';
 import { firstDifference } from '../facts/replication/agreement.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { logText } from '../facts/replication/logs.ts';
-import { lostWrite } from '../facts/harm.ts';
+import { lostWriteHeadline } from '../facts/harm.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const leaderLacksEntry = rule({
@@ -26,7 +26,7 @@ export const leaderLacksEntry = rule({
   on: {
     becameLeader(check, server, term) {
       const index = check.ledger.committed.inTerm.findLastIndex((inTerm) => inTerm < term);
-      if (index > 0) checkHolds(check, server, term, index);
+      if (index > 0) checkLeaderHasEntries(check, server, term, index);
     },
     // A deposed leader may still commit an entry. Every leader of a newer term must already have that entry.
     committed(check, index, term) {
@@ -35,13 +35,13 @@ export const leaderLacksEntry = rule({
         if (core === null || core.currentTerm <= term || core.role.kind !== 'leader') continue;
         if (generation !== check.ledger.generation) continue;
         const hasActed = check.ledger.actedInTerm[server.id] === core.currentTerm;
-        checkHolds(check, server, core.currentTerm, index, !hasActed);
+        checkLeaderHasEntries(check, server, core.currentTerm, index, !hasActed);
       }
     },
   },
 });
 
-function checkHolds(
+function checkLeaderHasEntries(
   check: Check<unknown, 'during-write'>,
   server: Server,
   term: Term,
@@ -64,7 +64,7 @@ function checkHolds(
       ...(looksUpToDate(server, index, inTerm, term) ? ['has-later-entry'] : []),
     ],
     ...(isByStatus && { evidence: 'convention' }),
-    ...lostWrite(ledger, index),
+    ...lostWriteHeadline(ledger, index),
     facts: by === server.id ? ['own-commit'] : [],
     about: { nodes: [by], index, term },
     message: `${server.name} leads term ${term} without entry ${missing}, which ${endpointName(by)} committed in term ${inTerm}`,

@@ -5,8 +5,8 @@ import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import {
   deferForNewerLeader,
-  STORES_NEWER_TERM,
-  writtenTerm,
+  STORING_NEWER_TERM_EXEMPTION,
+  termAfterPendingWrites,
 } from '../facts/elections/hidden-terms.ts';
 import { logText } from '../facts/replication/logs.ts';
 import { type Breach, rule } from '../rule.ts';
@@ -21,15 +21,15 @@ export const leaderReplacesEntries = rule({
   source: 'paper Figure 3',
   reports: ['status', 'writes'],
   exemptions: {
-    'during-write': STORES_NEWER_TERM,
+    'during-write': STORING_NEWER_TERM_EXEMPTION,
   },
   on: {
     overwriting(check, server, node, before, from) {
-      if (!ledBefore(node, before)) return;
+      if (!ledTermBeforeCall(node, before)) return;
       const { id, currentTerm: term } = node;
-      const breach = replacement(server, node, before, from);
+      const breach = replacedLogBreach(server, node, before, from);
       const deferred = { id, term, code: 'leader-replaces-entries', breach };
-      if (writtenTerm(check, server) > term && deferForNewerLeader(check, deferred))
+      if (termAfterPendingWrites(check, server) > term && deferForNewerLeader(check, deferred))
         return check.exempt('during-write');
       check.fail(id, breach);
     },
@@ -43,8 +43,8 @@ export const leaderReplacesEntries = rule({
       // If the node's RequestVote did not advertise the old entries, the node lost them before it led.
       const claimed = check.ledger.shortClaims.get(server.id);
       const wereLost = claimed?.term === currentTerm && claimed.lastLogIndex < from;
-      if (leads && !ledBefore(node, before) && !wereLost)
-        check.fail(server.id, replacement(server, node, before, from));
+      if (leads && !ledTermBeforeCall(node, before) && !wereLost)
+        check.fail(server.id, replacedLogBreach(server, node, before, from));
     },
   },
 });
@@ -83,11 +83,11 @@ export const leaderDropsClaimedEntry = rule({
   },
 });
 
-function ledBefore({ currentTerm }: NodeView, { role, term }: Before): boolean {
+function ledTermBeforeCall({ currentTerm }: NodeView, { role, term }: Before): boolean {
   return role === 'leader' && term === currentTerm;
 }
 
-function replacement(
+function replacedLogBreach(
   { name }: Server,
   { currentTerm: term }: NodeView,
   before: Before,

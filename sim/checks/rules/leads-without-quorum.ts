@@ -3,9 +3,9 @@
 
 import type { Term } from '../../../core/index.ts';
 import { endpointNames } from '../../common/endpoint.ts';
-import { mayVote, quorumOf } from '../../common/majority.ts';
+import { mayVote, commitQuorumTestOf } from '../../common/majority.ts';
 import { rule } from '../rule.ts';
-import { READS_NO_ANSWERS } from '../facts/leadership/leaderships.ts';
+import { RESPONSE_BLOCKING_HOLD_UPS } from '../facts/leadership/leaderships.ts';
 import { blocksOnWrites } from '../design.ts';
 import { freeTicksAgo } from '../hold-ups.ts';
 
@@ -54,7 +54,7 @@ export const leadsWithoutQuorum = rule({
       const { id, name, ownTicks } = server;
       const { term, configuration, timeout, configuredAt, transferAt } = leadership;
       const hadQuorum = (after: number): boolean =>
-        quorumOf(world.raft.about)(configuration, leaderships.heardBy(id, after));
+        commitQuorumTestOf(world.raft.about)(configuration, leaderships.heardBy(id, after));
       const hasTime = (after: number): boolean =>
         Math.max(configuredAt, transferAt) > after || hadQuorum(after);
       const usual = ownTicks - 2 * timeout;
@@ -64,7 +64,7 @@ export const leadsWithoutQuorum = rule({
       const bound = world.raft.about.waivers?.find((one) => one.rule === CODE)?.timeouts;
       const span = (bound ?? 2) * timeout;
       if (hasTime(ownTicks - span)) return check.exempt('by-adapter');
-      if (blocksOnWrites(world) && hasTime(freeTicksAgo(server, READS_NO_ANSWERS, span)))
+      if (blocksOnWrites(world) && hasTime(freeTicksAgo(server, RESPONSE_BLOCKING_HOLD_UPS, span)))
         return check.exempt('during-write');
       const isRecent = leaderships.heardBy(id, ownTicks - span);
       leaderships.restart(id);

@@ -1,9 +1,13 @@
 import type { Entry } from '../../../core/index.ts';
 import { positionName } from '../../common/endpoint.ts';
 import type { Packet } from '../../common/packet.ts';
-import { isInMemory, isOnDisk, type KeptEntries } from '../facts/replication/kept-entries.ts';
+import {
+  isInMemory,
+  isOnDisk,
+  type EntriesKeptAfterSnapshot,
+} from '../facts/replication/kept-entries.ts';
 import { type Check, like, rule } from '../rule.ts';
-import { isHeldUp, UNFINISHED } from '../hold-ups.ts';
+import { isHeldUp, UNFINISHED_WORK_HOLD_UPS } from '../hold-ups.ts';
 
 export const conflictKeptAfterSnapshot = rule({
   property: 'log-matching',
@@ -36,7 +40,7 @@ export const conflictKeptAfterSnapshot = rule({
       for (let at = 0; at < keptEntries.length; at++) {
         const kept = keptEntries[at];
         if (kept.id !== packet.from || !dependsOnLog(packet)) continue;
-        if (isInMemory(kept, check.world.node(kept.id))) reportKept(check, kept);
+        if (isInMemory(kept, check.world.node(kept.id))) reportKeptEntries(check, kept);
       }
     },
     tickEnded(check) {
@@ -44,9 +48,13 @@ export const conflictKeptAfterSnapshot = rule({
       for (const kept of ledger.keptEntries) {
         const server = world.node(kept.id);
         // Wait for the node's writes. A library may report the writes of its startup only with its next call.
-        if (!server.isLive || server.since === world.now || isHeldUp(world, server, UNFINISHED))
+        if (
+          !server.isLive ||
+          server.since === world.now ||
+          isHeldUp(world, server, UNFINISHED_WORK_HOLD_UPS)
+        )
           continue;
-        if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKept(check, kept);
+        if (isInMemory(kept, server) || isOnDisk(kept, server)) reportKeptEntries(check, kept);
         else {
           ledger.keptEntries = ledger.keptEntries.filter((one) => one !== kept);
           check.exempt('dropped-next');
@@ -66,7 +74,7 @@ function dependsOnLog(packet: Packet): boolean {
   return packet.matchIndex > 0 || packet.refusal === 'log-mismatch';
 }
 
-function reportKept(check: Check, kept: KeptEntries): void {
+function reportKeptEntries(check: Check, kept: EntriesKeptAfterSnapshot): void {
   const { ledger, world } = check;
   const { id, snapshot, ownTerm, next, divergence } = kept;
   const server = world.node(id);
@@ -107,7 +115,7 @@ export const coveredEntryReplaced = rule({
       const term = write.entry.term === write.coveredTerm ? committed?.term : write.coveredTerm;
       if (term === undefined || term === write.entry.term) return;
       const expected = positionName(write.entry.index, term);
-      const observed = nameOf(write.entry);
+      const observed = entryPositionText(write.entry);
       check.fail(id, {
         message: `${name} writes ${observed}, although its snapshot covers ${expected}`,
         expected,
@@ -128,7 +136,7 @@ export const termFallsAlongLog = rule({
       if (write.kind !== 'other-term' || write.entry.term > write.last.term) return;
       const { entry, last } = write;
       check.fail(id, {
-        message: `${name} appends ${nameOf(entry)} after ${nameOf(last)}`,
+        message: `${name} appends ${entryPositionText(entry)} after ${entryPositionText(last)}`,
         expected: `an entry of term ${last.term} or later`,
         observed: `one of term ${entry.term}`,
       });
@@ -161,6 +169,6 @@ export const compactedBeyondSnapshot = rule({
   },
 });
 
-function nameOf({ index, term }: Pick<Entry, 'index' | 'term'>): string {
+function entryPositionText({ index, term }: Pick<Entry, 'index' | 'term'>): string {
   return positionName(index, term);
 }

@@ -3,7 +3,7 @@ import { endpointName, positionName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import type { Divergence } from '../facts/replication/logs.ts';
+import type { LogDivergence } from '../facts/replication/logs.ts';
 import { type Breach, like, rule } from '../rule.ts';
 
 export const positionReused = rule({
@@ -17,7 +17,7 @@ export const positionReused = rule({
   on: {
     logsDiverge(check, server, node, divergence) {
       if (divergence.own.term === divergence.other.term)
-        check.fail(server.id, mismatch(server, node, divergence));
+        check.fail(server.id, logMismatchBreach(server, node, divergence));
     },
   },
 });
@@ -30,15 +30,15 @@ export const earlierEntriesDiffer = rule({
   on: {
     logsDiverge(check, server, node, divergence) {
       if (divergence.own.term !== divergence.other.term)
-        check.fail(server.id, mismatch(server, node, divergence));
+        check.fail(server.id, logMismatchBreach(server, node, divergence));
     },
   },
 });
 
-function mismatch(
+function logMismatchBreach(
   { id, name }: Server,
   { role, configuration }: NodeView,
-  { entry, first, own, other }: Divergence,
+  { entry, first, own, other }: LogDivergence,
 ): Breach {
   const position = positionName(entry.index, entry.term);
   const whose = first.by === id ? 'its own earlier log' : `the log of ${endpointName(first.by)}`;

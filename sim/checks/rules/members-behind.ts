@@ -1,7 +1,7 @@
 import { endpointNames } from '../../common/endpoint.ts';
-import { excuses } from '../excuses.ts';
-import { like, reportMissing, rule } from '../rule.ts';
-import { leavesOut } from '../../common/declared/stage.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { like, reportNotRecovered, rule } from '../rule.ts';
+import { excludesFault } from '../../common/declared/stage.ts';
 
 export const staysJoint = rule({
   property: 'convergence',
@@ -12,10 +12,10 @@ export const staysJoint = rule({
   source: 'paper 6',
   reports: ['status', 'writes'],
   parts: ['recover-alone'],
-  exemptions: excuses('slow-messages'),
+  exemptions: finalCheckExemptions('slow-messages'),
   on: {
     stalled(check, { isChanging }) {
-      if (isChanging) reportMissing(check, 'a membership change stays joint');
+      if (isChanging) reportNotRecovered(check, 'a membership change stays joint');
     },
   },
 });
@@ -28,7 +28,7 @@ export const memberBehind = rule({
   source: 'paper 5.6',
   reports: [],
   exemptions: {
-    ...excuses('damaged-leader', 'slow-messages', 'slow-disk', 'short-terms'),
+    ...finalCheckExemptions('damaged-leader', 'slow-messages', 'slow-disk', 'short-terms'),
     'obeys-as-candidate': {
       when: 'a member stays a candidate, and `candidate-stays` has warned of that',
       still: 'it has the leader’s term, and applies the new write',
@@ -38,16 +38,16 @@ export const memberBehind = rule({
     // This is the last rule that listens to `stalled`, so it reports every stall that no earlier rule
     // explains.
     stalled(check, { leader, unaware }) {
-      if (leavesOut(check.world.raft.about, 'clients'))
-        return reportMissing(check, 'not all members follow the leader in its term');
+      if (excludesFault(check.world.raft.about, 'clients'))
+        return reportNotRecovered(check, 'not all members follow the leader in its term');
       if (leader !== undefined && unaware.length > 0) {
-        return reportMissing(
+        return reportNotRecovered(
           check,
           `all members have applied the new write, but \`leader\` in the status of ${endpointNames(unaware)} does not name ${leader.name}`,
         );
       }
       const hasLogs = check.world.checks.reportsLog;
-      reportMissing(
+      reportNotRecovered(
         check,
         hasLogs
           ? 'the logs of the members are not equal and committed'

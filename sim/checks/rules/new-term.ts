@@ -6,15 +6,18 @@ import { hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Contacts } from '../facts/leadership/contacts.ts';
 import { type Check, like, rule } from '../rule.ts';
-import { HURRIED } from '../facts/elections/orders.ts';
-import { heldUp } from '../hold-ups.ts';
+import { TOLD_TO_CAMPAIGN_EXEMPTION } from '../facts/elections/orders.ts';
+import { holdUpExemptions } from '../hold-ups.ts';
 
-const UNFINISHED_CAMPAIGN = {
+const UNFINISHED_CAMPAIGN_EXEMPTION = {
   when: 'another node has stored that term for a campaign, but has never shown itself as a candidate, as when it cannot store its vote',
   still: 'that node had an order, or crashed after it requested pre-votes for that term',
 };
 
-const LATE_ORDER = heldUp(['blocking-write'], 'an order explains one campaign after the write');
+const DELAYED_CAMPAIGN_EXEMPTIONS = holdUpExemptions(
+  ['blocking-write'],
+  'an order explains one campaign after the write',
+);
 
 /**
  * Followers need not protect a leader from itself:
@@ -23,12 +26,12 @@ const LATE_ORDER = heldUp(['blocking-write'], 'an order explains one campaign af
  * 2. n0 requests pre-votes. That shows its followers that it no longer leads, so they grant them.
  * 3. n0 enters term 2 less than an election timeout after its last heartbeat.
  */
-const FORMER_LEADER = {
+const FORMER_LEADER_EXEMPTION = {
   when: 'the node is that leader, and has stepped down or restarted',
   still: 'no other node begins a term in this way',
 };
 
-const LAPSED_CONTACT = {
+const LAPSED_CONTACT_EXEMPTION = {
   when: 'some of that quorum were told to give up the leader, timed out on rejected requests, or read none',
   still: 'the nodes that have kept their contact are no quorum',
 };
@@ -43,16 +46,17 @@ export const termWithoutCampaign = rule({
   reports: ['status', 'messages'],
   needs: ['pre-vote', 'check-quorum'],
   exemptions: {
-    hurried: HURRIED,
-    'former-leader': FORMER_LEADER,
-    'lapsed-contact': LAPSED_CONTACT,
-    'unfinished-campaign': UNFINISHED_CAMPAIGN,
+    hurried: TOLD_TO_CAMPAIGN_EXEMPTION,
+    'former-leader': FORMER_LEADER_EXEMPTION,
+    'lapsed-contact': LAPSED_CONTACT_EXEMPTION,
+    'unfinished-campaign': UNFINISHED_CAMPAIGN_EXEMPTION,
   },
   on: {
     termRaised(check, server, node, { by, since }, contacts) {
-      if (by !== 'no-campaign' || !disrupts(check, node, since, contacts)) return;
+      if (by !== 'no-campaign' || !disruptsLiveLeader(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.exempt('former-leader');
-      if (orderOf(check, node, contacts) !== undefined) return check.exempt('hurried');
+      if (orderedCampaignExemption(check, node, contacts) !== undefined)
+        return check.exempt('hurried');
       if (!hasKeptQuorum(node, since, contacts)) return check.exempt('lapsed-contact');
       if (node.currentTerm === contacts.unfinishedTerm) return check.exempt('unfinished-campaign');
       check.fail(server.id, {
@@ -71,10 +75,14 @@ export const campaignWithoutPreVotes = rule({
   code: 'campaign-without-pre-votes',
   headline: 'Election without pre-vote',
   says: 'While a quorum hears a live leader, no candidate skips the pre-vote.',
-  exemptions: { hurried: HURRIED, ...LATE_ORDER, 'lapsed-contact': LAPSED_CONTACT },
+  exemptions: {
+    hurried: TOLD_TO_CAMPAIGN_EXEMPTION,
+    ...DELAYED_CAMPAIGN_EXEMPTIONS,
+    'lapsed-contact': LAPSED_CONTACT_EXEMPTION,
+  },
   on: {
     termRaised(check, _server, node, { by, since }, contacts) {
-      if (by !== 'no-pre-votes' || !disrupts(check, node, since, contacts)) return;
+      if (by !== 'no-pre-votes' || !disruptsLiveLeader(check, node, since, contacts)) return;
       checkCampaign(check, node, since, 'it requested no pre-votes');
     },
   },
@@ -86,14 +94,14 @@ export const preVotesAgainstLeader = rule({
   headline: 'Pre-vote won against a live leader',
   says: 'While a quorum hears a live leader, no node wins a pre-vote.',
   exemptions: {
-    hurried: HURRIED,
-    ...LATE_ORDER,
-    'former-leader': FORMER_LEADER,
-    'lapsed-contact': LAPSED_CONTACT,
+    hurried: TOLD_TO_CAMPAIGN_EXEMPTION,
+    ...DELAYED_CAMPAIGN_EXEMPTIONS,
+    'former-leader': FORMER_LEADER_EXEMPTION,
+    'lapsed-contact': LAPSED_CONTACT_EXEMPTION,
   },
   on: {
     termRaised(check, _server, node, { by, since }, contacts) {
-      if (by !== 'pre-votes' || !disrupts(check, node, since, contacts)) return;
+      if (by !== 'pre-votes' || !disruptsLiveLeader(check, node, since, contacts)) return;
       if (isFormerLeader(check, node, contacts)) return check.exempt('former-leader');
       const observed = `pre-votes requested in tick ${since} were granted by tick ${check.world.now}`;
       checkCampaign(check, node, since, observed);
@@ -103,21 +111,26 @@ export const preVotesAgainstLeader = rule({
 
 /** Whether the leader has had a quorum in contact, without a break since `tick`. */
 function hasKeptQuorum(node: NodeView, tick: number, contacts: Contacts): boolean {
-  return hasMajority(node.configuration, (id) => hasHeard(id, tick, contacts));
+  return hasMajority(node.configuration, (id) => isInContactSince(id, tick, contacts));
 }
 
 /**
  * Whether a node's new term ends the term of a leader that a quorum has heard since `tick`. Contacts with a
- * `Lapse` count here, so that the caller can record the exemption `lapsed-contact`.
+ * `ContactLapse` count here, so that the caller can record the exemption `lapsed-contact`.
  */
-function disrupts({ world }: Check, node: NodeView, tick: number, contacts: Contacts): boolean {
+function disruptsLiveLeader(
+  { world }: Check,
+  node: NodeView,
+  tick: number,
+  contacts: Contacts,
+): boolean {
   const counts = (id: NodeId): boolean =>
-    hasHeard(id, tick, contacts) ||
+    isInContactSince(id, tick, contacts) ||
     (id in world.nodes && (contacts.stateOf(world.nodes[id]) ?? 'heard') !== 'heard');
   return hasMajority(node.configuration, counts) && contacts.isNextTerm(node);
 }
 
-function hasHeard(id: NodeId, tick: number, contacts: Contacts): boolean {
+function isInContactSince(id: NodeId, tick: number, contacts: Contacts): boolean {
   return (contacts.of(id)?.since ?? NEVER) < tick;
 }
 
@@ -130,7 +143,7 @@ function isFormerLeader({ world }: Check, { id }: NodeView, { leader }: Contacts
  * otherwise undefined. A library that blocks on writes may show that campaign late, even after a term that
  * its status never showed.
  */
-function orderOf(
+function orderedCampaignExemption(
   { ledger, world }: Check,
   { id, currentTerm }: NodeView,
   contacts: Contacts,
@@ -149,7 +162,7 @@ type CampaignCheck = Check<unknown, 'hurried' | 'during-write' | 'lapsed-contact
 function checkCampaign(check: CampaignCheck, node: NodeView, since: number, observed: string) {
   const { contacts } = check.world.checks;
   const server = check.world.node(node.id);
-  const order = orderOf(check, node, contacts);
+  const order = orderedCampaignExemption(check, node, contacts);
   if (order !== undefined) return check.exempt(order);
   if (!hasKeptQuorum(node, since, contacts)) return check.exempt('lapsed-contact');
   check.fail(server.id, {

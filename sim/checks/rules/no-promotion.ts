@@ -3,15 +3,15 @@
 import type { Configuration, Leader, LogIndex, Node, Term } from '../../../core/index.ts';
 import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint } from '../../common/majority.ts';
-import { insideOf } from '../../common/node-view.ts';
+import { internalStateOf } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
-import { excuses } from '../excuses.ts';
-import { reportMissing, rule } from '../rule.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { reportNotRecovered, rule } from '../rule.ts';
 import type { Server } from '../../server/server.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
 
 /** An unbroken series of ticks in which a leader could have promoted the first learner that waits. */
-interface Chance {
+interface PromotionWindow {
   readonly configuration: Configuration;
   readonly term: Term;
   /** The end of the leader's log in each of these ticks. */
@@ -28,7 +28,7 @@ export const noPromotion = rule({
   level: 'expectation',
   needs: ['automatic-promotion'],
   exemptions: {
-    ...excuses('slow-messages'),
+    ...finalCheckExemptions('slow-messages'),
     'cannot-change': {
       when: 'a transfer or another change is under way, or the leader has no commit in its term',
       still: 'the learner is promoted in time afterwards',
@@ -39,7 +39,7 @@ export const noPromotion = rule({
     },
   },
   // `heldTicks`: for how long an exemption has applied to a learner that has the whole log.
-  state: () => ({ chance: null as Chance | null, heldTicks: 0 }),
+  state: () => ({ chance: null as PromotionWindow | null, heldTicks: 0 }),
   on: {
     faulted({ state }) {
       state.chance = null;
@@ -48,13 +48,13 @@ export const noPromotion = rule({
       const { world, state } = check;
       const { chance } = state;
       state.chance = null;
-      const core = insideOf(world.leader()?.core ?? null);
+      const core = internalStateOf(world.leader()?.core ?? null);
       if (core?.role.kind !== 'leader' || core.configuration.staged.length === 0 || world.halted)
         return;
       const { configuration, currentTerm: term, log, options, role } = core;
       const [learner] = configuration.staged;
       const timeout = options.electionTimeoutTicksMin;
-      const canChange = mayChange(core, role);
+      const canChange = mayChangeMembership(core, role);
       if (!canChange || !isInContact(world, world.nodes[core.id], world.nodes[learner])) {
         state.heldTicks = role.matchIndex[learner] === log.lastIndex ? state.heldTicks + 1 : 0;
         if (state.heldTicks > 2 * timeout)
@@ -82,12 +82,12 @@ export const noPromotion = rule({
     },
     stalled(check, { unpromoted }) {
       if (unpromoted.length > 0)
-        reportMissing(check, `${endpointNames(unpromoted)} did not become a voter`);
+        reportNotRecovered(check, `${endpointNames(unpromoted)} did not become a voter`);
     },
   },
 });
 
-function mayChange(core: Node, role: Leader): boolean {
+function mayChangeMembership(core: Node, role: Leader): boolean {
   const { configuration, commitIndex } = core;
   return (
     role.transfer === null &&

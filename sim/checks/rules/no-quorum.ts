@@ -1,12 +1,15 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointName, endpointNames, positionName } from '../../common/endpoint.ts';
-import { hasMajority, isSoleVoter, quorumOf } from '../../common/majority.ts';
+import { hasMajority, isSoleVoter, commitQuorumTestOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { otherQuorum } from '../facts/causes.ts';
-import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/replication/commit-quorums.ts';
-import { type DoubtfulCommit, quorumFacts } from '../facts/replication/commits.ts';
+import { otherQuorumDetails } from '../facts/causes.ts';
+import {
+  OTHER_QUORUM_EXEMPTIONS,
+  recordQuorumExemptions,
+} from '../facts/replication/commit-quorums.ts';
+import { type CommitToVerify, quorumFacts } from '../facts/replication/commits.ts';
 import { storesWithoutTerm } from '../facts/replication/disks.ts';
 import { type Check, like, rule } from '../rule.ts';
 
@@ -19,7 +22,7 @@ export const noQuorum = rule({
   source: 'paper 5.3',
   reports: ['status', 'writes'],
   exemptions: {
-    ...OTHER_QUORUMS,
+    ...OTHER_QUORUM_EXEMPTIONS,
     // A legal run, with n2 cut off:
     //
     // 1. n1 stores entry 2, and acknowledges it. The response is delayed.
@@ -35,11 +38,12 @@ export const noQuorum = rule({
       const { nodes, raft } = check.world;
       const { configurations, isStored, isDurable } = commit;
       if (isDurable) {
-        waiveOtherQuorum(check, server, commit, isStored);
+        recordQuorumExemptions(check, server, commit, isStored);
         const isKept = (id: NodeId): boolean => isStored(id) && !nodes[id].disk.wiped;
-        if (!configurations.some((one) => quorumOf(raft.about)(one, isKept)))
+        if (!configurations.some((one) => commitQuorumTestOf(raft.about)(one, isKept)))
           check.exempt('wiped-disk');
-      } else if (!lacksOnlyOwn(check, server, commit)) reportCommit(check, server, node, commit);
+      } else if (!lacksOnlyLeadersWrite(check, server, commit))
+        reportCommitWithoutQuorum(check, server, node, commit);
     },
   },
 });
@@ -58,9 +62,9 @@ export const ownWriteCountedEarly = rule({
   },
   on: {
     commitInDoubt(check, server, node, commit) {
-      if (commit.isDurable || !lacksOnlyOwn(check, server, commit)) return;
+      if (commit.isDurable || !lacksOnlyLeadersWrite(check, server, commit)) return;
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
-      reportCommit(check, server, node, commit);
+      reportCommitWithoutQuorum(check, server, node, commit);
     },
   },
 });
@@ -69,29 +73,31 @@ export const ownWriteCountedEarly = rule({
  * The configuration whose quorum the node most likely used for a commit. A single call may both apply a
  * change that makes the node the sole voter, and commit.
  */
-function countedBy(
+function likelyCommitConfiguration(
   { world }: Check,
   id: NodeId,
-  { configurations }: DoubtfulCommit,
+  { configurations }: CommitToVerify,
 ): Configuration {
   const alone = configurations.find((one) => isSoleVoter(one, id));
   return (world.edition?.namesNewSoleVoters === true ? alone : undefined) ?? configurations[0];
 }
 
-function lacksOnlyOwn(check: Check, leader: Server, commit: DoubtfulCommit): boolean {
+function lacksOnlyLeadersWrite(check: Check, leader: Server, commit: CommitToVerify): boolean {
   const counts = (id: NodeId): boolean => id === leader.id || commit.isStored(id);
-  return commit.byLeader && hasMajority(countedBy(check, leader.id, commit), counts);
+  return (
+    commit.byLeader && hasMajority(likelyCommitConfiguration(check, leader.id, commit), counts)
+  );
 }
 
-function reportCommit(
+function reportCommitWithoutQuorum(
   check: Check,
   server: Server,
   { currentTerm: term }: NodeView,
-  commit: DoubtfulCommit,
+  commit: CommitToVerify,
 ): void {
   const { id, name } = server;
   const { entry, isStored } = commit;
-  const configuration = countedBy(check, id, commit);
+  const configuration = likelyCommitConfiguration(check, id, commit);
   const holders = [...check.world.nodes.keys()].filter(isStored);
   const disks = `the disks of ${holders.map(endpointName).join(', ')} only`;
   const termless = check.world.nodes.flatMap((one) =>
@@ -100,7 +106,7 @@ function reportCommit(
   const have = termless.length === 1 ? 'has' : 'have';
   check.fail(id, {
     facts: isSoleVoter(configuration, id) ? ['sole-voter'] : quorumFacts(configuration, holders),
-    details: otherQuorum(check.ledger, server, isStored),
+    details: otherQuorumDetails(check.ledger, server, isStored),
     about: { index: entry.index, term },
     message: `${name} commits ${positionName(entry.index, entry.term)} in term ${term}, but no quorum has it on disk`,
     expected: `it is on the disks of a quorum of ${configurationText(configuration)}`,

@@ -1,5 +1,5 @@
-import { excuses } from '../excuses.ts';
-import { like, reportMissing, rule } from '../rule.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { like, reportNotRecovered, rule } from '../rule.ts';
 
 export const noLeader = rule({
   property: 'convergence',
@@ -10,7 +10,7 @@ export const noLeader = rule({
   source: 'paper 5.6',
   reports: ['status'],
   parts: ['recover-alone'],
-  exemptions: excuses(
+  exemptions: finalCheckExemptions(
     'no-majority',
     'no-known-majority',
     'open-change',
@@ -21,7 +21,7 @@ export const noLeader = rule({
   ),
   on: {
     stalled(check, { leader }) {
-      if (leader === undefined) reportMissing(check, 'there is no leader');
+      if (leader === undefined) reportNotRecovered(check, 'there is no leader');
     },
   },
 });
@@ -32,7 +32,7 @@ export const noWrite = rule({
   headline: 'Cluster accepts no writes',
   says: 'After faults end, a new write succeeds.',
   reports: [],
-  exemptions: excuses(
+  exemptions: finalCheckExemptions(
     'no-majority',
     'open-change',
     'damaged-leader',
@@ -44,7 +44,7 @@ export const noWrite = rule({
   ),
   on: {
     stalled(check, { hasWritten }) {
-      if (!hasWritten) reportMissing(check, 'a new write did not succeed');
+      if (!hasWritten) reportNotRecovered(check, 'a new write did not succeed');
     },
   },
 });

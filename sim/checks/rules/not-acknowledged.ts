@@ -4,12 +4,15 @@
 import type { LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { positionName } from '../../common/endpoint.ts';
-import { mayVote, quorumOf } from '../../common/majority.ts';
+import { mayVote, commitQuorumTestOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import { OTHER_QUORUMS, waiveOtherQuorum } from '../facts/replication/commit-quorums.ts';
-import type { DoubtfulCommit } from '../facts/replication/commits.ts';
+import {
+  OTHER_QUORUM_EXEMPTIONS,
+  recordQuorumExemptions,
+} from '../facts/replication/commit-quorums.ts';
+import type { CommitToVerify } from '../facts/replication/commits.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { rivalsWithout } from '../facts/elections/rivals.ts';
+import { electableWithoutEntry } from '../facts/elections/rivals.ts';
 import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
 
@@ -22,7 +25,7 @@ export const notAcknowledged = rule({
   says: 'A leader commits only what a quorum has acknowledged.',
   source: 'paper 5.3',
   exemptions: {
-    ...OTHER_QUORUMS,
+    ...OTHER_QUORUM_EXEMPTIONS,
     'earlier-term': {
       when: 'a commit shows only after the leader’s term has ended',
       still: 'a quorum’s acknowledgements reached the node within one term',
@@ -31,7 +34,7 @@ export const notAcknowledged = rule({
   on: {
     commitInDoubt(check, server, node, commit) {
       const { id, name } = server;
-      const tally = tallyOf(check.ledger, node, commit);
+      const tally = tallyAcknowledgements(check.ledger, node, commit);
       const {
         entry,
         configurations: [configuration],
@@ -42,7 +45,9 @@ export const notAcknowledged = rule({
       const counted = tally.terms.find((each) => tally.isCounted(each, index));
       if (counted !== undefined) {
         if (counted !== term) check.exempt('earlier-term');
-        return waiveOtherQuorum(check, server, commit, (peer) => tally.has(peer, counted, index));
+        return recordQuorumExemptions(check, server, commit, (peer) =>
+          tally.has(peer, counted, index),
+        );
       }
       const arrived = [...check.world.nodes.keys()].filter(
         (peer) => peer !== id && tally.has(peer, term, index),
@@ -81,7 +86,7 @@ export const earlierTermCounted = rule({
   },
   on: {
     commitInDoubt(check, { id, name }, node, commit) {
-      const tally = tallyOf(check.ledger, node, commit);
+      const tally = tallyAcknowledgements(check.ledger, node, commit);
       const { entry, configurations, isStored } = commit;
       const { index } = entry;
       const term = tally?.terms.find((each) => tally.isCounted(each, index));
@@ -93,7 +98,7 @@ export const earlierTermCounted = rule({
       if (configurations.some(({ voters, outgoing }) => [...voters, ...outgoing].every(has)))
         return term === undefined ? undefined : check.exempt('on-all-voters');
       const position = positionName(index, entry.term);
-      const rival = rivalsWithout(check.world.nodes, isStored, true).find(
+      const rival = electableWithoutEntry(check.world.nodes, isStored, true).find(
         ({ server }) => server.disk.readableTerm > entry.term,
       )?.server;
       // No quorum has acknowledged the entry. If conventions fail the run, `not-acknowledged` has reported
@@ -124,17 +129,19 @@ export const earlierTermCounted = rule({
  * The acknowledgements that a leader may have counted for a commit. Undefined unless a quorum has the entry
  * on disk.
  */
-function tallyOf(
+function tallyAcknowledgements(
   { world: { evidence, raft } }: Ledger,
   node: NodeView,
-  { entry, configurations, isStored, isDurable }: DoubtfulCommit,
+  { entry, configurations, isStored, isDurable }: CommitToVerify,
 ) {
   if (!isDurable || evidence === undefined) return undefined;
   const { id } = node;
   const has = (peer: NodeId, term: Term, upTo: LogIndex): boolean =>
     peer === id ? isStored(id) : evidence.acknowledgedIn(id, term, peer) >= upTo;
   const isCounted = (term: Term, upTo: LogIndex): boolean =>
-    configurations.some((one) => quorumOf(raft.about)(one, (peer) => has(peer, term, upTo)));
+    configurations.some((one) =>
+      commitQuorumTestOf(raft.about)(one, (peer) => has(peer, term, upTo)),
+    );
   // Earlier terms count too, because a write may hide a commit until the node no longer leads.
   const terms = [node.currentTerm, ...evidence.termsOf(id)].filter((term) => term >= entry.term);
   // The commit is sound if a quorum has also acknowledged an entry of the leader's own term (paper 5.4.2).

@@ -2,7 +2,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { LeaderRequest } from '../facts/replication/backlog.ts';
 import { rule } from '../rule.ts';
-import { heldUp, holdUpOf } from '../hold-ups.ts';
+import { holdUpExemptions, currentHoldUpExemption } from '../hold-ups.ts';
 
 export const oldLeaderObeyed = rule({
   property: 'term-and-vote-monotone',
@@ -18,7 +18,10 @@ export const oldLeaderObeyed = rule({
     // 1. n2 is writing when an AppendEntries of n1, leader of term 2, arrives. n2 puts it aside.
     // 2. A delayed heartbeat of n0, leader of term 1, arrives.
     // 3. In that call, n2 handles n1's request, so it only seems to obey n0.
-    ...heldUp(['write'], 'a request that arrived in time during its writes asks for that change'),
+    ...holdUpExemptions(
+      ['write'],
+      'a request that arrived in time during its writes asks for that change',
+    ),
     'own-work': {
       when: 'the node leads, and may do its own work in any call',
       still: 'it only commits, or appends entries of its own term',
@@ -27,7 +30,7 @@ export const oldLeaderObeyed = rule({
   on: {
     readOldRequest(check, server, node, term) {
       const { id, name } = server;
-      const holdUp = holdUpOf(check.world, server, ['write']);
+      const holdUp = currentHoldUpExemption(check.world, server, ['write']);
       const { before } = check.world;
       const leads = node.role.kind === 'leader' && before.role === 'leader';
       for (const { fact, words, isOwn, follows } of effectsOf(check.world, node)) {
@@ -47,7 +50,7 @@ export const oldLeaderObeyed = rule({
 });
 
 /** A change or acknowledgement that a node makes in the call that delivers a request of an earlier term. */
-interface Effect {
+interface CallEffect {
   readonly fact: string;
   readonly words: string;
   /** Whether a leader has this effect without any request. */
@@ -59,7 +62,7 @@ interface Effect {
 function* effectsOf(
   { before, out }: World,
   { log, commitIndex, currentTerm }: NodeView,
-): Generator<Effect> {
+): Generator<CallEffect> {
   const { install } = out;
   if (install !== null)
     yield {

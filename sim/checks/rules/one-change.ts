@@ -15,7 +15,7 @@ import { type Breach, type Check, like, rule } from '../rule.ts';
  * 2. In one call, n0 commits C-old,new, appends C-new, and blocks on that write.
  * 3. Until the write ends, n0's status shows the old commitIndex, so both changes look uncommitted.
  */
-const HIDDEN_COMMIT = {
+const HIDDEN_COMMIT_EXEMPTION = {
   when: 'the leader shows that commit only after the write of the new configuration',
   still: 'the acknowledgements of a quorum have reached it',
 };
@@ -29,7 +29,7 @@ export const earlierChangeOpen = rule({
   source: 'thesis 4.1',
   reports: ['status', 'writes'],
   exemptions: {
-    'hidden-commit': HIDDEN_COMMIT,
+    'hidden-commit': HIDDEN_COMMIT_EXEMPTION,
     'repeated-configuration': {
       when: 'a new leader appends its configuration again, in place of a no-op',
       still: 'the members are the same, and it is the first configuration of that term',
@@ -40,13 +40,14 @@ export const earlierChangeOpen = rule({
       const { entry, before, earlierIndex, commitIndex, hiddenCommit, isRepeat } = change;
       if (earlierIndex <= commitIndex) return;
       if (earlierIndex <= hiddenCommit) return check.exempt('hidden-commit');
-      if (isRepeat && isFirstOfTerm(node, entry)) return check.exempt('repeated-configuration');
+      if (isRepeat && isFirstConfigurationOfTerm(node, entry))
+        return check.exempt('repeated-configuration');
       const { index, configuration } = entry;
       const earlier = configuration === null ? 'another' : configurationText(before.configuration);
       check.fail(server.id, {
-        ...evidenceOf(check, node, { ...before, index: earlierIndex }, entry),
+        ...weakenIfCommitProven(check, node, { ...before, index: earlierIndex }, entry),
         about: { index },
-        message: `${appending(server, entry)} after ${earlier}, which is at index ${earlierIndex} and not committed`,
+        message: `${appendedChangeText(server, entry)} after ${earlier}, which is at index ${earlierIndex} and not committed`,
         expected: 'no other configuration until it is committed',
         observed: configuration === null ? 'a change' : configurationText(configuration),
       });
@@ -61,7 +62,7 @@ export const noCommitInTerm = rule({
   says: 'A leader with other voters commits an entry of its term before a single-server change that takes effect on append.',
   source: 'thesis 4.1, as corrected',
   exemptions: {
-    'hidden-commit': HIDDEN_COMMIT,
+    'hidden-commit': HIDDEN_COMMIT_EXEMPTION,
   },
   on: {
     changeAppended(
@@ -84,9 +85,9 @@ export const noCommitInTerm = rule({
       if (!isSingle || isOwn(commitIndex) || isSoleVoter(old, server.id)) return;
       if (isOwn(hiddenCommit)) return check.exempt('hidden-commit');
       check.fail(server.id, {
-        ...evidenceOf(check, node, before, entry),
+        ...weakenIfCommitProven(check, node, before, entry),
         about: { index, term },
-        message: `${appending(server, entry)} before it has committed an entry of term ${term}`,
+        message: `${appendedChangeText(server, entry)} before it has committed an entry of term ${term}`,
         expected: 'without a joint configuration, a leader first commits an entry of its own term',
         observed: `commitIndex ${node.commitIndex}`,
       });
@@ -94,7 +95,7 @@ export const noCommitInTerm = rule({
   },
 });
 
-function isFirstOfTerm({ log }: NodeView, { index, term }: Entry): boolean {
+function isFirstConfigurationOfTerm({ log }: NodeView, { index, term }: Entry): boolean {
   for (let at = index - 1; log.entryAt(at)?.term === term; at--)
     if (log.entryAt(at)?.kind === 'configuration') return false;
   return true;
@@ -104,7 +105,7 @@ function isFirstOfTerm({ log }: NodeView, { index, term }: Entry): boolean {
  * Weakens the evidence to `convention` if the disks prove the required commit, so that only the leader's
  * status lacks it.
  */
-function evidenceOf(
+function weakenIfCommitProven(
   { world }: Check,
   leader: NodeView,
   earlier: ConfigurationAt,
@@ -115,7 +116,7 @@ function evidenceOf(
     : {};
 }
 
-function appending({ name }: Server, { index, term, configuration }: Entry): string {
+function appendedChangeText({ name }: Server, { index, term, configuration }: Entry): string {
   const what =
     configuration === null
       ? 'a membership change'

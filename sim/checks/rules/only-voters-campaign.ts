@@ -5,10 +5,10 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Before } from '../../server/before.ts';
 import type { Server } from '../../server/server.ts';
 import { type Check, like, rule } from '../rule.ts';
-import { heldUp } from '../hold-ups.ts';
+import { holdUpExemptions } from '../hold-ups.ts';
 
 /** By node: the tick in which its last write became durable. Recorded only for libraries. */
-interface Writes {
+interface LastWriteTicks {
   readonly endedAt: number[];
 }
 
@@ -19,7 +19,10 @@ interface Writes {
  * 2. n2 times out and begins a pre-vote, as a voter. Its status does not show that during the write.
  * 3. The write ends. In one call, n2 applies the change and shows itself as a pre-candidate.
  */
-const EXEMPTIONS = heldUp(['write'], 'the node was a voter until the call that ends that write');
+const HIDDEN_CAMPAIGN_EXEMPTIONS = holdUpExemptions(
+  ['write'],
+  'the node was a voter until the call that ends that write',
+);
 
 export const learnerCampaigns = rule({
   property: 'only-voters-campaign',
@@ -30,12 +33,12 @@ export const learnerCampaigns = rule({
   says: 'A learner does not campaign once it knows that its demotion is committed.',
   source: 'thesis 4.2.1',
   reports: ['status', 'writes'],
-  exemptions: EXEMPTIONS,
-  state: (): Writes => ({ endedAt: [] }),
+  exemptions: HIDDEN_CAMPAIGN_EXEMPTIONS,
+  state: (): LastWriteTicks => ({ endedAt: [] }),
   on: {
     written,
     campaigning(check, server, node, before) {
-      if (isInNewest(server, node)) checkVoter(check, server, node, before);
+      if (isInNewestConfiguration(server, node)) checkCandidateIsVoter(check, server, node, before);
     },
   },
 });
@@ -46,17 +49,18 @@ export const nonMemberCampaigns = rule({
   headline: 'Non-member campaigns',
   says: 'A node outside its own configuration does not campaign once it knows that its removal is committed.',
   source: 'thesis 4.2.2',
-  exemptions: EXEMPTIONS,
-  state: (): Writes => ({ endedAt: [] }),
+  exemptions: HIDDEN_CAMPAIGN_EXEMPTIONS,
+  state: (): LastWriteTicks => ({ endedAt: [] }),
   on: {
     written,
     campaigning(check, server, node, before) {
-      if (!isInNewest(server, node)) checkVoter(check, server, node, before);
+      if (!isInNewestConfiguration(server, node))
+        checkCandidateIsVoter(check, server, node, before);
     },
   },
 });
 
-function written({ state, world }: Check<Writes>, { id }: Server): void {
+function written({ state, world }: Check<LastWriteTicks>, { id }: Server): void {
   if (world.raft.library !== undefined) state.endedAt[id] = world.now;
 }
 
@@ -72,13 +76,13 @@ function configurationsOf({ configurations }: Server, node: NodeView): readonly 
   ];
 }
 
-function isInNewest(server: Server, node: NodeView): boolean {
+function isInNewestConfiguration(server: Server, node: NodeView): boolean {
   const newest = configurationsOf(server, node).at(-1);
   return newest !== undefined && isMember(newest.configuration, server.id);
 }
 
-function checkVoter(
-  check: Check<Writes, 'during-write'>,
+function checkCandidateIsVoter(
+  check: Check<LastWriteTicks, 'during-write'>,
   server: Server,
   node: NodeView,
   before: Before,

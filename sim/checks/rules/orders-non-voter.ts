@@ -5,7 +5,7 @@ import { mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { rpcTicksOf } from '../design.ts';
+import { rpcTimeoutTicks } from '../design.ts';
 import { rule } from '../rule.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';
 
@@ -16,7 +16,7 @@ import { isFaultless, isHeldUp } from '../hold-ups.ts';
 const TRANSFER_TIMEOUTS = 2;
 
 /** A request to transfer leadership to a node that was electable when the request arrived. */
-interface Asked {
+interface PendingTransferRequest {
   readonly through: NodeId;
   readonly term: Term;
   readonly tick: number;
@@ -45,7 +45,7 @@ export const ordersNonVoter = rule({
     },
   },
   // By target: the last transfer request that arrived while the target was electable.
-  state: () => ({ asked: [] as (Asked | undefined)[] }),
+  state: () => ({ asked: [] as (PendingTransferRequest | undefined)[] }),
   on: {
     requested({ state, world }, server, node, request) {
       if (request.kind !== 'client-request' || request.ask.kind !== 'transfer') return;
@@ -60,7 +60,7 @@ export const ordersNonVoter = rule({
     tickEnded({ state: { asked }, world }) {
       for (let target = 0; target < asked.length; target++) {
         const request = asked[target];
-        if (request !== undefined) asked[target] = afterTick(world, request, target);
+        if (request !== undefined) asked[target] = ageTransferRequest(world, request, target);
       }
     },
     handedOver(check, { from, to, term }) {
@@ -81,7 +81,11 @@ export const ordersNonVoter = rule({
 });
 
 /** Ages a transfer request by one tick. Returns undefined once the transfer must be over. */
-function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefined {
+function ageTransferRequest(
+  world: World,
+  asked: PendingTransferRequest,
+  target: NodeId,
+): PendingTransferRequest | undefined {
   const leader = world.nodes.find(
     ({ core }) => core?.role.kind === 'leader' && core.currentTerm === asked.term,
   );
@@ -93,7 +97,7 @@ function afterTick(world: World, asked: Asked, target: NodeId): Asked | undefine
   // A forwarded request may still be on its way.
   if (leader.id !== asked.through && canBeElected(leader, core, target)) return asked;
   const most =
-    TRANSFER_TIMEOUTS * core.options.electionTimeoutTicksMax + rpcTicksOf(world, core.options);
+    TRANSFER_TIMEOUTS * core.options.electionTimeoutTicksMax + rpcTimeoutTicks(world, core.options);
   return asked.freeTicks < most ? { ...asked, freeTicks: asked.freeTicks + 1 } : undefined;
 }
 

@@ -29,18 +29,18 @@ export const otherEntryCommitted = rule({
         commitIndex > (server.disk.snapshot?.index ?? 0) &&
         server.chain[commitIndex] !== chain[commitIndex]
       )
-        check.fail(server.id, otherEntry(check, server, commitIndex));
+        check.fail(server.id, conflictingCommitBreach(check, server, commitIndex));
     },
     commitIndexChanged(check, server, { commitIndex }, before) {
       const { chain } = check.ledger.committed;
       const known = Math.min(commitIndex, chain.length - 1);
       if (server.chain[known] !== chain[known] && commitIndex >= before.commitIndex)
-        check.fail(server.id, otherEntry(check, server, known));
+        check.fail(server.id, conflictingCommitBreach(check, server, known));
     },
   },
 });
 
-function otherEntry({ ledger, world }: Check, server: Server, upTo: LogIndex): Breach {
+function conflictingCommitBreach({ ledger, world }: Check, server: Server, upTo: LogIndex): Breach {
   const index = firstDifference(ledger, server, upTo);
   const { by, tick, term } = ledger.committed.get(index);
   const leader = world.nodes.find(({ id }) => id === server.core?.leaderId);

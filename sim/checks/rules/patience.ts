@@ -2,11 +2,11 @@ import { NOBODY } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import { isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
-import type { Patience } from '../facts/elections/election-timer.ts';
+import type { ElectionTimer } from '../facts/elections/election-timer.ts';
 import { type Check, rule } from '../rule.ts';
-import { heldUp, wasHeldUp } from '../hold-ups.ts';
+import { holdUpExemptions, wasHeldUp } from '../hold-ups.ts';
 
-const HURRIES = {
+const EARLY_TIMEOUT_EXEMPTIONS = {
   hurried: {
     when: 'the test set a shorter timeout for the node, or its earlier options allowed one',
     still: 'the node waits for that timeout, and for a full one the next time',
@@ -15,7 +15,7 @@ const HURRIES = {
     when: 'the test or a TimeoutNow has just told the node to campaign, or that its leader is gone',
     still: 'an order explains one campaign, within one election timeout',
   },
-  ...heldUp(['pause'], 'the rule applies again one election timeout after the pause'),
+  ...holdUpExemptions(['pause'], 'the rule applies again one election timeout after the pause'),
 };
 
 export const voteRestartsNoTimer = rule({
@@ -29,7 +29,7 @@ export const voteRestartsNoTimer = rule({
   // A library whose timeouts the host cannot set may only detect leader failures, and have no election timer.
   needs: ['timeouts'],
   exemptions: {
-    ...HURRIES,
+    ...EARLY_TIMEOUT_EXEMPTIONS,
     'sole-voter': {
       when: 'the node is the only voter of its configuration, so it waits for nobody',
       still: 'a node that needs another vote waits',
@@ -38,9 +38,9 @@ export const voteRestartsNoTimer = rule({
   on: {
     followerTimedOut(check, server, node, timer) {
       const { votedAt } = timer;
-      if (!isEarly(server, votedAt)) return;
+      if (!isBeforeTimeout(server, votedAt)) return;
       if (isSoleVoter(node.configuration, server.id)) return check.exempt('sole-voter');
-      const exemption = hurryOf(check, server, timer, votedAt);
+      const exemption = earlyTimeoutExemption(check, server, timer, votedAt);
       if (exemption !== undefined) return check.exempt(exemption);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
@@ -62,7 +62,7 @@ export const timesOutEarly = rule({
   source: 'paper 5.2',
   reports: ['status', 'messages'],
   exemptions: {
-    ...HURRIES,
+    ...EARLY_TIMEOUT_EXEMPTIONS,
     // A legal run, in a library that resets its timer only for requests that it accepts:
     //
     // 1. n1 lacks an entry, and its election timer is running.
@@ -80,15 +80,17 @@ export const timesOutEarly = rule({
   on: {
     followerTimedOut(check, server, node, timer) {
       const { term, heardAt, rejectedAt, unreadAt } = timer;
-      if (!isEarly(server, Math.max(heardAt, rejectedAt, unreadAt))) return;
+      if (!isBeforeTimeout(server, Math.max(heardAt, rejectedAt, unreadAt))) return;
       const { before } = check.world;
       // A node may clear its `leaderId` some ticks before it campaigns.
       const hasDropped = before.leaderId === NOBODY && before.term === term;
       const leader = hasDropped ? (check.ledger.leaders.get(term) ?? NOBODY) : before.leaderId;
       if (!mayVote(node.configuration, leader)) return;
-      if (!isEarly(server, heardAt))
-        return check.exempt(isEarly(server, rejectedAt) ? 'rejected-request' : 'unread-request');
-      const exemption = hurryOf(check, server, timer, heardAt);
+      if (!isBeforeTimeout(server, heardAt))
+        return check.exempt(
+          isBeforeTimeout(server, rejectedAt) ? 'rejected-request' : 'unread-request',
+        );
+      const exemption = earlyTimeoutExemption(check, server, timer, heardAt);
       if (exemption !== undefined) return check.exempt(exemption);
       const { id, name, ownTicks, options } = server;
       check.fail(id, {
@@ -107,7 +109,7 @@ export const timesOutEarly = rule({
  * Whether less than `timeout` has passed on a node's clock since `since`. One tick is added, because a
  * library's clock may have advanced within the tick in which the request arrived.
  */
-function isEarly(
+function isBeforeTimeout(
   { ownTicks, options }: Server,
   since: number,
   timeout = options.electionTimeoutTicksMin,
@@ -118,13 +120,13 @@ function isEarly(
 /**
  * The exemption that lets an election timer, last reset at `since`, expire early. Undefined if none applies.
  */
-function hurryOf(
+function earlyTimeoutExemption(
   { ledger, world }: Check,
   server: Server,
-  timer: Patience,
+  timer: ElectionTimer,
   since: number,
-): keyof typeof HURRIES | undefined {
-  if (!isEarly(server, since, timer.timeout)) return 'hurried';
+): keyof typeof EARLY_TIMEOUT_EXEMPTIONS | undefined {
+  if (!isBeforeTimeout(server, since, timer.timeout)) return 'hurried';
   const orders = ledger.orders.openTo(server.id, world.before.term);
   if (orders.length > 0 || timer.suspectedAt >= since) return 'ordered';
   return wasHeldUp(server, ['pause']) ? 'paused-goroutine' : undefined;

@@ -1,5 +1,5 @@
-import { excuses } from '../excuses.ts';
-import { reportMissing, rule } from '../rule.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { reportNotRecovered, rule } from '../rule.ts';
 
 export const peerBehind = rule({
   property: 'convergence',
@@ -10,11 +10,11 @@ export const peerBehind = rule({
   source: 'paper 5.6',
   needs: ['read-only-peers'],
   parts: ['read-only-peers'],
-  exemptions: excuses('no-source', 'slow-messages'),
+  exemptions: finalCheckExemptions('no-source', 'slow-messages'),
   on: {
     stalled(check, { arePeersUpToDate }) {
       if (!arePeersUpToDate)
-        reportMissing(check, 'a read-only peer does not get what is committed');
+        reportNotRecovered(check, 'a read-only peer does not get what is committed');
     },
   },
 });

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import type { Progress } from '../events.ts';
+import type { PeerProgressChange } from '../events.ts';
 import { type Breach, type Check, like, rule } from '../rule.ts';
 
 export const matchFalls = rule({
@@ -14,7 +14,8 @@ export const matchFalls = rule({
   reports: ['status', 'writes'],
   on: {
     progressed(check, server, peer, progress) {
-      if (progress.match < progress.earlier) check.fail(server.id, fallen(server, peer, progress));
+      if (progress.match < progress.earlier)
+        check.fail(server.id, matchFallBreach(server, peer, progress));
     },
   },
 });
@@ -29,7 +30,7 @@ export const nextNotAboveMatch = rule({
     progressed(check, server, peer, progress) {
       if (progress.next <= progress.match && progress.match >= progress.earlier)
         check.fail(server.id, {
-          ...sentAgain(server, peer, progress),
+          ...nextIndexTooLowBreach(server, peer, progress),
           details: check.ledger.causes.ofProgress(server.id, peer),
         });
     },
@@ -52,7 +53,11 @@ export const matchNotAcknowledged = rule({
   },
 });
 
-function fallen(server: Server, peer: NodeId, { earlier, match }: Progress): Breach {
+function matchFallBreach(
+  server: Server,
+  peer: NodeId,
+  { earlier, match }: PeerProgressChange,
+): Breach {
   return {
     about: { nodes: [peer], index: earlier },
     message: `${server.name}’s matchIndex of ${endpointName(peer)} falls from ${earlier} to ${match}`,
@@ -61,7 +66,11 @@ function fallen(server: Server, peer: NodeId, { earlier, match }: Progress): Bre
   };
 }
 
-function sentAgain(server: Server, peer: NodeId, { match, next }: Progress): Breach {
+function nextIndexTooLowBreach(
+  server: Server,
+  peer: NodeId,
+  { match, next }: PeerProgressChange,
+): Breach {
   return {
     about: { nodes: [peer], index: next },
     message: `${server.name} would send ${endpointName(peer)} entry ${next}, which ${endpointName(peer)} acknowledged`,
@@ -74,7 +83,7 @@ function checkAcknowledged(
   check: Check,
   server: Server,
   peer: NodeId,
-  { term, earlier, match, next }: Progress,
+  { term, earlier, match, next }: PeerProgressChange,
 ): void {
   if (match < earlier || next <= match) return;
   const acknowledged = check.ledger.world.evidence?.acknowledgedIn(server.id, term, peer) ?? match;

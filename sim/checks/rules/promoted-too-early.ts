@@ -9,17 +9,17 @@ import type { Server } from '../../server/server.ts';
 import { type Check, rule } from '../rule.ts';
 
 /** The end of a leader's log at a tick of its own clock. */
-interface Mark {
+interface LogEndAtTick {
   readonly tick: number;
   readonly lastIndex: LogIndex;
 }
 
-interface Rounds {
+interface CatchUpRounds {
   /**
    * By leader: its log's ends over the last two election timeouts, oldest first. A learner must reach the
    * oldest.
    */
-  readonly marks: Mark[][];
+  readonly marks: LogEndAtTick[][];
   /**
    * By leader: its election timeout. Until `mixedUntil`, a catch-up round may have been timed with the
    * previous value.
@@ -40,7 +40,7 @@ export const promotedTooEarly = rule({
       still: 'the learner has the entry that made it a learner',
     },
   },
-  state: (): Rounds => ({ marks: [], timeouts: [] }),
+  state: (): CatchUpRounds => ({ marks: [], timeouts: [] }),
   on: {
     leaderAppended(check, server, node, before, changedFrom) {
       const { id, ownTicks: tick } = server;
@@ -69,7 +69,7 @@ export const promotedTooEarly = rule({
 });
 
 function checkLearner(
-  check: Check<Rounds, 'changed-timeout'>,
+  check: Check<CatchUpRounds, 'changed-timeout'>,
   leader: NodeView,
   learner: NodeId,
   index: LogIndex,

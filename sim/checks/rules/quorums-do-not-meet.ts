@@ -1,7 +1,7 @@
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointNames, positionName } from '../../common/endpoint.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
-import { rivalsWithout } from '../facts/elections/rivals.ts';
+import { electableWithoutEntry } from '../facts/elections/rivals.ts';
 import { rule } from '../rule.ts';
 
 export const quorumsDoNotMeet = rule({
@@ -15,7 +15,7 @@ export const quorumsDoNotMeet = rule({
   on: {
     commitInDoubt(check, server, _node, { entry, configurations, isStored, isDurable }) {
       if (!isDurable || configurations.some((one) => hasMajority(one, isStored))) return;
-      const rival = rivalsWithout(check.world.nodes, isStored).at(0);
+      const rival = electableWithoutEntry(check.world.nodes, isStored).at(0);
       if (rival === undefined) return;
       const { configuration, voters } = rival;
       check.fail(server.id, {

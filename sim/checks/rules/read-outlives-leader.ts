@@ -4,14 +4,14 @@ import { rule } from '../rule.ts';
 import type { ReadStart } from '../facts/clients/reads.ts';
 
 /** A read that the host has rejected after a leader change, although the library may still confirm it. */
-interface Dropped extends ReadStart {
+interface DroppedRead extends ReadStart {
   /** The id under which the library knows the read. */
   readonly name: string;
   readonly request: RequestId;
 }
 
 /** How many dropped reads are remembered. Most are never confirmed. */
-const DROPPED_MAX = 32;
+const DROPPED_READS_MAX = 32;
 
 export const readOutlivesLeader = rule({
   property: 'confirmed-reads',
@@ -27,12 +27,12 @@ export const readOutlivesLeader = rule({
       still: 'reads that begin after those leases have ended are checked',
     },
   },
-  state: () => ({ dropped: [] as readonly Dropped[] }),
+  state: () => ({ dropped: [] as readonly DroppedRead[] }),
   on: {
     readDropped({ state, world }, _server, name, request) {
       const start = world.checks.reads.startOf(request);
       if (start === undefined) return;
-      state.dropped = [...state.dropped.slice(1 - DROPPED_MAX), { name, request, ...start }];
+      state.dropped = [...state.dropped.slice(1 - DROPPED_READS_MAX), { name, request, ...start }];
     },
     // The simulated host has dropped this read, but a real host might still wait, and serve it at `index`.
     readConfirmedLate(check, server, name, index) {

@@ -1,13 +1,13 @@
 import type { Configuration, NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { requestName } from '../../common/endpoint.ts';
-import { AMBIGUOUS } from '../../common/findings/finding.ts';
-import { mayVote, quorumOf } from '../../common/majority.ts';
+import { AMBIGUOUS_CAUSE_DETAIL } from '../../common/findings/finding.ts';
+import { mayVote, commitQuorumTestOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/clients/reads.ts';
 import { supportText } from '../facts/harm.ts';
-import { decisiveMiscount, type Miscount } from '../facts/clients/miscounts.ts';
+import { decisiveMiscount, type ReadQuorumMistake } from '../facts/clients/miscounts.ts';
 import { rule } from '../rule.ts';
 
 export const readWithoutQuorum = rule({
@@ -46,7 +46,7 @@ export const readWithoutQuorum = rule({
       // A leader may allow the read and step down in the same call.
       const leads = node.role.kind === 'leader' || world.before.role === 'leader';
       check.fail(id, {
-        ...(leads ? whyAllowed(world, node, start) : { facts: ['not-the-leader'] }),
+        ...(leads ? unconfirmedReadFacts(world, node, start) : { facts: ['not-the-leader'] }),
         about: { requests: [request], term: node.currentTerm },
         message: `${name} allows the read ${requestName(request)} before a quorum has confirmed ${leads ? 'that it still leads' : 'its leader'}`,
         expected: `answers of a quorum of ${configurationText(node.configuration)} to requests that were sent after the read began`,
@@ -58,7 +58,7 @@ export const readWithoutQuorum = rule({
   },
 });
 
-function whyAllowed(
+function unconfirmedReadFacts(
   world: World,
   leader: NodeView,
   start: ReadStart,
@@ -71,21 +71,25 @@ function whyAllowed(
   const possible = possibleMiscount(world, leader, start);
   return possible === undefined
     ? { facts: ['too-few-answers'] }
-    : { facts: [possible], details: [AMBIGUOUS] };
+    : { facts: [possible], details: [AMBIGUOUS_CAUSE_DETAIL] };
 }
 
 /**
  * A counting mistake that may have helped to confirm the read. Used if `decisiveMiscount` finds no single
  * cause.
  */
-function possibleMiscount(world: World, leader: NodeView, start: ReadStart): Miscount | undefined {
+function possibleMiscount(
+  world: World,
+  leader: NodeView,
+  start: ReadStart,
+): ReadQuorumMistake | undefined {
   const { evidence, raft, checks } = world;
   const { id, configuration } = leader;
   if (!mayVote(configuration, id)) return 'leader-is-no-voter';
   const isLate = (peer: NodeId): boolean =>
     peer === id || evidence.hasAnswered(leader, peer, start.answers);
   const isQuorum = (one: Configuration): boolean =>
-    one.voters.length > 0 && quorumOf(raft.about)(one, isLate);
+    one.voters.length > 0 && commitQuorumTestOf(raft.about)(one, isLate);
   if (checks.reads.configurationsOf(leader, start).some(isQuorum))
     return 'earlier-requests-answered';
   return hasNonVoterAnswered(world, leader, start) ? 'non-voter-answered' : undefined;

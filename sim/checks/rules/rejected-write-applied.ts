@@ -14,7 +14,7 @@ interface Position {
 }
 
 /** A call of `propose` that a node accepted. Its index is `UNPLACED` unless the node appended it in that call. */
-interface Attempt extends Position {
+interface AcceptedAttempt extends Position {
   readonly node: NodeId;
   readonly isAtLeader: boolean;
 }
@@ -30,15 +30,15 @@ interface Rejection {
   readonly isLate: boolean;
 }
 
-interface Write {
-  readonly accepted: readonly Attempt[];
+interface WriteAttempts {
+  readonly accepted: readonly AcceptedAttempt[];
   readonly rejections: readonly Rejection[];
   readonly entries: readonly Position[];
 }
 
-type WriteCheck = Check<{ readonly writes: Map<string, Write> }, 'forwarded'>;
+type WriteCheck = Check<{ readonly writes: Map<string, WriteAttempts> }, 'forwarded'>;
 
-const UNSEEN: Write = { accepted: [], rejections: [], entries: [] };
+const NO_ATTEMPTS: WriteAttempts = { accepted: [], rejections: [], entries: [] };
 
 export const rejectedWriteApplied = rule({
   property: 'exactly-once',
@@ -55,13 +55,13 @@ export const rejectedWriteApplied = rule({
       still: 'a write has no entry if all of its attempts were rejected',
     },
   },
-  state: () => ({ writes: new Map<string, Write>() }),
+  state: () => ({ writes: new Map<string, WriteAttempts>() }),
   on: {
     proposed(check, { id: node, core }, { request, ask }, outcome) {
       if (ask.kind !== 'command' || request.sequence === 0) return;
       const { writes } = check.state;
       const name = requestName(request);
-      const write = writes.get(name) ?? UNSEEN;
+      const write = writes.get(name) ?? NO_ATTEMPTS;
       if (outcome.ok) {
         const { index, term } = outcome;
         const attempt = { node, index, term, isAtLeader: core?.role.kind === 'leader' };
@@ -76,17 +76,27 @@ export const rejectedWriteApplied = rule({
       const write = check.state.writes.get(requestName(request));
       if (write === undefined) return;
       const rejection = { node, tick: check.world.now, why, isLate: true };
-      judge(check, request, { ...write, rejections: [...write.rejections, rejection] });
+      checkEntriesAgainstAttempts(check, request, {
+        ...write,
+        rejections: [...write.rejections, rejection],
+      });
     },
     libraryApplied(check, { request, index, term }) {
       const write = check.state.writes.get(requestName(request));
       if (write === undefined || write.entries.some((entry) => entry.index === index)) return;
-      judge(check, request, { ...write, entries: [...write.entries, { index, term }] });
+      checkEntriesAgainstAttempts(check, request, {
+        ...write,
+        entries: [...write.entries, { index, term }],
+      });
     },
   },
 });
 
-function judge(check: WriteCheck, request: RequestId, write: Write): void {
+function checkEntriesAgainstAttempts(
+  check: WriteCheck,
+  request: RequestId,
+  write: WriteAttempts,
+): void {
   check.state.writes.set(requestName(request), write);
   const { rejections, entries } = write;
   if (rejections.length === 0) return;
@@ -115,8 +125,12 @@ function judge(check: WriteCheck, request: RequestId, write: Write): void {
  * The accepted attempts that can account for an applied entry. Each late rejection cancels one attempt of its
  * node. In the library's favour, it cancels an attempt without an entry first.
  */
-function possibleSources({ accepted, rejections, entries }: Write): readonly Attempt[] {
-  const isSource = ({ index, term }: Attempt): boolean =>
+function possibleSources({
+  accepted,
+  rejections,
+  entries,
+}: WriteAttempts): readonly AcceptedAttempt[] {
+  const isSource = ({ index, term }: AcceptedAttempt): boolean =>
     index === UNPLACED || entries.some((entry) => entry.index === index && entry.term === term);
   const left = accepted.toSorted((one, other) => Number(isSource(one)) - Number(isSource(other)));
   for (const { node, isLate } of rejections) {

@@ -10,7 +10,7 @@ import { rule } from '../rule.ts';
 const TIMEOUTS_MAX = 4;
 
 /** A period in which a follower has received only RequestVotes, and has sent only rejections of them. */
-interface Stretch {
+interface RejectionPeriod {
   /** The follower's own clock at the first rejection. */
   readonly since: number;
   readonly firstTerm: Term;
@@ -25,7 +25,7 @@ export const rejectionRestartsTimer = rule({
   source: 'paper Figure 2',
   reports: ['status', 'messages'],
   needs: ['adapter'],
-  state: () => ({ stretches: new Map<NodeId, Stretch>() }),
+  state: () => ({ stretches: new Map<NodeId, RejectionPeriod>() }),
   on: {
     delivered({ state }, { kind, from, to }) {
       if (kind !== 'vote-request' && !isClient(from)) state.stretches.delete(to);

@@ -6,7 +6,7 @@ import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import { blocksOnWrites } from '../design.ts';
 import { type Check, rule } from '../rule.ts';
-import { heldUp, isHeldUp } from '../hold-ups.ts';
+import { holdUpExemptions, isHeldUp } from '../hold-ups.ts';
 
 /**
  * With the design `steps-down-later`: how long a removed leader may keep leading, in longest election
@@ -18,10 +18,10 @@ const LINGERING_TIMEOUTS = 4;
  * At most this many writes extend a removed leader's deadline. Otherwise, steady load would exempt it for
  * ever.
  */
-const WRITES_MAX = 32;
+const EXEMPT_WRITES_MAX = 32;
 
 /** The time since a leader has committed its removal, by its own clock. */
-interface Lingering {
+interface TimeSinceRemoval {
   readonly since: number;
   readonly seenAt: number;
   /** The ticks in which no write held the leader up, and how many writes it has finished. */
@@ -30,7 +30,7 @@ interface Lingering {
 }
 
 type RemovalCheck = Check<
-  { lingering: Map<NodeId, Lingering> },
+  { lingering: Map<NodeId, TimeSinceRemoval> },
   'left-to-host' | 'leads-as-learner' | 'steps-down-later' | 'during-write' | 'not-applied'
 >;
 
@@ -55,26 +55,30 @@ export const removedLeaderLeads = rule({
       when: 'the adapter declares `steps-down-later`',
       still: 'it steps down within four of its longest election timeouts, plus `rpcTimeout`',
     },
-    ...heldUp(['write'], 'the time between its writes counts, and all time after 32 writes'),
+    ...holdUpExemptions(
+      ['write'],
+      'the time between its writes counts, and all time after 32 writes',
+    ),
     'not-applied': {
       when: 'the library blocks on writes, and has yet to apply the removal',
       still: 'it steps down within an election timeout, unless the test holds up its state machine',
     },
   },
-  state: () => ({ lingering: new Map<NodeId, Lingering>() }),
+  state: () => ({ lingering: new Map<NodeId, TimeSinceRemoval>() }),
   on: {
     becameLeader({ state }, { id }) {
       state.lingering.delete(id);
     },
     written({ state }, { id, ownTicks }) {
       const known = state.lingering.get(id);
-      if (known !== undefined && known.writes < WRITES_MAX)
+      if (known !== undefined && known.writes < EXEMPT_WRITES_MAX)
         state.lingering.set(id, { ...known, seenAt: ownTicks, writes: known.writes + 1 });
     },
     leaderCommitted(check, server, node) {
       const newest = server.configurations.at(-1);
       if (newest === undefined || newest.index > node.commitIndex) return;
-      if (!mayVote(newest.configuration, server.id)) checkRemoved(check, server, node, newest);
+      if (!mayVote(newest.configuration, server.id))
+        checkRemovedLeader(check, server, node, newest);
       else if (check.state.lingering.size > 0) check.state.lingering.delete(server.id);
     },
   },
@@ -89,7 +93,7 @@ export const removedLeaderLeads = rule({
  * 2. n0 accepts a command, whose write takes longer than `LINGERING_TIMEOUTS`.
  * 3. n0 steps down after the write. Only the ticks outside the write count against its deadline.
  */
-function checkRemoved(
+function checkRemovedLeader(
   check: RemovalCheck,
   server: Server,
   node: NodeView,
@@ -110,7 +114,7 @@ function checkRemoved(
     freeTicks: 0,
     writes: 0,
   };
-  const isWriting = isHeldUp(world, server, ['write']) && known.writes < WRITES_MAX;
+  const isWriting = isHeldUp(world, server, ['write']) && known.writes < EXEMPT_WRITES_MAX;
   const isUnapplied = node.lastApplied < index && blocksOnWrites(world);
   if (isUnapplied && isHeldUp(world, server, ['slow-applier'])) {
     state.lingering.delete(id);

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
-import { excuses } from '../excuses.ts';
-import { originOf } from '../facts/replication/logs.ts';
+import { finalCheckExemptions } from '../excuses.ts';
+import { snapshotFact } from '../facts/replication/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
 
@@ -13,17 +13,17 @@ export const requestAppliedTwice = rule({
   says: 'A client’s request takes effect at one index.',
   source: 'thesis 6.3',
   reports: [],
-  exemptions: excuses('recovery'),
+  exemptions: finalCheckExemptions('recovery'),
   on: {
     tookEffect(check, server, entry, first) {
-      if (entry.index !== first) check.fail(server.id, secondEffect(server, entry, first));
+      if (entry.index !== first) check.fail(server.id, appliedTwiceBreach(server, entry, first));
     },
   },
 });
 
-function secondEffect(server: Server, { index, request }: Entry, first: LogIndex): Breach {
+function appliedTwiceBreach(server: Server, { index, request }: Entry, first: LogIndex): Breach {
   return {
-    facts: [originOf(server)],
+    facts: [snapshotFact(server)],
     about: { index },
     message: `request ${requestName(request)} takes effect at index ${first} and at index ${index}`,
     expected: 'one effect',

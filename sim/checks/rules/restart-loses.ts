@@ -1,6 +1,6 @@
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
-import { hasLostVote, type Vote, voteText } from '../facts/elections/votes.ts';
+import { hasLostVote, type TermAndVotedFor, voteText } from '../facts/elections/votes.ts';
 import { type Breach, rule } from '../rule.ts';
 
 export const restartLosesTerm = rule({
@@ -14,7 +14,8 @@ export const restartLosesTerm = rule({
   reports: ['status', 'writes'],
   on: {
     restarted(check, server, node, durable) {
-      if (node.currentTerm < durable.term) check.fail(server.id, loss(server, node, durable));
+      if (node.currentTerm < durable.term)
+        check.fail(server.id, lostInRestartBreach(server, node, durable));
     },
   },
 });
@@ -29,7 +30,8 @@ export const restartLosesVote = rule({
   source: 'paper Figure 2',
   on: {
     restarted(check, server, node, durable) {
-      if (hasLostVote(node, durable)) check.fail(server.id, loss(server, node, durable));
+      if (hasLostVote(node, durable))
+        check.fail(server.id, lostInRestartBreach(server, node, durable));
     },
   },
 });
@@ -48,14 +50,14 @@ export const startsWithDamagedVote = rule({
       const hasLost = node.currentTerm < durable.term || hasLostVote(node, durable);
       if (!hasLost || server.disk.damage.termAndVote === null) return;
       check.fail(server.id, {
-        ...loss(server, node, durable),
+        ...lostInRestartBreach(server, node, durable),
         message: `${server.name} starts although the term or vote that it had made durable is damaged`,
       });
     },
   },
 });
 
-function loss({ name }: Server, node: NodeView, durable: Vote): Breach {
+function lostInRestartBreach({ name }: Server, node: NodeView, durable: TermAndVotedFor): Breach {
   const expected = `term ${durable.term} with ${voteText(durable.votedFor)}`;
   const observed = `term ${node.currentTerm} with ${voteText(node.votedFor)}`;
   return {

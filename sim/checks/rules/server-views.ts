@@ -14,7 +14,7 @@ export const cannotRecover = rule({
   source: 'thesis 3.8',
   reports: [],
   needs: ['view'],
-  on: { viewFaulted: reporterOf('cannot-recover') },
+  on: { viewFaulted: viewFaultHandler('cannot-recover') },
 });
 
 export const storeDiffers = rule({
@@ -26,7 +26,7 @@ export const storeDiffers = rule({
   source: 'paper 2',
   reports: [],
   needs: ['view'],
-  on: { viewFaulted: reporterOf('store-differs') },
+  on: { viewFaulted: viewFaultHandler('store-differs') },
 });
 
 export const snapshotFitsNoLog = rule({
@@ -38,10 +38,10 @@ export const snapshotFitsNoLog = rule({
   source: 'paper 7',
   reports: [],
   needs: ['view'],
-  on: { viewFaulted: reporterOf('snapshot-fits-no-log') },
+  on: { viewFaulted: viewFaultHandler('snapshot-fits-no-log') },
 });
 
-function reporterOf(code: ViewFault['rule']) {
+function viewFaultHandler(code: ViewFault['rule']) {
   return (check: Check, { id, name }: Server, fault: ViewFault): void => {
     const { fact, message, expected, observed } = fault;
     if (fault.rule === code)

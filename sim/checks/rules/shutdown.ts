@@ -1,7 +1,7 @@
 import { rule } from '../rule.ts';
-import { heldUp, WAITING } from '../hold-ups.ts';
+import { holdUpExemptions, WAITING_HOLD_UPS } from '../hold-ups.ts';
 
-const IN_TIME = 'once the node has been free for twice the usual time in total';
+const SHUTDOWN_DEADLINE_TEXT = 'once the node has been free for twice the usual time in total';
 
 export const shutdownHangs = rule({
   property: 'responsiveness',
@@ -13,7 +13,7 @@ export const shutdownHangs = rule({
   needs: ['shutdown'],
   reports: [],
   exemptions: {
-    ...heldUp(WAITING, `it returns ${IN_TIME}`),
+    ...holdUpExemptions(WAITING_HOLD_UPS, `it returns ${SHUTDOWN_DEADLINE_TEXT}`),
     'by-adapter': {
       when: 'the adapter declares a longer bound',
       still: 'it returns within that bound',
@@ -50,7 +50,7 @@ export const openAfterShutdown = rule({
   source: 'common practice',
   needs: ['shutdown'],
   reports: [],
-  exemptions: heldUp(WAITING, `no request is open ${IN_TIME}`),
+  exemptions: holdUpExemptions(WAITING_HOLD_UPS, `no request is open ${SHUTDOWN_DEADLINE_TEXT}`),
   on: {
     shutdownOverdue(check, { id, name }, ticks, open) {
       if (open === undefined) return;

@@ -17,7 +17,7 @@ export const otherIndex = rule({
     usesSnapshot(check, server, { index }, { verb, taken }) {
       if (taken.length > 0) return;
       check.fail(server.id, {
-        ...strange(server, index, verb),
+        ...unknownSnapshotBreach(server, index, verb),
         expected: 'a snapshot that ends where it was taken',
         observed: `no node took one at entry ${index}`,
       });
@@ -37,7 +37,7 @@ export const otherContent = rule({
       const hash = foldText(0, data);
       if (last === undefined || taken.some((one) => one.hash === hash)) return;
       check.fail(server.id, {
-        ...strange(server, index, verb),
+        ...unknownSnapshotBreach(server, index, verb),
         expected: `the ${last.length} characters that ${endpointName(last.by)} took`,
         observed: `different content of ${data.length} characters`,
       });
@@ -45,7 +45,7 @@ export const otherContent = rule({
   },
 });
 
-function strange({ name }: Server, index: LogIndex, verb: string) {
+function unknownSnapshotBreach({ name }: Server, index: LogIndex, verb: string) {
   return {
     facts: [verb],
     about: { index },

@@ -1,5 +1,5 @@
 import type { LogIndex } from '../../../core/index.ts';
-import { originOf } from '../facts/replication/logs.ts';
+import { snapshotFact } from '../facts/replication/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';
 
@@ -13,14 +13,15 @@ export const statesDiffer = rule({
   reports: [],
   on: {
     stateReached(check, server, index, first) {
-      if (server.machine.digest !== first) check.fail(server.id, otherState(server, index));
+      if (server.machine.digest !== first)
+        check.fail(server.id, divergedStateBreach(server, index));
     },
   },
 });
 
-function otherState(server: Server, index: LogIndex): Breach {
+function divergedStateBreach(server: Server, index: LogIndex): Breach {
   return {
-    facts: [originOf(server)],
+    facts: [snapshotFact(server)],
     about: { index },
     message: `${server.name}’s state after entry ${index} differs from the state when that entry was first applied`,
     expected: 'equal states after equal entries',

@@ -4,18 +4,18 @@ import { hasMajority, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { blockedCommit, rpcTicksOf } from '../design.ts';
-import { deferForNewerLeader, writtenTerm } from '../facts/elections/hidden-terms.ts';
+import { commitHiddenByWrite, rpcTimeoutTicks } from '../design.ts';
+import { deferForNewerLeader, termAfterPendingWrites } from '../facts/elections/hidden-terms.ts';
 import { isUndisturbedSince } from '../facts/leadership/leaderships.ts';
 import {
   DISK_EXEMPTIONS,
-  EARLIER_REQUEST,
-  LATER_TERM,
-  noteError,
-  useError,
+  EARLIER_REQUEST_EXEMPTION,
+  LATER_TERM_SEEN_EXEMPTION,
+  countStorageError,
+  consumeStorageError,
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
-import { heldUp, isHeldUp } from '../hold-ups.ts';
+import { holdUpExemptions, isHeldUp } from '../hold-ups.ts';
 
 export const stepsDownEarly = rule({
   property: 'orderly-removal',
@@ -34,7 +34,7 @@ export const stepsDownEarly = rule({
       when: 'a blocking write hides the commit of the removal',
       still: 'a quorum has stored and acknowledged it, with an entry of the leader’s term',
     },
-    ...heldUp(['shutdown'], 'the shutdown of another node is no reason'),
+    ...holdUpExemptions(['shutdown'], 'the shutdown of another node is no reason'),
     'not-promised': {
       when: 'a quorum check may be short, without `steady-quorum-checks` or after a new configuration',
       still: 'no quorum has answered a library for half an election timeout',
@@ -47,13 +47,13 @@ export const stepsDownEarly = rule({
       when: 'a library with `rpcTimeout` may have ignored answers after a fault',
       still: 'the answers that came in turn within half an election timeout are no quorum',
     },
-    'later-term': LATER_TERM,
+    'later-term': LATER_TERM_SEEN_EXEMPTION,
     'hidden-term': {
       when: 'the leader is storing a later term, or a later leader’s request waits for its write',
       still:
         'that term is in its write, or its status shows a later one once its writes have ended',
     },
-    'earlier-request': EARLIER_REQUEST,
+    'earlier-request': EARLIER_REQUEST_EXEMPTION,
     ...DISK_EXEMPTIONS,
   },
   state: () => ({
@@ -68,7 +68,7 @@ export const stepsDownEarly = rule({
   }),
   on: {
     faulted({ state, world }, endpoint, fault) {
-      noteError(state.errors, endpoint, fault);
+      countStorageError(state.errors, endpoint, fault);
       if (fault.kind === 'step-down')
         state.toldIn[endpoint] = world.nodes[endpoint].core?.currentTerm;
     },
@@ -94,11 +94,14 @@ export const stepsDownEarly = rule({
         return committed !== undefined && !mayVote(committed.configuration, id);
       };
       if (isRemovedAt(node.commitIndex) || state.toldIn[id] === term) return;
-      const reason = reasonOf(world, node);
-      const quorum = quorumCheckOf(world, server, node, { reason, hadQuorum: state.hadQuorum });
+      const reason = reportedStepDownReason(world, node);
+      const quorum = quorumCheckFailure(world, server, node, {
+        reason,
+        hadQuorum: state.hadQuorum,
+      });
       if (quorum === 'lost') return;
       const isWriting = world.out.write.needed || isHeldUp(world, server, ['write']);
-      const blocked = isWriting ? blockedCommit(world, node, newest, node.log.lastIndex) : 0;
+      const blocked = isWriting ? commitHiddenByWrite(world, node, newest, node.log.lastIndex) : 0;
       if (blocked > 0 && isRemovedAt(blocked)) return check.exempt('hidden-commit');
       if (isHeldUp(world, server, ['shutdown'])) return check.exempt('shutdown');
       const watchesDisk = node.options.checkQuorum && world.raft.about.can.has('stalled-disks');
@@ -114,8 +117,9 @@ export const stepsDownEarly = rule({
         observed: `entry ${newest.index} has the configuration ${configurationText(newest.configuration)}, and its commitIndex is ${node.commitIndex}`,
       };
       const deferred = { id, term, code: 'steps-down-early', breach };
-      if (isWriting && writtenTerm(check, server) > term) return check.exempt('hidden-term');
-      if (useError(state.errors, server)) return check.exempt('storage-error');
+      if (isWriting && termAfterPendingWrites(check, server) > term)
+        return check.exempt('hidden-term');
+      if (consumeStorageError(state.errors, server)) return check.exempt('storage-error');
       if (isWriting && deferForNewerLeader(check, deferred)) return check.exempt('hidden-term');
       check.fail(id, breach);
     },
@@ -126,7 +130,7 @@ export const stepsDownEarly = rule({
  * The reason that a leader reports for stepping down in this call. For a library that reports none,
  * `unknown`.
  */
-function reasonOf({ out }: World, node: NodeView): StepDownReason | undefined {
+function reportedStepDownReason({ out }: World, node: NodeView): StepDownReason | undefined {
   const given = [...out.events].find((event) => event.kind === 'stepped-down')?.reason;
   // After a blocking write, a library may show no step-down, but only the campaign that followed.
   return given ?? (node.isMirror === true ? 'unknown' : undefined);
@@ -136,7 +140,7 @@ function reasonOf({ out }: World, node: NodeView): StepDownReason | undefined {
  * Whether check-quorum explains a step-down. Returns `lost` if no quorum has responded for an election
  * timeout, an exemption if the leader may have missed or ignored responses, and otherwise undefined.
  */
-function quorumCheckOf(
+function quorumCheckFailure(
   world: World,
   server: Server,
   { configuration, options }: NodeView,
@@ -160,7 +164,7 @@ function quorumCheckOf(
     return 'earlier-request';
   if (wasShort || lacks(leaderships.confirmedBy(id, recently))) return undefined;
   if (lacks(leaderships.readBy(id, recently))) return 'during-write';
-  const mayIgnore = mayBeShort && !hadQuorum && rpcTicksOf(world, options) > 0;
+  const mayIgnore = mayBeShort && !hadQuorum && rpcTimeoutTicks(world, options) > 0;
   return mayIgnore && !isUndisturbedSince(world, world.now - timeout) ? 'late-answers' : undefined;
 }
 

@@ -2,13 +2,13 @@ import type { NodeId } from '../../../core/index.ts';
 import { hasMajority, isJoint, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
-import { reasonToMakeWay } from '../facts/leadership/contacts.ts';
+import { voluntaryStepDownReason } from '../facts/leadership/contacts.ts';
 import {
   DISK_EXEMPTIONS,
-  EARLIER_REQUEST,
-  LATER_TERM,
-  noteError,
-  useError,
+  EARLIER_REQUEST_EXEMPTION,
+  LATER_TERM_SEEN_EXEMPTION,
+  countStorageError,
+  consumeStorageError,
 } from '../facts/leadership/step-downs.ts';
 import { rule } from '../rule.ts';
 import { isHeldUp } from '../hold-ups.ts';
@@ -21,7 +21,7 @@ export const stepsDownWithQuorum = rule({
   says: 'A leader that hears a quorum steps down only for a removal, a transfer or its shutdown.',
   source: 'thesis 6.2',
   exemptions: {
-    'later-term': LATER_TERM,
+    'later-term': LATER_TERM_SEEN_EXEMPTION,
     'new-configuration': {
       when: 'the leader’s configuration has changed within an election timeout',
       still: 'its quorum needs a new voter, or is no quorum of an earlier configuration',
@@ -38,12 +38,12 @@ export const stepsDownWithQuorum = rule({
       when: 'the leader has sent a TimeoutNow, and may step down for it at any later time',
       still: 'a TimeoutNow of an earlier term is no reason',
     },
-    'earlier-request': EARLIER_REQUEST,
+    'earlier-request': EARLIER_REQUEST_EXEMPTION,
     ...DISK_EXEMPTIONS,
   },
   state: () => ({ errors: [] as number[] }),
   on: {
-    faulted: ({ state }, endpoint, fault) => noteError(state.errors, endpoint, fault),
+    faulted: ({ state }, endpoint, fault) => countStorageError(state.errors, endpoint, fault),
     steppedDown(check, server, node, contacts) {
       const { world } = check;
       const { id, name, ownTicks } = server;
@@ -60,7 +60,7 @@ export const stepsDownWithQuorum = rule({
       const hadAnswered = (voter: NodeId): boolean =>
         hasAnswered(voter) || voidedBy[voter] !== undefined;
       if (!hasMajority(node.configuration, hadAnswered)) return;
-      const reason = reasonToMakeWay(world, server, node);
+      const reason = voluntaryStepDownReason(world, server, node);
       if (reason === 'removed' || reason === 'transfer' || reason === 'shutdown') return;
       const isNew = ownTicks - configuredAt < span;
       // `steps-down-early` judges a leader that has just begun its removal.
@@ -70,14 +70,14 @@ export const stepsDownWithQuorum = rule({
         return check.exempt(voidedBy.includes('new-options') ? 'new-options' : 'ordered-campaign');
       const { leaderships } = world.checks;
       if (isOutdated && leaderships.isOutdated(server)) return check.exempt('later-term');
-      if (isNew && !hasLastingQuorum(world, node, hasAnswered))
+      if (isNew && !hasQuorumInRecentConfigurations(world, node, hasAnswered))
         return check.exempt('new-configuration');
       if (reason !== undefined && isHeldUp(world, server, ['stalled-disk']))
         return check.exempt('stalled-disk');
       const hasConfirmed = leaderships.confirmedBy(id, ownTicks - span);
       if (!hasMajority(node.configuration, (voter) => hasAnswered(voter) && hasConfirmed(voter)))
         return check.exempt('earlier-request');
-      if (useError(check.state.errors, server)) return check.exempt('storage-error');
+      if (consumeStorageError(check.state.errors, server)) return check.exempt('storage-error');
       check.fail(id, {
         facts: contacts.factsOf(
           server,
@@ -101,7 +101,7 @@ export const stepsDownWithQuorum = rule({
  * 2. n0 appends the removal of n3. n1 answers heartbeats, but is slow to store the entry.
  * 3. n0 and n1 are a quorum of {0 1 2}. But n0 checks the committed {0 1 2 3}, and steps down.
  */
-function hasLastingQuorum(
+function hasQuorumInRecentConfigurations(
   { checks }: World,
   node: NodeView,
   hasAnswered: (id: NodeId) => boolean,

@@ -1,4 +1,4 @@
-import { reportsLess } from '../../common/declared/model.ts';
+import { omitsSomeReport } from '../../common/declared/model.ts';
 import { rule } from '../rule.ts';
 
 export const termFalls = rule({
@@ -18,7 +18,8 @@ export const termFalls = rule({
       // that it could not store.
       const { raft } = check.world;
       const { role } = check.world.before;
-      const isOnlySign = reportsLess(raft.about) && !role.endsWith('candidate') && !hasStorageError;
+      const isOnlySign =
+        omitsSomeReport(raft.about) && !role.endsWith('candidate') && !hasStorageError;
       check.fail(id, {
         facts: now === disk ? ['on-disk'] : [],
         ...(now !== disk && !isOnlySign && { evidence: 'convention' }),

@@ -3,7 +3,7 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority } from '../../common/majority.ts';
 import { supportText } from '../facts/harm.ts';
 import { rule } from '../rule.ts';
-import { HURRIED } from '../facts/elections/orders.ts';
+import { TOLD_TO_CAMPAIGN_EXEMPTION } from '../facts/elections/orders.ts';
 
 export const tooFewPreVotes = rule({
   property: 'no-disruption',
@@ -14,7 +14,7 @@ export const tooFewPreVotes = rule({
   source: 'thesis 9.6',
   reports: ['status', 'messages'],
   exemptions: {
-    hurried: HURRIED,
+    hurried: TOLD_TO_CAMPAIGN_EXEMPTION,
     // A legal run of five nodes, in a library that counts late pre-votes:
     //
     // 1. n0 wins a pre-vote without n3, whose grant is delayed, and begins to write term 1.

@@ -2,11 +2,11 @@ import { configurationText } from '../../common/text/describe-requests.ts';
 import { isFounder } from '../../common/declared/design.ts';
 import { endpointNames } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
-import { otherQuorum } from '../facts/causes.ts';
+import { otherQuorumDetails } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { quorumFacts } from '../facts/replication/commits.ts';
-import { LATE_LEADER } from '../facts/elections/leaders.ts';
-import { pretenceOf } from '../facts/elections/pretence.ts';
+import { LATE_LEADER_EXEMPTION } from '../facts/elections/leaders.ts';
+import { falseLeaderBreach } from '../facts/elections/pretence.ts';
 import { rule } from '../rule.ts';
 
 export const tooFewVotes = rule({
@@ -19,7 +19,7 @@ export const tooFewVotes = rule({
   reports: ['status', 'messages'],
   exemptions: {
     'during-write': DEPOSED_DURING_WRITE,
-    'late-leader': LATE_LEADER,
+    'late-leader': LATE_LEADER_EXEMPTION,
     founder: {
       when: 'the adapter declares `founder`, and the first voter with the lowest id leads term 1',
       still: 'that term has no other leader, and every later term needs votes',
@@ -34,13 +34,13 @@ export const tooFewVotes = rule({
       if (term === 1 && isFounder(about, id, server.initialConfiguration))
         return check.exempt('founder');
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
-      const pretence = pretenceOf(check.world, server, term, 'no quorum has voted for it');
+      const pretence = falseLeaderBreach(check.world, server, term, 'no quorum has voted for it');
       if (pretence !== undefined) return check.fail(id, { ...pretence, about: { term } });
       const voters = new Set([...configuration.voters, ...configuration.outgoing]);
       check.fail(id, {
         facts: quorumFacts(configuration, [...check.world.nodes.keys()].filter(voted)),
         details: [
-          ...otherQuorum(check.ledger, server, (voter) => voter === id || voted(voter)),
+          ...otherQuorumDetails(check.ledger, server, (voter) => voter === id || voted(voter)),
           ...check.ledger.causes.ofCount(id, term),
         ],
         about: { term },

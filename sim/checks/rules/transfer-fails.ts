@@ -2,27 +2,27 @@ import type { LogIndex, NodeId, Term, TimeoutNow } from '../../../core/index.ts'
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import { isRunning, type Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
-import { rpcTicksOf } from '../design.ts';
+import { rpcTimeoutTicks } from '../design.ts';
 import { isUndisturbedSince } from '../facts/leadership/leaderships.ts';
 import {
-  isUnopposed,
-  isUpToDate,
-  type Obstacles,
-  obstaclesOf,
+  hasNoObstacles,
+  isTransferTargetUpToDate,
+  type TransferObstacles,
+  transferObstaclesOf,
 } from '../facts/leadership/transfers.ts';
-import { isFaultless, UNFINISHED, wasHeldUp } from '../hold-ups.ts';
+import { isFaultless, UNFINISHED_WORK_HOLD_UPS, wasHeldUp } from '../hold-ups.ts';
 import { type Check, rule } from '../rule.ts';
 import type { NodeView } from '../../common/node-view.ts';
 
-type Waiver =
+type TransferExemption =
   'open-change' | 'other-transfer' | 'appended' | 'slow-messages' | 'backlog' | 'other-candidate';
 
-interface Transfer {
+interface WatchedTransfer {
   readonly target: NodeId;
   /** The term of the old leader, and the world tick in which the transfer began. */
   readonly term: Term;
   readonly startedAt: number;
-  readonly obstacles: Obstacles;
+  readonly obstacles: TransferObstacles;
   /** Whether another transfer may have ended or overtaken this one. */
   readonly isContested: boolean;
   /**
@@ -42,9 +42,9 @@ interface Transfer {
   readonly isIgnored?: boolean;
 }
 
-interface Transfers {
+interface TransferRuleState {
   /** By leader: the transfer that it has begun, until the rule has checked it. */
-  readonly open: (Transfer | undefined)[];
+  readonly open: (WatchedTransfer | undefined)[];
   /** The first TimeoutNow of the newest term that had one. */
   order: TimeoutNow | null;
   /** By node: the tick in which it was last sent a TimeoutNow. */
@@ -93,24 +93,25 @@ export const transferFails = rule({
       still: 'a target that follows the leader campaigns',
     },
   },
-  state: (): Transfers => ({ open: [], order: null, orderedAt: [], abortedAt: -Infinity }),
+  state: (): TransferRuleState => ({ open: [], order: null, orderedAt: [], abortedAt: -Infinity }),
   on: {
     // A new transfer request, even a rejected one, may abort the current transfer. Not every adapter reports
     // that.
     requested({ world, state }, { id }, _node, request) {
       const isTransfer = request.kind === 'client-request' && request.ask.kind === 'transfer';
-      if (isTransfer && world.raft.about.unreported.has('transfer-aborted')) contest(state, id);
+      if (isTransfer && world.raft.about.unreported.has('transfer-aborted'))
+        markContested(state, id);
     },
     coreEvent({ world, state }, { id, core }, event) {
       if (event.kind === 'transfer-aborted') state.abortedAt = world.now;
       if (event.kind !== 'transfer-started' || core === null) return;
       const { target } = event;
-      const isContested = hasRival(world, state, core.currentTerm, target);
+      const isContested = hasCompetingTransfer(world, state, core.currentTerm, target);
       // The TimeoutNow may have left in the same call.
       const isOrdered = state.open[id]?.target === target;
       const transfer =
-        mayVote(core.configuration, target) && isUpToDate(world, core, target)
-          ? { ...transferNow(world, core, target, false), isContested }
+        mayVote(core.configuration, target) && isTransferTargetUpToDate(world, core, target)
+          ? { ...newWatchedTransfer(world, core, target, false), isContested }
           : undefined;
       if (!isOrdered || mustSucceed(transfer)) state.open[id] = transfer;
     },
@@ -118,7 +119,7 @@ export const transferFails = rule({
     handedOver({ world, state }, order) {
       const { from, to: target, term } = order;
       state.orderedAt[target] = world.now;
-      if (hasRival(world, state, term, target)) contest(state, from);
+      if (hasCompetingTransfer(world, state, term, target)) markContested(state, from);
       if (term <= (state.order?.term ?? 0)) return;
       state.order = order;
       const { core } = world.nodes[from];
@@ -126,7 +127,12 @@ export const transferFails = rule({
         return;
       const { lastIndex, lastTerm } = core.log;
       const isEarly = world.node(target).core?.log.termAt(lastIndex) !== lastTerm;
-      state.open[from] = { ...transferNow(world, core, target, true), term, lastIndex, isEarly };
+      state.open[from] = {
+        ...newWatchedTransfer(world, core, target, true),
+        term,
+        lastIndex,
+        isEarly,
+      };
     },
     tickEnded(check) {
       const { open } = check.state;
@@ -138,26 +144,31 @@ export const transferFails = rule({
   },
 });
 
-function transferNow(world: World, leader: NodeView, target: NodeId, isOrdered: boolean): Transfer {
-  const obstacles = obstaclesOf(world, leader, isOrdered);
+function newWatchedTransfer(
+  world: World,
+  leader: NodeView,
+  target: NodeId,
+  isOrdered: boolean,
+): WatchedTransfer {
+  const obstacles = transferObstaclesOf(world, leader, isOrdered);
   return { target, term: leader.currentTerm, startedAt: world.now, obstacles, isContested: false };
 }
 
-function contest({ open }: Transfers, leader: NodeId): void {
+function markContested({ open }: TransferRuleState, leader: NodeId): void {
   open[leader] &&= { ...open[leader], isContested: true };
 }
 
-function mustSucceed(transfer: Transfer | undefined): boolean {
-  return transfer?.isContested === false && isUnopposed(transfer.obstacles);
+function mustSucceed(transfer: WatchedTransfer | undefined): boolean {
+  return transfer?.isContested === false && hasNoObstacles(transfer.obstacles);
 }
 
 /**
  * Whether another transfer competes with this one: a node other than `target` was sent a TimeoutNow in this
  * term, or the TimeoutNow of an aborted transfer may still arrive.
  */
-function hasRival(
+function hasCompetingTransfer(
   { now, network }: World,
-  { order, abortedAt }: Transfers,
+  { order, abortedAt }: TransferRuleState,
   term: Term,
   target: NodeId,
 ): boolean {
@@ -168,7 +179,11 @@ function hasRival(
  * Checks at the end of a tick that the target has won in time. A leader aborts a transfer after the shortest
  * election timeout.
  */
-function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer: Transfer): void {
+function checkTransfer(
+  check: Check<TransferRuleState, TransferExemption>,
+  server: Server,
+  transfer: WatchedTransfer,
+): void {
   const { target, term, startedAt, obstacles, lastIndex, isEarly } = transfer;
   const { world, ledger, state } = check;
   const { core, name } = world.node(target);
@@ -178,12 +193,12 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
   const delay = waitsForWrite(server, transfer) ? obstacles.ticks : 0;
   const usual = lastIndex === undefined ? shortest : 2 * shortest;
   const span = usual + delay;
-  if (ignoresOrder(check, server, transfer))
+  if (ignoresTimeoutNow(check, server, transfer))
     state.open[server.id] = { ...transfer, isIgnored: true };
   if (!hasLed && world.now - startedAt <= span) return;
   state.open[server.id] = undefined;
   // Messages lost shortly before the transfer may be missing at the target.
-  const since = startedAt - longest - rpcTicksOf(world, server.options);
+  const since = startedAt - longest - rpcTimeoutTicks(world, server.options);
   const isInTime = hasLed && world.now - startedAt <= usual + 1;
   const isIgnored =
     transfer.isIgnored === true &&
@@ -192,7 +207,7 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
   if (isInTime || !isUndisturbedSince(world, isIgnored ? startedAt - 1 : since)) return;
   if (hasLed) return check.exempt(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
-  const exemption = waiverOf(check, server, transfer);
+  const exemption = failedTransferExemption(check, server, transfer);
   if (exemption !== undefined) return check.exempt(exemption);
   check.fail(target, {
     facts: [state.order?.term === term ? 'target-was-ordered' : 'no-order'],
@@ -202,10 +217,10 @@ function checkTransfer(check: Check<Transfers, Waiver>, server: Server, transfer
   });
 }
 
-function ignoresOrder(
+function ignoresTimeoutNow(
   { world, ledger }: Check,
   leader: Server,
-  { target, term }: Transfer,
+  { target, term }: WatchedTransfer,
 ): boolean {
   const server = world.node(target);
   const order = ledger.orders.openTo(target, term).find(({ by }) => by === 'timeout-now');
@@ -216,16 +231,16 @@ function ignoresOrder(
     server.state === 'follower' &&
     server.core?.log.termAt(lastIndex) === lastTerm &&
     2 * (server.ownTicks - order.at) >= server.options.electionTimeoutTicksMin &&
-    !wasHeldUp(server, UNFINISHED, order.at + 1)
+    !wasHeldUp(server, UNFINISHED_WORK_HOLD_UPS, order.at + 1)
   );
 }
 
 /** The exemption under which a correct Raft could have failed this transfer too. Undefined if none applies. */
-function waiverOf(
-  { world, state }: Check<Transfers>,
+function failedTransferExemption(
+  { world, state }: Check<TransferRuleState>,
   leader: Server,
-  transfer: Transfer,
-): Waiver | undefined {
+  transfer: WatchedTransfer,
+): TransferExemption | undefined {
   const { target, term, startedAt, obstacles, isContested, lastIndex } = transfer;
   const { hasOpenChange, isSlow, strays, writers } = obstacles;
   if (hasOpenChange) return 'open-change';
@@ -252,13 +267,13 @@ function waiverOf(
     : undefined;
 }
 
-function waitsForWrite(leader: Server, { target, obstacles }: Transfer): boolean {
+function waitsForWrite(leader: Server, { target, obstacles }: WatchedTransfer): boolean {
   return obstacles.writers.some(
     (id) => id === leader.id || id === target || !hasReadyQuorum(obstacles),
   );
 }
 
-function hasReadyQuorum({ configuration, strays, writers }: Obstacles): boolean {
+function hasReadyQuorum({ configuration, strays, writers }: TransferObstacles): boolean {
   return hasMajority(configuration, (id) => !strays.includes(id) && !writers.includes(id));
 }
 

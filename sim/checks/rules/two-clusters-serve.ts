@@ -2,11 +2,11 @@ import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { endpointNames, isProbe, requestName } from '../../common/endpoint.ts';
 import type { World } from '../../world.ts';
-import { hasRunningQuorum, runningIn } from '../facts/generations.ts';
+import { hasRunningQuorum, runningInGeneration } from '../facts/generations.ts';
 import { type Breach, rule } from '../rule.ts';
 
 /** A write or a linearizable read that a node answered. */
-interface Service {
+interface ServedRequest {
   readonly node: NodeId;
   /**
    * The generation of the node's cluster; each `recover` begins a new one. `newest` is the world's at that
@@ -32,7 +32,7 @@ export const twoClustersServe = rule({
     },
   },
   // By generation of the cluster: the last request that it served.
-  state: () => ({ services: new Map<number, Service>() }),
+  state: () => ({ services: new Map<number, ServedRequest>() }),
   on: {
     served(check, { answer, request, from: node }) {
       if (!answer.ok) return;
@@ -52,8 +52,11 @@ export const twoClustersServe = rule({
       const text = `${name}${members} answered ${what} in tick ${world.now}`;
       const service = { node, generation, newest: world.generation, text };
       services.set(generation, service);
-      const rival = [...services.values()].find((other) => isRival(world, other, generation));
-      if (rival !== undefined && !world.halted) check.fail(node, split(world, rival, service));
+      const rival = [...services.values()].find((other) =>
+        isFromRivalCluster(world, other, generation),
+      );
+      if (rival !== undefined && !world.halted)
+        check.fail(node, splitBrainBreach(world, rival, service));
     },
   },
 });
@@ -62,15 +65,15 @@ export const twoClustersServe = rule({
  * Whether `other` shows that a second cluster serves beside `generation`. An older cluster counts only if it
  * served after this generation began, and still has a running quorum.
  */
-function isRival(world: World, other: Service, generation: number): boolean {
+function isFromRivalCluster(world: World, other: ServedRequest, generation: number): boolean {
   if (other.generation >= generation) return other.generation > generation;
-  const running = runningIn(world, other.generation);
+  const running = runningInGeneration(world, other.generation);
   return other.newest >= generation && running.some((server) => hasRunningQuorum(world, server));
 }
 
-function split(world: World, first: Service, second: Service): Breach {
+function splitBrainBreach(world: World, first: ServedRequest, second: ServedRequest): Breach {
   const [older, newer] = first.generation < second.generation ? [first, second] : [second, first];
-  const old = runningIn(world, older.generation).map(({ id }) => id);
+  const old = runningInGeneration(world, older.generation).map(({ id }) => id);
   return {
     facts: ['old-cluster-runs'],
     about: { nodes: old },

@@ -1,8 +1,8 @@
 import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
-import { unusedConfiguration } from '../facts/causes.ts';
+import { newerCommittedConfigurationInLog } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
-import { pretenceOf } from '../facts/elections/pretence.ts';
+import { falseLeaderBreach } from '../facts/elections/pretence.ts';
 import { rule } from '../rule.ts';
 
 export const twoLeaders = rule({
@@ -22,7 +22,7 @@ export const twoLeaders = rule({
       if (first === id) return;
       if (check.ledger.claim.putOff()) return check.exempt('during-write');
       const about = { nodes: [first], term };
-      const pretence = pretenceOf(
+      const pretence = falseLeaderBreach(
         check.world,
         server,
         term,
@@ -30,7 +30,8 @@ export const twoLeaders = rule({
       );
       if (pretence !== undefined) return check.fail(id, { ...pretence, about });
       const isOutside = core !== null && !mayVote(core.configuration, id);
-      const isOutdated = core !== null && unusedConfiguration(check.ledger, core) !== undefined;
+      const isOutdated =
+        core !== null && newerCommittedConfigurationInLog(check.ledger, core) !== undefined;
       check.fail(id, {
         facts: isOutside ? ['non-voter-leads'] : [],
         details: [

@@ -29,9 +29,9 @@ export const twoVotes = rule({
   },
 });
 
-type Votes = Record<'voter' | 'candidate' | 'first', NodeId> & { term: Term };
+type CastVote = Record<'voter' | 'candidate' | 'first', NodeId> & { term: Term };
 
-function checkVote(check: Check, { voter, term, candidate, first }: Votes, isByStatus = false) {
+function checkVote(check: Check, { voter, term, candidate, first }: CastVote, isByStatus = false) {
   if (first === candidate || (voter !== candidate && check.ledger.wasElected(candidate, term)))
     return;
   const names = [endpointName(first), endpointName(candidate)];

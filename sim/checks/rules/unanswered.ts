@@ -2,19 +2,29 @@
 
 import type { Ask } from '../../../core/client/index.ts';
 import { endpointName, isClient, requestName } from '../../common/endpoint.ts';
-import { checkGap, OMISSIONS } from '../../common/findings/gaps.ts';
-import { hasLeft } from '../../server/active-configurations.ts';
+import { notCheckedGap, NOT_CHECKED_REASONS } from '../../common/findings/gaps.ts';
+import { isFormerMember } from '../../server/active-configurations.ts';
 import type { Server } from '../../server/server.ts';
-import { clearTicks } from '../facts/replication/clear-link.ts';
-import { type EndedWait, type Open, UNKNOWN } from '../facts/clients/request-waits.ts';
-import { kindOf } from '../facts/clients/requests.ts';
-import { type Check, type Handlers, rule } from '../rule.ts';
-import { heldUp, isHeldUp, WAITING } from '../hold-ups.ts';
+import { healthyLinkGraceTicks } from '../facts/replication/clear-link.ts';
+import {
+  type EndedWait,
+  type UnansweredRequest,
+  UNKNOWN_WAIT,
+} from '../facts/clients/request-waits.ts';
+import { requestKindOf } from '../facts/clients/requests.ts';
+import { type Check, type RuleHandlers, rule } from '../rule.ts';
+import { holdUpExemptions, isHeldUp, WAITING_HOLD_UPS } from '../hold-ups.ts';
 
 /** The exemptions that the rules for commands, reads and membership changes share. */
-const DELAYS = {
-  ...heldUp(WAITING, 'it answers in time once it is not blocked and has no entry to apply'),
-  ...heldUp(['shutdown'], 'it stops in time, and `open-after-shutdown` warns of open requests'),
+const DELAY_EXEMPTIONS = {
+  ...holdUpExemptions(
+    WAITING_HOLD_UPS,
+    'it answers in time once it is not blocked and has no entry to apply',
+  ),
+  ...holdUpExemptions(
+    ['shutdown'],
+    'it stops in time, and `open-after-shutdown` warns of open requests',
+  ),
   removed: {
     when: 'without `prompt-answers`, the node’s removal is committed, so the library may have stopped it',
     still: 'voters and learners of the committed configuration answer',
@@ -22,70 +32,71 @@ const DELAYS = {
 };
 
 /** The exemptions for commands and reads. A library may also queue or drop these without reporting it. */
-const DELAYS_AND_DROPS = {
-  ...DELAYS,
+const DELAY_AND_DROP_EXEMPTIONS = {
+  ...DELAY_EXEMPTIONS,
   'unseen-wait': {
-    when: `without \`prompt-answers\`, ${OMISSIONS['unseen-wait']}`,
+    when: `without \`prompt-answers\`, ${NOT_CHECKED_REASONS['unseen-wait']}`,
     still:
       'a leader appends commands, and answers reads while a healthy quorum gets all its messages',
   },
 };
 
 export const unansweredCommand = rule({
-  ...about('command', 'a command'),
+  ...unansweredRuleFields('command', 'a command'),
   exemptions: {
-    ...DELAYS_AND_DROPS,
+    ...DELAY_AND_DROP_EXEMPTIONS,
     'stepped-down': {
       when: 'without `prompt-answers`, a leader has held the request back, and then stepped down',
       still: 'the delay gets a warning, and a node that keeps leading answers in the end',
     },
   },
-  on: { ...owed('command'), ...unseen('command') },
+  on: { ...overdueAnswerHandlers('command'), ...unknownWaitHandlers('command') },
 });
 
 export const unansweredRead = rule({
-  ...about('read', 'a read'),
+  ...unansweredRuleFields('read', 'a read'),
   exemptions: {
-    ...DELAYS_AND_DROPS,
+    ...DELAY_AND_DROP_EXEMPTIONS,
     'in-the-log': {
       when: 'without ReadIndex, the read is an entry that is not committed yet',
       still: 'the node answers in time after the commit',
     },
   },
-  on: { ...owed('read'), ...unseen('read') },
+  on: { ...overdueAnswerHandlers('read'), ...unknownWaitHandlers('read') },
 });
 
 export const unansweredChange = rule({
-  ...about('change', 'a membership change'),
+  ...unansweredRuleFields('change', 'a membership change'),
   needs: ['changes'],
   exemptions: {
-    ...DELAYS,
+    ...DELAY_EXEMPTIONS,
     'confirms-no-change': {
       when: 'a leader of the built-in Raft has nothing to change, and waits for a quorum to confirm that it leads',
       still: 'the leader answers in time once a quorum has responded',
     },
   },
   on: {
-    ...owed('change'),
+    ...overdueAnswerHandlers('change'),
     // No exemption is recorded here. A change gets an unknown wait only through `removed`, which is already
     // counted.
-    requestUnseen: (check, server, open) => void notesGap(check, 'change', server, open),
+    requestUnseen: (check, server, open) =>
+      void noteUncheckedIfLongOpen(check, 'change', server, open),
   },
 });
 
 export const unansweredTransfer = rule({
-  ...about('transfer', 'a leadership transfer'),
+  ...unansweredRuleFields('transfer', 'a leadership transfer'),
   needs: ['own-host'],
   on: {
     // The host answers a transfer request in the same call, so no delay is exempt.
     requestOwed(check, server, _node, open, wait) {
-      if (kindOf(open.packet) === 'transfer' && isLate(check, server, wait.since))
-        reportSilence(check, server, open, wait);
+      if (requestKindOf(open.packet) === 'transfer' && isLate(check, server, wait.since))
+        reportUnanswered(check, server, open, wait);
     },
   },
 });
 
-function about<const Kind extends Ask['kind']>(kind: Kind, what: string) {
+function unansweredRuleFields<const Kind extends Ask['kind']>(kind: Kind, what: string) {
   return {
     property: 'responsiveness',
     code: `unanswered-${kind}`,
@@ -96,27 +107,32 @@ function about<const Kind extends Ask['kind']>(kind: Kind, what: string) {
   } as const;
 }
 
-function owed(kind: Ask['kind']): Handlers<object, keyof typeof DELAYS> {
+function overdueAnswerHandlers(
+  kind: Ask['kind'],
+): RuleHandlers<object, keyof typeof DELAY_EXEMPTIONS> {
   return {
     requestOwed(check, server, _node, open, wait) {
       const { world } = check;
       const { since, held } = wait;
-      if (kindOf(open.packet) !== kind || !isLate(check, server, since)) return;
+      if (requestKindOf(open.packet) !== kind || !isLate(check, server, since)) return;
       if (held !== undefined && !isLate(check, server, held.until)) return check.exempt(held.by);
       if (isHeldUp(world, server, ['shutdown'])) return check.exempt('shutdown');
       const { configuration } = world.checker.committedConfiguration;
-      if (world.raft.about.can.has('prompt-answers') || !hasLeft(world, configuration, server.id))
-        return reportSilence(check, server, open, wait);
-      open.wait = UNKNOWN;
+      if (
+        world.raft.about.can.has('prompt-answers') ||
+        !isFormerMember(world, configuration, server.id)
+      )
+        return reportUnanswered(check, server, open, wait);
+      open.wait = UNKNOWN_WAIT;
       check.exempt('removed');
     },
   };
 }
 
-function unseen(kind: Ask['kind']): Handlers<object, 'unseen-wait'> {
+function unknownWaitHandlers(kind: Ask['kind']): RuleHandlers<object, 'unseen-wait'> {
   return {
     requestUnseen(check, server, open) {
-      if (notesGap(check, kind, server, open)) check.exempt('unseen-wait');
+      if (noteUncheckedIfLongOpen(check, kind, server, open)) check.exempt('unseen-wait');
     },
   };
 }
@@ -125,10 +141,15 @@ function unseen(kind: Ask['kind']): Handlers<object, 'unseen-wait'> {
  * Reports "not checked" for a request that has been open for very long, for an unknown reason. Returns
  * whether it did.
  */
-function notesGap({ world }: Check, kind: Ask['kind'], server: Server, open: Open): boolean {
-  const bound = clearTicks(world, server) + server.options.electionTimeoutTicksMin;
-  if (kindOf(open.packet) !== kind || world.now - open.arrivedAt <= 2 * bound) return false;
-  world.noteGap(checkGap('slow-answers', 'unseen-wait'));
+function noteUncheckedIfLongOpen(
+  { world }: Check,
+  kind: Ask['kind'],
+  server: Server,
+  open: UnansweredRequest,
+): boolean {
+  const bound = healthyLinkGraceTicks(world, server) + server.options.electionTimeoutTicksMin;
+  if (requestKindOf(open.packet) !== kind || world.now - open.arrivedAt <= 2 * bound) return false;
+  world.noteGap(notCheckedGap('slow-answers', 'unseen-wait'));
   return true;
 }
 
@@ -136,7 +157,12 @@ function isLate({ world }: Check, { ownTicks, options }: Server, since: number):
   return !world.halted && ownTicks - since > options.electionTimeoutTicksMin;
 }
 
-function reportSilence(check: Check, server: Server, open: Open, wait: EndedWait): void {
+function reportUnanswered(
+  check: Check,
+  server: Server,
+  open: UnansweredRequest,
+  wait: EndedWait,
+): void {
   const { since, held, after, because, isFinal = false } = wait;
   const { packet, arrivedAt } = open;
   const { id, name, ownTicks, options } = server;
@@ -150,7 +176,7 @@ function reportSilence(check: Check, server: Server, open: Open, wait: EndedWait
     evidence: isFinal ? 'outcome' : 'convention',
     facts: [`after-${after}`],
     details: configuration.voters.length === 1 ? ['one-voter-left'] : [],
-    message: `${name} neither answers nor rejects the ${kindOf(packet)} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
+    message: `${name} neither answers nor rejects the ${requestKindOf(packet)} ${requestName(packet.request)}, which it received${via} in tick ${arrivedAt}`,
     expected: `an answer or a rejection ${when}, because ${because}`,
     observed: `none after ${ownTicks - (held?.until ?? since)} ticks`,
     request: packet.request,

@@ -4,7 +4,7 @@ import { endpointName, isProbe, requestName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
 import {
   type ClientWrite,
-  type Confirmation,
+  type ConfirmedWrite,
   isSameWrite,
 } from '../facts/clients/confirmations.ts';
 import { type Check, rule } from '../rule.ts';
@@ -22,8 +22,8 @@ export const uncommittedWriteConfirmed = rule({
     confirmationOvertaken(check, confirmation, later) {
       const what = isProbe(later.request.client)
         ? 'a later write'
-        : `the later write ${nameOf(later)}`;
-      fail(check, confirmation, `${what} is applied without it`);
+        : `the later write ${quotedWrite(later)}`;
+      reportUncommittedWrite(check, confirmation, `${what} is applied without it`);
     },
     // If logs are reported, they show a premature confirmation even if the write is committed afterwards.
     tickEnded(check) {
@@ -32,19 +32,23 @@ export const uncommittedWriteConfirmed = rule({
       for (const confirmation of checks.confirmations.open) {
         const { by, tick, write } = confirmation;
         if (tick < now - 1) continue;
-        const holders = nodes.filter((server) => mayHold(server, write)).length;
+        const holders = nodes.filter((server) => mayHaveWriteInLog(server, write)).length;
         const sizes = nodes[by].configurations.map(
           ({ configuration }) => configuration.voters.length,
         );
         if (sizes.every((size) => 2 * holders < size))
-          fail(check, confirmation, `it is in the logs of ${holders} of ${nodes.length} nodes`);
+          reportUncommittedWrite(
+            check,
+            confirmation,
+            `it is in the logs of ${holders} of ${nodes.length} nodes`,
+          );
       }
     },
   },
 });
 
 /** Whether a node's log may contain a write. True for a node that is down, whose log is not inspected. */
-function mayHold({ core }: Server, write: ClientWrite): boolean {
+function mayHaveWriteInLog({ core }: Server, write: ClientWrite): boolean {
   if (core === null) return true;
   for (let index = core.log.lastIndex; index > core.log.baseIndex; index--) {
     const entry = core.log.entryAt(index);
@@ -53,16 +57,20 @@ function mayHold({ core }: Server, write: ClientWrite): boolean {
   return false;
 }
 
-function fail(check: Check, { write, by, tick }: Confirmation, observed: string): void {
+function reportUncommittedWrite(
+  check: Check,
+  { write, by, tick }: ConfirmedWrite,
+  observed: string,
+): void {
   check.fail(by, {
     about: { requests: [write.request] },
-    message: `${endpointName(by)} confirmed the write ${nameOf(write)} in tick ${tick}, but ${observed}`,
+    message: `${endpointName(by)} confirmed the write ${quotedWrite(write)} in tick ${tick}, but ${observed}`,
     expected: 'success only for a write that is committed',
     observed,
     request: write.request,
   });
 }
 
-function nameOf({ command, request }: ClientWrite): string {
+function quotedWrite({ command, request }: ClientWrite): string {
   return `\`${commandText(command).slice(0, 80)}\` (${requestName(request)})`;
 }

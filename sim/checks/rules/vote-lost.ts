@@ -3,7 +3,7 @@ import { endpointName } from '../../common/endpoint.ts';
 import { isMember, mayVote } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { Ledger } from '../facts/ledger.ts';
-import { standsFor, type Vote, voteText } from '../facts/elections/votes.ts';
+import { isVoteForOrWinner, type TermAndVotedFor, voteText } from '../facts/elections/votes.ts';
 import { type Breach, like, rule } from '../rule.ts';
 
 /**
@@ -14,12 +14,12 @@ import { type Breach, like, rule } from '../rule.ts';
  *
  * If n1 sent the response after all, `vote-not-durable` would fail.
  */
-const UNSENT = {
+const UNSENT_VOTE_EXEMPTION = {
   when: 'the vote was never sent, and has not made the node a leader',
   still: 'the vote binds the node if it is sent after all',
 };
 
-const REMOVED = {
+const REMOVED_VOTER_EXEMPTION = {
   when: 'a committed configuration has removed or demoted the node',
   still: 'it sends no second vote in that term',
 };
@@ -32,7 +32,7 @@ export const voteCleared = rule({
   guardsSafety: true,
   says: 'A voter keeps its vote until the term ends.',
   source: 'paper Figure 2',
-  exemptions: { 'unsent-vote': UNSENT, removed: REMOVED },
+  exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION, removed: REMOVED_VOTER_EXEMPTION },
   on: {
     termOrVoteChanged(check, server, before, now) {
       const { ledger } = check;
@@ -44,9 +44,9 @@ export const voteCleared = rule({
       const dropsOwn = now !== disk && before.votedFor === id;
       const given = ledger.votes[id].get(now.term) ?? (dropsOwn ? id : undefined);
       if (given === undefined) return check.exempt('unsent-vote');
-      if (!standsFor(ledger, given, before)) return;
+      if (!isVoteForOrWinner(ledger, given, before)) return;
       if (isRemoved(ledger, server)) return check.exempt('removed');
-      check.fail(id, loss(server, given, now));
+      check.fail(id, lostVoteBreach(server, given, now));
     },
   },
 });
@@ -57,20 +57,22 @@ export const voteChanged = rule({
   headline: 'Vote changed within its term',
   guardsSafety: true,
   says: 'Within a term, a vote changes only to the winner.',
-  exemptions: { 'unsent-vote': UNSENT },
+  exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION },
   on: {
     termOrVoteChanged(check, server, before, now) {
       const { ledger } = check;
       if (now.term !== before.term || now.votedFor === NOBODY) return;
       const sent = ledger.votes[server.id].get(now.term);
       const given = sent ?? before.votedFor;
-      if (given === NOBODY || standsFor(ledger, given, now)) return;
+      if (given === NOBODY || isVoteForOrWinner(ledger, given, now)) return;
       if (sent === undefined) return check.exempt('unsent-vote');
       // Report only the first loss of the vote. If it was already gone before this change, that was reported
       // then.
       const wasKept =
-        before.votedFor === NOBODY ? isRemoved(ledger, server) : standsFor(ledger, given, before);
-      if (wasKept) check.fail(server.id, loss(server, given, now));
+        before.votedFor === NOBODY
+          ? isRemoved(ledger, server)
+          : isVoteForOrWinner(ledger, given, before);
+      if (wasKept) check.fail(server.id, lostVoteBreach(server, given, now));
     },
   },
 });
@@ -85,7 +87,7 @@ export const sentVoteErased = rule({
   actFormOf: ['vote-cleared'],
   says: 'A voter does not erase a sent vote from disk without storing anything in its place.',
   source: 'paper Figure 2',
-  exemptions: { removed: REMOVED },
+  exemptions: { removed: REMOVED_VOTER_EXEMPTION },
   on: {
     voteErased(check, server, before) {
       const { id, name, disk } = server;
@@ -103,7 +105,7 @@ export const sentVoteErased = rule({
   },
 });
 
-function loss({ name, disk }: Server, given: NodeId, now: Vote): Breach {
+function lostVoteBreach({ name, disk }: Server, given: NodeId, now: TermAndVotedFor): Breach {
   const { term, votedFor } = now;
   const isStored = now === disk;
   return {

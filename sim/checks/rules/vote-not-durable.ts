@@ -1,10 +1,10 @@
 import type { NodeId, Term } from '../../../core/index.ts';
 import { endpointName } from '../../common/endpoint.ts';
 import type { Server } from '../../server/server.ts';
-import { standsFor, voteText } from '../facts/elections/votes.ts';
+import { isVoteForOrWinner, voteText } from '../facts/elections/votes.ts';
 import { type Check, like, rule } from '../rule.ts';
 
-const LATER_TERM = {
+const LATER_TERM_STORED_EXEMPTION = {
   when: 'the message leaves after the node has entered a later term',
   still: 'that term is durable, so the node cannot vote again',
 };
@@ -17,7 +17,7 @@ export const voteNotDurable = rule({
   says: 'A vote is durable before it is sent.',
   source: 'paper Figure 2',
   exemptions: {
-    'later-term': LATER_TERM,
+    'later-term': LATER_TERM_STORED_EXEMPTION,
     'for-winner': {
       when: 'the candidate has already won the term',
       still: 'the votes that elected it were durable',
@@ -35,11 +35,11 @@ export const voteNotDurable = rule({
   on: {
     reliesOnVote(check, server, term, candidate) {
       const { id, disk } = server;
-      if (candidate === id || !lacksVote(server, term, candidate)) return;
+      if (candidate === id || !diskLacksVote(server, term, candidate)) return;
       if (disk.term > term) return check.exempt('later-term');
       if (check.ledger.wasElected(candidate, term)) return check.exempt('for-winner');
-      if (standsFor(check.ledger, candidate, disk)) return check.exempt('winner-stored');
-      reportVote(check, server, term, candidate);
+      if (isVoteForOrWinner(check.ledger, candidate, disk)) return check.exempt('winner-stored');
+      reportVoteNotDurable(check, server, term, candidate);
     },
   },
 });
@@ -50,17 +50,17 @@ export const ownVoteNotDurable = rule({
   headline: 'Leader acts before its own vote is durable',
   says: 'A leader that needed its own vote sends nothing until that vote is durable.',
   exemptions: {
-    'later-term': LATER_TERM,
+    'later-term': LATER_TERM_STORED_EXEMPTION,
   },
   on: {
     reliesOnVote(check, server, term, candidate) {
       const { id, disk } = server;
-      if (candidate !== id || !lacksVote(server, term, id)) return;
+      if (candidate !== id || !diskLacksVote(server, term, id)) return;
       // The node's own vote was durable earlier in this term. `vote-cleared` checks its later loss.
       if (check.ledger.durable[id].ownVoteTerm === term) return;
       if (disk.term > term) return check.exempt('later-term');
       // If its disk names another winner, `two-leaders` reports that.
-      if (!standsFor(check.ledger, id, disk)) reportVote(check, server, term, id);
+      if (!isVoteForOrWinner(check.ledger, id, disk)) reportVoteNotDurable(check, server, term, id);
     },
   },
 });
@@ -69,11 +69,16 @@ export const ownVoteNotDurable = rule({
  * Whether the disk has reached `term`, but does not have this vote. A disk in an earlier term breaks
  * `term-not-durable` instead.
  */
-function lacksVote({ disk }: Server, term: Term, candidate: NodeId): boolean {
+function diskLacksVote({ disk }: Server, term: Term, candidate: NodeId): boolean {
   return disk.term > term || (disk.term === term && disk.votedFor !== candidate);
 }
 
-function reportVote(check: Check, { id, name, disk }: Server, term: Term, candidate: NodeId): void {
+function reportVoteNotDurable(
+  check: Check,
+  { id, name, disk }: Server,
+  term: Term,
+  candidate: NodeId,
+): void {
   const isWriting = disk.pending.some(
     (write) => write.term === term && write.votedFor === candidate,
   );

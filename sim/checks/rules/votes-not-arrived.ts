@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
-import { otherQuorum } from '../facts/causes.ts';
+import { otherQuorumDetails } from '../facts/causes.ts';
 import { supportText } from '../facts/harm.ts';
-import { LATE_LEADER } from '../facts/elections/leaders.ts';
+import { LATE_LEADER_EXEMPTION } from '../facts/elections/leaders.ts';
 import { rule } from '../rule.ts';
 
 export const votesNotArrived = rule({
@@ -14,7 +14,7 @@ export const votesNotArrived = rule({
   says: 'A candidate leads only once a quorum of votes has arrived.',
   source: 'paper 5.2',
   reports: ['status', 'messages'],
-  exemptions: { 'late-leader': LATE_LEADER },
+  exemptions: { 'late-leader': LATE_LEADER_EXEMPTION },
   on: {
     votesCounted(check, server, _node, { term, configurations, configuration, hasQuorum }) {
       const { id, name } = server;
@@ -30,7 +30,7 @@ export const votesNotArrived = rule({
       check.fail(id, {
         facts: mayVote(configuration, id) ? [] : ['non-voter-leads'],
         details: [
-          ...otherQuorum(check.ledger, server, hasArrived),
+          ...otherQuorumDetails(check.ledger, server, hasArrived),
           ...check.ledger.causes.ofCount(id, term),
         ],
         about: { term },

@@ -1,5 +1,5 @@
 import { WORLD } from '../../common/endpoint.ts';
-import { excuses } from '../excuses.ts';
+import { finalCheckExemptions } from '../excuses.ts';
 import { rule } from '../rule.ts';
 
 export const staleRead = rule({
@@ -11,7 +11,7 @@ export const staleRead = rule({
   source: 'paper 8',
   reports: [],
   parts: ['lease-reads'],
-  exemptions: excuses('broken-lease', 'recovery'),
+  exemptions: finalCheckExemptions('broken-lease', 'recovery'),
   on: {
     answeredWrongly(check, answer) {
       if (answer.facts !== undefined) check.fail(WORLD, answer);
@@ -27,7 +27,7 @@ export const unexplainedAnswer = rule({
   says: 'Some order of all requests explains every response.',
   source: 'Herlihy and Wing, 1990',
   reports: [],
-  exemptions: excuses('recovery'),
+  exemptions: finalCheckExemptions('recovery'),
   on: {
     // An answer without facts has no known cause, so it is not grouped with any other failure.
     answeredWrongly(check, answer) {

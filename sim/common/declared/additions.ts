@@ -1,14 +1,14 @@
 // Capabilities and settings that an adapter gained after a release. Random runs of earlier editions do not use
 // them, so that old replay ids keep their hashes. Written scenarios of every edition can use them.
 
-import { type Edition, isNewer } from '../edition.ts';
+import { type Edition, isNewerVersion } from '../edition.ts';
 import type { Capability, Implementation } from './implementation.ts';
 
 /**
  * The capabilities that an adapter may declare as added in a later edition. Hiding one of them is safe: it
  * affects a run only if a statement uses it, and the generator checks for it before drawing such a statement.
  */
-export const ADDABLE: readonly Capability[] = [
+export const ADDABLE_CAPABILITIES: readonly Capability[] = [
   'write-errors',
   'read-errors',
   'late-write-errors',
@@ -19,7 +19,7 @@ export const ADDABLE: readonly Capability[] = [
 
 /** The implementation without the capabilities and settings that its adapter added after `edition`. */
 export function asOfEdition(about: Implementation, edition: Edition): Implementation {
-  const later = about.added?.filter((one) => isNewer(one.edition, edition.name)) ?? [];
+  const later = about.added?.filter((one) => isNewerVersion(one.edition, edition.name)) ?? [];
   if (later.length === 0) return about;
   const isKnown = (name: string): boolean => later.every((one) => one.name !== name);
   return {

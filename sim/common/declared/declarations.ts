@@ -6,7 +6,7 @@ import { CAPABILITIES, type Capability } from './implementation.ts';
  * Where `hello` declares each capability that is not simply listed in `can`. Null: only the built-in Raft has
  * it.
  */
-const DECLARED_BY: Partial<Record<Capability, string | null>> = {
+const HELLO_FIELD_BY_CAPABILITY: Partial<Record<Capability, string | null>> = {
   'pre-vote': '`preVote` in `options` or `fixed`',
   'check-quorum': '`checkQuorum` in `options` or `fixed`',
   'no-op': '`noOp` in `options` or `fixed`',
@@ -32,8 +32,8 @@ const DECLARED_BY: Partial<Record<Capability, string | null>> = {
 /**
  * How an adapter declares a capability, such as "`timeouts` in `can`". Undefined if no adapter can declare it.
  */
-export function declarationOf(capability: Capability): string | undefined {
-  const declared = DECLARED_BY[capability];
+export function howToDeclare(capability: Capability): string | undefined {
+  const declared = HELLO_FIELD_BY_CAPABILITY[capability];
   return declared === undefined ? `\`${capability}\` in \`can\`` : (declared ?? undefined);
 }
 
@@ -41,11 +41,11 @@ export function declarationOf(capability: Capability): string | undefined {
  * Adds to the reason for a skipped test a hint on how to declare the missing capability. `code` is the code of
  * the `Lack` or `Gap`, such as `needs-timeouts`.
  */
-export function withDeclaration(reason: string, code: string): string {
+export function withDeclarationHint(reason: string, code: string): string {
   const name = /(?:^|\/)needs-(.*)/.exec(code)?.[1] ?? '';
   if (!Object.hasOwn(CAPABILITIES, name)) return reason;
   const cannot = `cannot ${CAPABILITIES[name as Capability]}`;
-  const declared = declarationOf(name as Capability);
+  const declared = howToDeclare(name as Capability);
   return declared === undefined
     ? reason
     : reason.replace(cannot, `$& (to declare it: ${declared})`);

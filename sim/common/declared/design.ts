@@ -39,7 +39,7 @@ export interface Design {
 export type WriteOrder = 'atomic' | 'entries-first' | 'state-first' | 'any';
 
 /** Extracts the design choices from the contract that an adapter declares. */
-export function designIn(
+export function designFromContract(
   contract: Omit<Design, 'termStart'>,
   termStart: Design['termStart'],
 ): Design {
@@ -59,12 +59,15 @@ export function designIn(
 }
 
 /** The design choices of the Raft paper. */
-const PAPER = designIn({ ...HELLO_DEFAULTS.contract, joiners: 'empty' }, 'command');
+const PAPER_DESIGN = designFromContract(
+  { ...HELLO_DEFAULTS.contract, joiners: 'empty' },
+  'command',
+);
 
-const KEEPS_LEADING: Design = { ...PAPER, removedLeader: 'keeps-leading' };
+const DESIGN_WITHOUT_STEP_DOWN: Design = { ...PAPER_DESIGN, removedLeader: 'keeps-leading' };
 
 export function designOf({ design, removedLeaderStepsDown }: Implementation): Design {
-  return design ?? (removedLeaderStepsDown ? PAPER : KEEPS_LEADING);
+  return design ?? (removedLeaderStepsDown ? PAPER_DESIGN : DESIGN_WITHOUT_STEP_DOWN);
 }
 
 /** Whether a node may lead term 1 without votes. */

@@ -4,10 +4,10 @@
 import type { NodeId, Options } from '../../../core/index.ts';
 import type { Design, WriteOrder } from './design.ts';
 import type { Tolerated } from '../findings/finding.ts';
-import type { FaultModel, Report } from './model.ts';
+import type { FaultModel, AdapterReport } from './model.ts';
 import type { OwnOperation } from './own-operations.ts';
 import type { OwnSetting } from './own-settings.ts';
-import type { Place } from './places.ts';
+import type { PausePoint } from './places.ts';
 import type { Panic } from '../findings/stack.ts';
 import type { WholeServer } from './whole-server.ts';
 import type { Stage } from './stage.ts';
@@ -110,7 +110,7 @@ export interface Implementation {
   /** In which order a host may store the parts of one write. Default `atomic`. */
   readonly writeOrder?: WriteOrder;
   /** Which of status, messages and writes the adapter reports. Default: all three. */
-  readonly reports?: ReadonlySet<Report>;
+  readonly reports?: ReadonlySet<AdapterReport>;
   /** The weakest evidence that fails a run, unless the user chooses. Default `convention`. */
   readonly failOn?: EvidenceKind;
   readonly waivers?: readonly RuleWaiver[];
@@ -129,7 +129,7 @@ export interface Implementation {
    */
   readonly stage?: Stage;
   /** The points in the implementation's code at which a test can pause goroutines. */
-  readonly places?: readonly Place[];
+  readonly places?: readonly PausePoint[];
   /** Library-specific operations, which a test invokes with `call`. Absent if there are none. */
   readonly operations?: readonly OwnOperation[];
   /**
@@ -140,7 +140,7 @@ export interface Implementation {
 }
 
 /** The first capability in `needs` that the implementation does not have. */
-export function lacking(
+export function firstMissingCapability(
   needs: readonly Capability[],
   { can }: Implementation,
 ): Capability | undefined {
@@ -156,7 +156,7 @@ export function leasesAllReads({ can }: Implementation, { leaseReads }: Options)
  * The name of the first option that differs between `before` and `after`, but that the implementation cannot
  * set.
  */
-export function unfollowed(
+export function unsupportedOptionChange(
   before: Options,
   after: Options,
   about: Implementation,
@@ -187,7 +187,7 @@ export class Unsupported extends Error {
   /** The missing capability, if that is the cause. */
   capability?: Capability;
   /** The report that the adapter does not provide, if that is the cause. */
-  report?: Report;
+  report?: AdapterReport;
 
   static of(capability: Capability): Unsupported {
     return Object.assign(new Unsupported(`it cannot ${CAPABILITIES[capability]}`), { capability });

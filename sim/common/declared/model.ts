@@ -4,11 +4,14 @@ import type { Edition } from '../edition.ts';
 import { type Capability, type Implementation, Unsupported } from './implementation.ts';
 
 /** What an adapter can report beyond a black box. `messages` and `writes` each need `status`. */
-export const REPORTS = ['status', 'messages', 'writes'] as const;
+export const ADAPTER_REPORTS = ['status', 'messages', 'writes'] as const;
 
-export type Report = (typeof REPORTS)[number];
+export type AdapterReport = (typeof ADAPTER_REPORTS)[number];
 
-export function isReported({ reports }: Pick<Implementation, 'reports'>, report: Report): boolean {
+export function isReported(
+  { reports }: Pick<Implementation, 'reports'>,
+  report: AdapterReport,
+): boolean {
   return reports?.has(report) ?? true;
 }
 
@@ -19,8 +22,8 @@ export function isReported({ reports }: Pick<Implementation, 'reports'>, report:
 export const UNREPORTED_TERM = 0;
 
 /** The reports that an adapter leaves out, in the order in which it can add them. */
-export function missingReports(about: Implementation): readonly Report[] {
-  return REPORTS.filter((report) => !isReported(about, report));
+export function missingReports(about: Implementation): readonly AdapterReport[] {
+  return ADAPTER_REPORTS.filter((report) => !isReported(about, report));
 }
 
 /**
@@ -44,27 +47,27 @@ export function isServer(about: Implementation): boolean {
 }
 
 /** Whether an adapter can add a report to `reports`. The protocol rules out `writes` together with `unseenSyncs`. */
-export function canReport(about: Implementation, report: Report): boolean {
+export function canReport(about: Implementation, report: AdapterReport): boolean {
   if (report === 'status') return true;
   return !isServer(about) && (report === 'messages' || about.unseenSyncs === undefined);
 }
 
 /** The reports that an adapter can add next. */
-export function nextSteps(about: Implementation): readonly Report[] {
+export function addableReports(about: Implementation): readonly AdapterReport[] {
   if (!isReported(about, 'status')) return ['status'];
   return missingReports(about).filter((one) => canReport(about, one));
 }
 
 /** An implementation as it would be with one more report, and no other change of its adapter. */
-export function withReport(about: Implementation, report: Report): Implementation {
+export function withReport(about: Implementation, report: AdapterReport): Implementation {
   const can = new Set<Capability>(about.can);
   if (report === 'writes') can.add('given-logs');
-  return { ...about, can, reports: new Set([...(about.reports ?? REPORTS), report]) };
+  return { ...about, can, reports: new Set([...(about.reports ?? ADAPTER_REPORTS), report]) };
 }
 
 /** Whether an adapter leaves out any report. */
-export function reportsLess({ reports }: Implementation): boolean {
-  return reports !== undefined && reports.size < REPORTS.length;
+export function omitsSomeReport({ reports }: Implementation): boolean {
+  return reports !== undefined && reports.size < ADAPTER_REPORTS.length;
 }
 
 /** Whether a read is proposed like a command, and answered when that is applied. */
@@ -76,14 +79,14 @@ export function readsThroughLog(about: Implementation, edition: Edition): boolea
 }
 
 /** For each report, the phrase that completes "does not report …". */
-export const REPORT_TEXTS: Readonly<Record<Report, string>> = {
+export const REPORT_TEXTS: Readonly<Record<AdapterReport, string>> = {
   status: 'roles and terms',
   messages: 'what messages say',
   writes: 'logs and what is stored',
 };
 
 /** For each report, the capabilities that an adapter can only have if it provides that report. */
-const CAPABILITIES_WITH: Readonly<Record<Report, readonly Capability[]>> = {
+const CAPABILITIES_NEEDING_REPORT: Readonly<Record<AdapterReport, readonly Capability[]>> = {
   status: [
     'campaign',
     'timeouts',
@@ -114,8 +117,10 @@ const CAPABILITIES_WITH: Readonly<Record<Report, readonly Capability[]>> = {
 };
 
 /** What an adapter must report before it can have a capability, if anything. */
-export function reportFor(capability: string): Report | undefined {
-  return REPORTS.find((report) => CAPABILITIES_WITH[report].includes(capability as Capability));
+export function reportRequiredFor(capability: string): AdapterReport | undefined {
+  return ADAPTER_REPORTS.find((report) =>
+    CAPABILITIES_NEEDING_REPORT[report].includes(capability as Capability),
+  );
 }
 
 /** Faults that a library may declare to be outside its model. */
@@ -144,19 +149,23 @@ export interface FaultModel {
 }
 
 /** A way in which a test can go outside a library's fault model. */
-export type Departure = ExcludableFault | 'cluster-size' | 'short-timeout';
+export type FaultModelDeparture = ExcludableFault | 'cluster-size' | 'short-timeout';
 
 /**
  * Whether the library's fault model excludes `departure`. `voters` is the cluster's initial number of voters.
  */
-export function isOutside({ model }: Implementation, departure: Departure, voters = 0): boolean {
+export function isOutsideFaultModel(
+  { model }: Implementation,
+  departure: FaultModelDeparture,
+  voters = 0,
+): boolean {
   if (departure === 'cluster-size') return model?.clusterSizes?.includes(voters) === false;
   if (departure === 'short-timeout') return model?.electionTimeoutTicksMin !== undefined;
   return model?.excludes?.includes(departure) === true;
 }
 
 /** Describes a departure from the fault model, such as `a link delivers a message twice`. */
-export function departureText({ model }: Implementation, departure: Departure): string {
+export function departureText({ model }: Implementation, departure: FaultModelDeparture): string {
   if (departure === 'short-timeout')
     return `an election timeout is shorter than ${model?.electionTimeoutTicksMin ?? 0} ticks`;
   if (departure !== 'cluster-size') return EXCLUDABLE_FAULTS[departure];
@@ -167,7 +176,7 @@ export function departureText({ model }: Implementation, departure: Departure): 
  * The subject of "… rules out that …" in the reason for a skip. A kit can exclude a fault that the adapter's
  * author never listed, so the text names the declaration behind the exclusion.
  */
-function excluderOf(about: Implementation, departure: Departure): string {
+function exclusionSourceText(about: Implementation, departure: FaultModelDeparture): string {
   const { unseenSyncs, server } = about;
   if (server?.inMemory === true && (departure === 'disk-faults' || departure === 'crashes'))
     return 'its adapter declares `inMemory`, which';
@@ -183,10 +192,12 @@ function excluderOf(about: Implementation, departure: Departure): string {
  * Thrown when a test that must stay within the library's fault model is about to leave it. The test is skipped.
  */
 export class OutsideModel extends Unsupported {
-  readonly departure: Departure;
+  readonly departure: FaultModelDeparture;
 
-  constructor(about: Implementation, departure: Departure) {
-    super(`${excluderOf(about, departure)} rules out that ${departureText(about, departure)}`);
+  constructor(about: Implementation, departure: FaultModelDeparture) {
+    super(
+      `${exclusionSourceText(about, departure)} rules out that ${departureText(about, departure)}`,
+    );
     this.departure = departure;
   }
 }

@@ -26,7 +26,7 @@ export const NO_OPERATIONS: Lack = {
 };
 
 /** Finds a declared operation by its name, ignoring case. */
-export function ownOperation(
+export function findLibraryOperation(
   { operations = [] }: { readonly operations?: readonly OwnOperation[] },
   name: string,
 ): OwnOperation | undefined {

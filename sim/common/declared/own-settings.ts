@@ -1,7 +1,7 @@
 // Library-specific numeric settings, whose ranges the adapter declares.
 
 import type { Lack } from '../findings/gaps.ts';
-import { CHOICES } from './choices.ts';
+import { OS_CHOICES } from './choices.ts';
 
 export interface OwnSetting {
   readonly name: string;
@@ -28,16 +28,20 @@ interface HasSettings {
 
 function allSettings({ settings = [], hasChoices }: HasSettings): readonly OwnSetting[] {
   if (hasChoices !== true) return settings;
-  return [...settings, ...CHOICES.map((name) => ({ name, min: 0, max: 1, usual: 0 }))];
+  return [...settings, ...OS_CHOICES.map((name) => ({ name, min: 0, max: 1, usual: 0 }))];
 }
 
-export function ownSetting(about: HasSettings, name: string): OwnSetting | undefined {
+export function findLibrarySetting(about: HasSettings, name: string): OwnSetting | undefined {
   return allSettings(about).find((one) => one.name.toLowerCase() === name.toLowerCase());
 }
 
 /** Why the implementation cannot take this setting: unknown name, or value out of range. Undefined if it can. */
-export function lackOfSetting(about: HasSettings, name: string, value: number): Lack | undefined {
-  const setting = ownSetting(about, name);
+export function whySettingUnsupported(
+  about: HasSettings,
+  name: string,
+  value: number,
+): Lack | undefined {
+  const setting = findLibrarySetting(about, name);
   const code = `setting-${name.toLowerCase()}`;
   if (setting === undefined) {
     const names = allSettings(about).map((one) => `\`${one.name}\``);

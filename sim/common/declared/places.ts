@@ -1,6 +1,6 @@
 // Places in an implementation's code at which a test can pause goroutines.
 
-export interface Place {
+export interface PausePoint {
   /** The enclosing function and the place's ordinal in it, such as `Start/2`. Stays the same when lines move. */
   readonly name: string;
   /** The file and line, such as `raft.go:76`. */
@@ -8,8 +8,8 @@ export interface Place {
 }
 
 /** Which of the goroutines that reach a pause point are paused there. */
-export const GOROUTINES = ['next', 'all', 'none'] as const;
-export type Goroutines = (typeof GOROUTINES)[number];
+export const GOROUTINE_PAUSE_MODES = ['next', 'all', 'none'] as const;
+export type GoroutinePauseMode = (typeof GOROUTINE_PAUSE_MODES)[number];
 
 /** Reports that a goroutine was paused at a place (`waits`), or has resumed. */
 export interface PausedGoroutine {
@@ -20,6 +20,6 @@ export interface PausedGoroutine {
 }
 
 /** The function name in the name of a pause point: `Start` for `Start/2`. */
-export function functionOf(place: string): string {
+export function functionOfPausePoint(place: string): string {
   return place.replace(/\/\d*$/, '');
 }

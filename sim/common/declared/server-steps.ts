@@ -3,33 +3,34 @@
 
 import { CAPABILITIES, type Capability, type Implementation } from './implementation.ts';
 
-const noFunction = (name: string): string => `its adapter has no function \`${name}\``;
-const undeclared = (line: string): string => `its adapter does not declare \`${line}\``;
+const missingFunctionReason = (name: string): string => `its adapter has no function \`${name}\``;
+const missingDeclarationReason = (line: string): string =>
+  `its adapter does not declare \`${line}\``;
 
 /** Skip reasons for every kind of server, keyed by the capability or report that the test needs. */
-const OF_ALL = new Map([
-  ['pre-vote', undeclared('fixed: { preVote: true }')],
-  ['check-quorum', undeclared('fixed: { checkQuorum: true }')],
-  ['no-op', undeclared('fixed: { noOp: true }')],
+const REASONS_FOR_ANY_SERVER = new Map([
+  ['pre-vote', missingDeclarationReason('fixed: { preVote: true }')],
+  ['check-quorum', missingDeclarationReason('fixed: { checkQuorum: true }')],
+  ['no-op', missingDeclarationReason('fixed: { noOp: true }')],
 ]);
-const OF_VIEWS = new Map([
-  ...OF_ALL,
-  ['changes', noFunction('change')],
-  ['transfer', noFunction('transfer')],
-  ['snapshots', noFunction('snapshot')],
-  ['given-logs', noFunction('save')],
+const REASONS_WITH_VIEW = new Map([
+  ...REASONS_FOR_ANY_SERVER,
+  ['changes', missingFunctionReason('change')],
+  ['transfer', missingFunctionReason('transfer')],
+  ['snapshots', missingFunctionReason('snapshot')],
+  ['given-logs', missingFunctionReason('save')],
   ['reads', 'its adapter’s `reads` is neither "quorum" nor "lease"'],
   ['messages', 'its adapter names no `rpcs`'],
 ]);
-const NO_VIEW = 'its adapter gives no view of the node';
-const WITHOUT_VIEW = new Map([
-  ...OF_ALL,
-  ...['status', 'messages', 'writes', 'transfer'].map((need) => [need, NO_VIEW] as const),
+const NO_VIEW_REASON = 'its adapter gives no view of the node';
+const REASONS_WITHOUT_VIEW = new Map([
+  ...REASONS_FOR_ANY_SERVER,
+  ...['status', 'messages', 'writes', 'transfer'].map((need) => [need, NO_VIEW_REASON] as const),
   ['reads', 'its adapter has no `reads` in `can`'],
 ]);
 
 /** Further skip codes that a server's adapter can resolve by adding a declaration or a function. */
-const DECLARABLE = [
+const FIXABLE_SKIP_CODES = [
   'server-deletes',
   'server-sessions',
   'server-reads',
@@ -41,22 +42,22 @@ const DECLARABLE = [
 ];
 
 /** The server-specific reason for a skip code. Undefined if the wording for libraries fits a server too. */
-export function serverReason(code: string, about: Implementation): string | undefined {
-  const need = needIn(code);
-  const reason = reasonsFor(about).get(need);
+export function serverSkipReason(code: string, about: Implementation): string | undefined {
+  const need = requirementInCode(code);
+  const reason = skipReasonsFor(about).get(need);
   if (reason !== undefined || !Object.hasOwn(CAPABILITIES, need)) return reason;
   return `only the adapter of a library lets a node ${CAPABILITIES[need as Capability]}`;
 }
 
 /** Whether a change to the server's adapter would let the tests with this skip code run. */
-export function isUpToAdapter(code: string, about: Implementation): boolean {
-  return DECLARABLE.includes(code) || reasonsFor(about).has(needIn(code));
+export function canAdapterFixSkip(code: string, about: Implementation): boolean {
+  return FIXABLE_SKIP_CODES.includes(code) || skipReasonsFor(about).has(requirementInCode(code));
 }
 
-function needIn(code: string): string {
+function requirementInCode(code: string): string {
   return code.startsWith('needs-') ? code.slice('needs-'.length) : '';
 }
 
-function reasonsFor({ server }: Implementation): ReadonlyMap<string, string> {
-  return server === undefined ? WITHOUT_VIEW : OF_VIEWS;
+function skipReasonsFor({ server }: Implementation): ReadonlyMap<string, string> {
+  return server === undefined ? REASONS_WITHOUT_VIEW : REASONS_WITH_VIEW;
 }

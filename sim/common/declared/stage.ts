@@ -3,7 +3,7 @@
 
 import type { Gap, Lack } from '../findings/gaps.ts';
 import type { Capability, Implementation } from './implementation.ts';
-import { type ExcludableFault, isOutside } from './model.ts';
+import { type ExcludableFault, isOutsideFaultModel } from './model.ts';
 import type { Raft } from '../raft.ts';
 
 /** The stages of writing a Raft, earliest first. */
@@ -15,7 +15,7 @@ export type Stage = (typeof STAGES)[number];
  * The features beyond elections, each with the first stage that tests it. Snapshots and membership changes are
  * tested only in runs without a stage.
  */
-const TOPICS = {
+const STAGE_TOPICS = {
   clients: { text: 'writes or reads', from: 'replication' },
   restarts: { text: 'restarts', from: 'persistence' },
   disks: { text: 'disk faults', from: 'persistence' },
@@ -24,9 +24,9 @@ const TOPICS = {
   changes: { text: 'membership changes', from: undefined },
 } as const;
 
-export type StageTopic = keyof typeof TOPICS;
+export type StageTopic = keyof typeof STAGE_TOPICS;
 
-const CAPABILITIES_OF: Partial<Record<StageTopic, readonly Capability[]>> = {
+const CAPABILITIES_BY_TOPIC: Partial<Record<StageTopic, readonly Capability[]>> = {
   clients: ['reads', 'lease-reads', 'no-op', 'progress', 'damaged-memory'],
   restarts: ['durable-state-machine', 'start-errors'],
   disks: ['write-errors', 'read-errors', 'late-write-errors', 'slow-apply', 'stalled-disks'],
@@ -49,7 +49,7 @@ const TOPIC_OF_FAULT: Partial<Record<ExcludableFault, StageTopic>> = {
   'disk-faults': 'disks',
 };
 
-interface Staged {
+interface HasStage {
   readonly stage?: Stage | undefined;
 }
 
@@ -67,47 +67,51 @@ export function isEarlierStage(stage: Stage | undefined, than: Stage | undefined
 }
 
 /** Whether a topic is not tested yet at the given stage. */
-export function isBeyond({ stage }: Staged, topic: StageTopic): boolean {
-  return isEarlierStage(stage, TOPICS[topic].from);
+export function isTopicBeyondStage({ stage }: HasStage, topic: StageTopic): boolean {
+  return isEarlierStage(stage, STAGE_TOPICS[topic].from);
 }
 
 /** Whether the library's model or its stage keeps a fault out of random runs and the final check. */
-export function leavesOut(about: Implementation, fault: ExcludableFault): boolean {
+export function excludesFault(about: Implementation, fault: ExcludableFault): boolean {
   const topic = TOPIC_OF_FAULT[fault];
-  return isOutside(about, fault) || (topic !== undefined && isBeyond(about, topic));
+  return (
+    isOutsideFaultModel(about, fault) || (topic !== undefined && isTopicBeyondStage(about, topic))
+  );
 }
 
 /** The reason to skip a topic that is not tested yet at this stage. Undefined if the topic is tested. */
-export function stageLack(staged: Staged, topic: StageTopic | undefined): Lack | undefined {
-  if (topic === undefined || !isBeyond(staged, topic)) return undefined;
-  const { text, from } = TOPICS[topic];
-  return laterStageLack(from, `the stage \`${staged.stage ?? ''}\` has no ${text}`);
+export function stageSkipReason(staged: HasStage, topic: StageTopic | undefined): Lack | undefined {
+  if (topic === undefined || !isTopicBeyondStage(staged, topic)) return undefined;
+  const { text, from } = STAGE_TOPICS[topic];
+  return laterStageSkipReason(from, `the stage \`${staged.stage ?? ''}\` has no ${text}`);
 }
 
 /** The reason to skip a test that needs the stage `needed`, or a run without a stage if that is undefined. */
-export function laterStageLack(needed: Stage | undefined, why: string): Lack {
+export function laterStageSkipReason(needed: Stage | undefined, why: string): Lack {
   const general = `it needs ${needed === undefined ? 'a run without a stage' : `the stage \`${needed}\``}`;
   return { code: `stage-${needed ?? 'none'}`, reason: `${why}, so ${general}`, general };
 }
 
-export function isStageLack(lack: Pick<Lack, 'code'> | undefined): boolean {
+export function isSkippedForStage(lack: Pick<Lack, 'code'> | undefined): boolean {
   return lack?.code.startsWith('stage-') === true;
 }
 
 /** The topic that a capability belongs to, if it is not part of every stage. */
 export function topicOfCapability(capability: string): StageTopic | undefined {
-  return topics().find((topic) => CAPABILITIES_OF[topic]?.includes(capability as Capability));
+  return allStageTopics().find((topic) =>
+    CAPABILITIES_BY_TOPIC[topic]?.includes(capability as Capability),
+  );
 }
 
-function topics(): StageTopic[] {
-  return Object.keys(TOPICS) as StageTopic[];
+function allStageTopics(): StageTopic[] {
+  return Object.keys(STAGE_TOPICS) as StageTopic[];
 }
 
 /** The "not checked" entry that lists the topics which come after a stage. */
 export function stageGap(stage: Stage): Gap {
-  const left = topics()
-    .filter((topic) => isBeyond({ stage }, topic))
-    .map((topic) => TOPICS[topic].text.replace(' or ', ', ').replace('checks of ', ''));
+  const left = allStageTopics()
+    .filter((topic) => isTopicBeyondStage({ stage }, topic))
+    .map((topic) => STAGE_TOPICS[topic].text.replace(' or ', ', ').replace('checks of ', ''));
   const text = `what comes after the stage \`${stage}\`: ${left.join(', ')}`;
   return { kind: 'unchecked', code: `stage/${stage}`, text };
 }
@@ -121,7 +125,10 @@ export function withStageName(name: string, stage: Stage | undefined): string {
  * Caches the results of `atStage`. Other caches are keyed by the implementation object, so it must stay the
  * same.
  */
-const STAGED = new WeakMap<Implementation, Partial<Record<Stage, Implementation>>>();
+const STAGED_IMPLEMENTATIONS = new WeakMap<
+  Implementation,
+  Partial<Record<Stage, Implementation>>
+>();
 
 /**
  * The implementation, limited to a stage. The stage `elections` has no clients that could see a failure, so
@@ -129,8 +136,8 @@ const STAGED = new WeakMap<Implementation, Partial<Record<Stage, Implementation>
  */
 export function atStage(about: Implementation, stage: Stage | undefined): Implementation {
   if (stage === undefined) return about;
-  const forms = STAGED.get(about) ?? {};
-  STAGED.set(about, forms);
+  const forms = STAGED_IMPLEMENTATIONS.get(about) ?? {};
+  STAGED_IMPLEMENTATIONS.set(about, forms);
   return (forms[stage] ??= {
     ...about,
     stage,
@@ -152,7 +159,7 @@ export interface StageSuggestion {
 }
 
 /** Whether a crash message comes from unwritten code, such as "not implemented" or "todo". */
-export function isOfStub(words: string): boolean {
+export function isNotImplementedMessage(words: string): boolean {
   return /not ?(yet )?implemented|unimplemented|\btodo\b|propose is not a function/i.test(words);
 }
 

@@ -18,7 +18,7 @@ export function foldText(sum: number, text: string): number {
   return foldNumber(h, 1);
 }
 
-function turned(bits: number): number {
+function rotateLeft13(bits: number): number {
   return (bits << 13) | (bits >>> 19);
 }
 
@@ -31,20 +31,20 @@ export class RollingHash {
   private b = 0x13198a2e;
 
   add(value: number): void {
-    this.a = turned(Math.imul(this.a ^ value, 0x85ebca6b));
+    this.a = rotateLeft13(Math.imul(this.a ^ value, 0x85ebca6b));
     this.b = Math.imul(this.b + value, 0xc2b2ae35) ^ this.a;
   }
 
   /** Equals four calls of `add`, but writes the fields only once. Every message takes this path. */
   addFour(first: number, second: number, third: number, fourth: number): void {
     let { a, b } = this;
-    a = turned(Math.imul(a ^ first, 0x85ebca6b));
+    a = rotateLeft13(Math.imul(a ^ first, 0x85ebca6b));
     b = Math.imul(b + first, 0xc2b2ae35) ^ a;
-    a = turned(Math.imul(a ^ second, 0x85ebca6b));
+    a = rotateLeft13(Math.imul(a ^ second, 0x85ebca6b));
     b = Math.imul(b + second, 0xc2b2ae35) ^ a;
-    a = turned(Math.imul(a ^ third, 0x85ebca6b));
+    a = rotateLeft13(Math.imul(a ^ third, 0x85ebca6b));
     b = Math.imul(b + third, 0xc2b2ae35) ^ a;
-    a = turned(Math.imul(a ^ fourth, 0x85ebca6b));
+    a = rotateLeft13(Math.imul(a ^ fourth, 0x85ebca6b));
     b = Math.imul(b + fourth, 0xc2b2ae35) ^ a;
     this.a = a;
     this.b = b;

@@ -30,7 +30,7 @@ export function hashPacket(hash: RollingHash, now: number, packet: Packet): void
     case 'client-request':
       hash.add(7);
       hash.add(packet.request.sequence);
-      return hashAsk(hash, packet.ask);
+      return hashRequestBody(hash, packet.ask);
     case 'client-response':
       hash.add(8);
       hash.add(packet.request.sequence);
@@ -88,7 +88,7 @@ export function hashAppendResponse(hash: RollingHash, now: number, response: App
  * Hashes the body of a client request. Frequent kinds are hashed field by field, which is faster than
  * `addData`.
  */
-function hashAsk(hash: RollingHash, ask: Ask): void {
+function hashRequestBody(hash: RollingHash, ask: Ask): void {
   if (ask.kind === 'command') return hash.addText(ask.command);
   hash.addText(ask.kind);
   if (ask.kind === 'transfer') return hash.add(ask.target);

@@ -86,7 +86,7 @@ export function findingOf(
 }
 
 /** The code in `details` that says: several bugs could explain this finding, and its facts name only one. */
-export const AMBIGUOUS = 'several-mistakes-fit';
+export const AMBIGUOUS_CAUSE_DETAIL = 'several-mistakes-fit';
 
 /** Whether a finding is a crash with a message, which is its only fact. */
 export function isPanic({ rule, facts }: Finding): boolean {
@@ -105,6 +105,6 @@ export function findingName(finding: Finding): string {
 }
 
 /** Like `findingName`, but also lists the finding's details. */
-export function detailedName(finding: Finding): string {
+export function findingNameWithDetails(finding: Finding): string {
   return findingName({ ...finding, facts: [...finding.facts, ...(finding.details ?? [])] });
 }

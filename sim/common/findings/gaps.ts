@@ -4,21 +4,26 @@ import {
   CAPABILITIES,
   type Capability,
   type Implementation,
-  lacking,
+  firstMissingCapability,
   Unsupported,
 } from '../declared/implementation.ts';
-import { OutsideModel, reportFor } from '../declared/model.ts';
+import { OutsideModel, reportRequiredFor } from '../declared/model.ts';
 import { PROPERTIES, type Property, type PropertyId, propertyOf } from './properties.ts';
 import {
   canReport,
   isReported,
   isServer,
-  type Report,
+  type AdapterReport,
   REPORT_TEXTS,
-  REPORTS,
+  ADAPTER_REPORTS,
 } from '../declared/model.ts';
-import { serverReason } from '../declared/server-steps.ts';
-import { isStageLack, stageGap, stageLack, topicOfCapability } from '../declared/stage.ts';
+import { serverSkipReason } from '../declared/server-steps.ts';
+import {
+  isSkippedForStage,
+  stageGap,
+  stageSkipReason,
+  topicOfCapability,
+} from '../declared/stage.ts';
 
 /** Something that a run did not test. */
 export interface Gap {
@@ -39,7 +44,7 @@ export interface Gap {
  * The exemptions under which a check demands nothing, by code. An exemption is valid only if no correct
  * implementation could have done better with the same design, faults and options.
  */
-export const EXCUSES = {
+export const EXEMPTION_REASONS = {
   'no-majority': 'a majority of the committed configuration is gone',
   'no-known-majority':
     'a majority of the earlier configuration is gone, and no running node knows that a later one is committed',
@@ -61,7 +66,7 @@ export const EXCUSES = {
 } as const;
 
 /** The reasons why a check did not run or reached no verdict. Unlike an exemption, these can hide a real bug. */
-export const OMISSIONS = {
+export const NOT_CHECKED_REASONS = {
   'turned-off': 'the test turned it off',
   'leader-changed': 'the leader changed during the final reads',
   'still-busy': 'the cluster was still committing or electing when the check ended',
@@ -76,10 +81,10 @@ export const OMISSIONS = {
   'left-to-host': 'the library leaves that to its host',
 } as const;
 
-export type GapReason = keyof typeof EXCUSES | keyof typeof OMISSIONS;
+export type GapReason = keyof typeof EXEMPTION_REASONS | keyof typeof NOT_CHECKED_REASONS;
 
 /** The parts of properties that can be reported as not checked on their own, with their names in reports. */
-const PARTS = {
+const PROPERTY_PARTS = {
   'recover-alone': 'recovery of a majority alone',
   'catch-up': 'catching up in an idle cluster',
   explore: 'a part of the scope of `explore`',
@@ -93,35 +98,38 @@ const PARTS = {
   'removed-leader': 'stepping down after a removal',
 } as const;
 
-export type GapPart = keyof typeof PARTS;
+export type GapPart = keyof typeof PROPERTY_PARTS;
 
 export type GapSubject = PropertyId | GapPart;
 
 /** An exemption that applies to a run: its code, and a description of the circumstances. */
-export interface Excuse {
-  readonly code: keyof typeof EXCUSES;
+export interface AppliedExemption {
+  readonly code: keyof typeof EXEMPTION_REASONS;
   readonly detail: string;
 }
 
-export function excuseOf(code: Excuse['code'], detail: string | undefined): Excuse | undefined {
+export function appliedExemption(
+  code: AppliedExemption['code'],
+  detail: string | undefined,
+): AppliedExemption | undefined {
   return detail === undefined ? undefined : { code, detail };
 }
 
-export const GAP_REASONS = { ...EXCUSES, ...OMISSIONS };
+export const GAP_REASONS = { ...EXEMPTION_REASONS, ...NOT_CHECKED_REASONS };
 
 /** Builds the record that a property, or a part of one, was not checked. */
-export function checkGap(subject: GapSubject, reason: GapReason, detail?: string): Gap {
-  const name = isPart(subject) ? PARTS[subject] : propertyOf(subject).name;
+export function notCheckedGap(subject: GapSubject, reason: GapReason, detail?: string): Gap {
+  const name = isPropertyPart(subject) ? PROPERTY_PARTS[subject] : propertyOf(subject).name;
   return {
-    kind: reason in EXCUSES ? 'excused' : 'unchecked',
+    kind: reason in EXEMPTION_REASONS ? 'excused' : 'unchecked',
     code: `${subject}/${reason}`,
     text: `${name}: ${GAP_REASONS[reason]}`,
     ...(detail === undefined ? {} : { detail }),
   };
 }
 
-function isPart(subject: GapSubject): subject is GapPart {
-  return subject in PARTS;
+function isPropertyPart(subject: GapSubject): subject is GapPart {
+  return subject in PROPERTY_PARTS;
 }
 
 /** The reason for a skip: something that the implementation cannot do, as a stable code and a sentence. */
@@ -133,23 +141,28 @@ export interface Lack {
 }
 
 /** Something that an implementation must be able to do, or that its adapter must report. */
-export type Requirement = Capability | Report;
+export type Requirement = Capability | AdapterReport;
 
 /** The first of `needs` that an implementation cannot do, or that its adapter does not report. */
-export function lackOf(needs: readonly Requirement[], about: Implementation): Lack | undefined {
+export function firstUnmetRequirement(
+  needs: readonly Requirement[],
+  about: Implementation,
+): Lack | undefined {
   if (about.stage !== undefined) {
-    const later = needs.map((need) => stageLack(about, topicOfCapability(need))).find(Boolean);
+    const later = needs
+      .map((need) => stageSkipReason(about, topicOfCapability(need)))
+      .find(Boolean);
     if (later !== undefined) return later;
   }
   const missing = needs.find(
     (need) => !(isReport(need) ? isReported(about, need) : about.can.has(need)),
   );
   if (missing === undefined) return undefined;
-  if (isReport(missing)) return reportLack(missing, about);
+  if (isReport(missing)) return missingReportReason(missing, about);
   // The library may well have the capability, but its adapter cannot declare it without this report.
-  const report = reportFor(missing);
-  if (report !== undefined && !isReported(about, report)) return reportLack(report, about);
-  return wordedFor(about, {
+  const report = reportRequiredFor(missing);
+  if (report !== undefined && !isReported(about, report)) return missingReportReason(report, about);
+  return withServerWording(about, {
     code: `needs-${missing}`,
     reason: `it cannot ${CAPABILITIES[missing]}`,
   });
@@ -158,22 +171,22 @@ export function lackOf(needs: readonly Requirement[], about: Implementation): La
 /**
  * For a whole server, rewords the reason for a skip in terms of a server's adapter. Libraries keep the reason.
  */
-export function wordedFor<One extends Lack>(about: Implementation, lack: One): One {
-  const reason = isServer(about) ? serverReason(lack.code, about) : undefined;
+export function withServerWording<One extends Lack>(about: Implementation, lack: One): One {
+  const reason = isServer(about) ? serverSkipReason(lack.code, about) : undefined;
   return reason === undefined ? lack : { ...lack, reason };
 }
 
-function reportLack(report: Report, about: Implementation): Lack {
+function missingReportReason(report: AdapterReport, about: Implementation): Lack {
   const first = report === 'status' || isReported(about, 'status') ? '' : '`status` and ';
   const advice = `: add ${first}\`${report}\` to \`reports\` in \`hello\``;
-  return wordedFor(about, {
+  return withServerWording(about, {
     code: `needs-${report}`,
     reason: `its adapter does not report ${REPORT_TEXTS[report]}${canReport(about, report) ? advice : ''}`,
   });
 }
 
-function isReport(need: string): need is Report {
-  return REPORTS.includes(need as Report);
+function isReport(need: string): need is AdapterReport {
+  return ADAPTER_REPORTS.includes(need as AdapterReport);
 }
 
 /**
@@ -190,7 +203,7 @@ export class CannotContinue extends Unsupported {
 }
 
 /** Converts an `Unsupported` that was thrown during a run into the reason for a skip. */
-export function lackIn(error: Unsupported): Lack {
+export function skipReasonOfError(error: Unsupported): Lack {
   if (error instanceof CannotContinue) return error.lack;
   const { message: reason, capability, report } = error;
   if (report !== undefined) return { code: `needs-${report}`, reason };
@@ -200,8 +213,8 @@ export function lackIn(error: Unsupported): Lack {
 }
 
 /** Throws `Unsupported` unless the adapter provides `report`. For needs that show only while a test runs. */
-export function requireReport(about: Implementation, report: Report): void {
-  const lack = lackOf([report], about);
+export function requireReport(about: Implementation, report: AdapterReport): void {
+  const lack = firstUnmetRequirement([report], about);
   if (lack !== undefined) throw Object.assign(new Unsupported(lack.reason), { report });
 }
 
@@ -220,7 +233,7 @@ export function skipGap(subject: 'test' | 'statements' | 'options', lack: Lack):
  * The record of the faults that random runs omit because of the library's fault model. Undefined if there are
  * none.
  */
-export function modelGap({ model = {} }: Implementation): Gap | undefined {
+export function faultModelGap({ model = {} }: Implementation): Gap | undefined {
   const { excludes = [], clusterSizes, electionTimeoutTicksMin: least } = model;
   const sizes = clusterSizes ? [`cluster sizes other than ${clusterSizes.join(' or ')}`] : [];
   const timeouts = least === undefined ? [] : [`election timeouts below ${least} message delays`];
@@ -231,17 +244,17 @@ export function modelGap({ model = {} }: Implementation): Gap | undefined {
 }
 
 /** The properties that cannot be checked on an implementation. */
-export function uncheckedOn(about: Implementation): readonly Property[] {
-  return PROPERTIES.filter(({ needs }) => lacking(needs, about) !== undefined);
+export function uncheckableProperties(about: Implementation): readonly Property[] {
+  return PROPERTIES.filter(({ needs }) => firstMissingCapability(needs, about) !== undefined);
 }
 
 /** All that a run did not check: what no run on this implementation can check, then what this run `met`. */
 export function gapsOf(about: Implementation, met: readonly Gap[]): readonly Gap[] {
   const always = PROPERTIES.flatMap(({ id, name, needs }): Gap[] => {
-    const lack = lackOf(needs, about);
+    const lack = firstUnmetRequirement(needs, about);
     // Properties that need a missing report or a later stage are summarized in one entry each, so skip them
     // here.
-    if (lack === undefined || isStageLack(lack) || isReport(lack.code.slice('needs-'.length)))
+    if (lack === undefined || isSkippedForStage(lack) || isReport(lack.code.slice('needs-'.length)))
       return [];
     return [{ kind: 'unchecked', code: `${id}/${lack.code}`, text: `${name}: ${lack.reason}` }];
   });

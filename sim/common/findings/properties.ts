@@ -24,7 +24,7 @@ interface PropertyText {
 /** A property that is checked. */
 export type Property = Required<PropertyText> & { readonly id: PropertyId };
 
-const safety = [
+const LOG_SAFETY_PROPERTIES = [
   'leader-completeness',
   'state-machine-safety',
   'committed-never-changes',
@@ -32,7 +32,7 @@ const safety = [
 ] as const;
 
 /** What each property says. `convergence` is checked at the end of a test, most others after every event. */
-const TEXTS = {
+const PROPERTY_TEXTS = {
   'election-safety': {
     statement: 'At most one leader is elected in a term.',
     source: 'paper Figure 3, section 5.2; raft.tla ElectionSafety',
@@ -46,53 +46,53 @@ const TEXTS = {
     name: 'leader append-only',
     statement: 'A leader never overwrites or deletes entries in its log; it only appends.',
     source: 'paper Figure 3, section 5.3; raft.tla LeaderAppendOnly',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'log-matching': {
     statement:
       'If two logs have an entry with the same index and term, all earlier entries are the same too.',
     source: 'paper Figure 3, section 5.3; raft.tla LogMatching',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'leader-completeness': {
     statement:
       'A committed entry is in the log of every later leader. So no node votes for a log that is behind its own, and no leader counts replicas of an earlier term’s entry.',
     source: 'paper Figure 3, section 5.4; raft.tla LeaderCompleteness',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'state-machine-safety': {
     level: 'harm',
     statement:
       'No two nodes apply different entries at the same index, and no node applies an uncommitted entry.',
     source: 'paper Figure 3, section 5.4.3; raft.tla StateMachineSafety',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'commit-durability': {
     statement:
       'When a leader commits an entry, a quorum of its newest configuration has it on disk, and has told that leader so.',
     source: 'paper section 5.3, thesis section 10.2.1; crashed disks count',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'term-and-vote-monotone': {
     name: 'term and vote monotonicity',
     statement:
       'A term never decreases, a node obeys no request of an earlier term, and it remembers the vote that it gave in its term, even after a restart.',
     source: 'paper section 5.1, Figure 2',
-    guards: ['election-safety', 'vote-uniqueness', ...safety],
+    guards: ['election-safety', 'vote-uniqueness', ...LOG_SAFETY_PROPERTIES],
   },
   'commit-and-applied-monotone': {
     name: 'commit and applied monotonicity',
     statement:
       'Until a node restarts, its commitIndex and lastApplied never decrease, and it applies every index once.',
     source: 'paper Figure 2',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'committed-never-changes': {
     name: 'committed entries never change',
     statement:
       'If a node commits an entry, every node commits the same one at that index, and no node removes it.',
     source: 'paper section 5.4; raft.tla CommittedNeverChanges',
-    guards: safety,
+    guards: LOG_SAFETY_PROPERTIES,
   },
   'replication-progress': {
     needs: ['progress'],
@@ -100,7 +100,7 @@ const TEXTS = {
     statement:
       'During a leader’s term, matchIndex follows acknowledgements and never decreases, and nextIndex is always higher.',
     source: 'paper Figure 2; thesis section 3.5',
-    guards: [...safety, 'convergence'],
+    guards: [...LOG_SAFETY_PROPERTIES, 'convergence'],
   },
   'no-disruption': {
     level: 'expectation',
@@ -120,7 +120,7 @@ const TEXTS = {
       'term-and-vote-monotone',
       'log-matching',
       'replication-progress',
-      ...safety,
+      ...LOG_SAFETY_PROPERTIES,
     ],
   },
   'known-leader': {
@@ -134,19 +134,19 @@ const TEXTS = {
     name: 'elected by a quorum',
     statement: 'A leader has votes of a quorum of the newest configuration in its log.',
     source: 'paper sections 5.2 and 6; checked against the votes that have reached it',
-    guards: ['election-safety', ...safety],
+    guards: ['election-safety', ...LOG_SAFETY_PROPERTIES],
   },
   'only-voters-campaign': {
     statement:
       'Learners, read-only peers, and servers that know about their committed removal never campaign. A leader steps down after committing its own removal.',
     source: 'thesis sections 4.2.1 to 4.2.3',
-    guards: ['no-disruption', 'election-safety', ...safety],
+    guards: ['no-disruption', 'election-safety', ...LOG_SAFETY_PROPERTIES],
   },
   'one-change-at-a-time': {
     statement:
       'A membership change waits until the previous change is committed, and uses joint consensus if several voters change. Before a single-server change, a leader commits an entry of its term.',
     source: 'paper section 6, thesis sections 4.1 and 4.3',
-    guards: ['election-safety', 'elected-by-quorum', 'convergence', ...safety],
+    guards: ['election-safety', 'elected-by-quorum', 'convergence', ...LOG_SAFETY_PROPERTIES],
   },
   'learner-catch-up': {
     needs: ['automatic-promotion'],
@@ -228,9 +228,9 @@ const TEXTS = {
   },
 } as const;
 
-export type PropertyId = keyof typeof TEXTS;
+export type PropertyId = keyof typeof PROPERTY_TEXTS;
 
-export const PROPERTIES: readonly Property[] = Object.entries<PropertyText>(TEXTS).map(
+export const PROPERTIES: readonly Property[] = Object.entries<PropertyText>(PROPERTY_TEXTS).map(
   ([id, text]) => ({
     id: id as PropertyId,
     name: id.replaceAll('-', ' '),
@@ -250,7 +250,7 @@ export function propertyOf(id: PropertyId): Property {
 /** Finds a property by its name, id or alias. Ignores case, and treats hyphens as spaces. */
 export function findProperty(name: string): Property | undefined {
   const wanted = normalise(name);
-  const id = ALIASES[wanted];
+  const id = PROPERTY_ALIASES[wanted];
   return PROPERTIES.find(
     (property) =>
       normalise(property.name) === wanted ||
@@ -265,7 +265,7 @@ export function answersTo(seen: PropertyId, expected: PropertyId): boolean {
 }
 
 /** Shorter or older names that scenarios may use. */
-const ALIASES: Readonly<Record<string, PropertyId>> = {
+const PROPERTY_ALIASES: Readonly<Record<string, PropertyId>> = {
   'append only': 'leader-append-only',
   durability: 'commit-durability',
   'commit on quorum': 'commit-durability',

@@ -3,9 +3,9 @@
 
 import type { Implementation } from '../declared/implementation.ts';
 import { isReported, isServer } from '../declared/model.ts';
-import { isBeyond } from '../declared/stage.ts';
+import { isTopicBeyondStage } from '../declared/stage.ts';
 
-const TEXTS = {
+const NOT_CHECKED_TEXTS = {
   'no-view':
     'the server’s own answers, its logs and its snapshots: Whitewater answers the clients itself until the adapter gives a view of the node',
   'no-rpcs':
@@ -23,7 +23,7 @@ const TEXTS = {
     'snapshots, because no node took one: the topic `snapshots` of `suite` tests them, if the adapter has the function `snapshot` and its view has `snapshotIndex`',
 };
 
-type Name = keyof typeof TEXTS;
+type ServerGapName = keyof typeof NOT_CHECKED_TEXTS;
 
 /**
  * What a run on a whole server did not check; empty for a library. `hasSnapshot`: whether any node has a
@@ -33,10 +33,10 @@ export function serverGaps(about: Implementation, hasSnapshot: boolean) {
   if (!isServer(about)) return [];
   const { server, unseenSyncs } = about;
   const hasFiles = server?.inMemory !== true;
-  const hasRestarts = !isBeyond(about, 'restarts');
-  const hasClients = server !== undefined && !isBeyond(about, 'clients');
-  const hasSnapshots = server !== undefined && !isBeyond(about, 'snapshots');
-  const applies: Record<Name, boolean> = {
+  const hasRestarts = !isTopicBeyondStage(about, 'restarts');
+  const hasClients = server !== undefined && !isTopicBeyondStage(about, 'clients');
+  const hasSnapshots = server !== undefined && !isTopicBeyondStage(about, 'snapshots');
+  const applies: Record<ServerGapName, boolean> = {
     'no-view': server === undefined,
     'no-rpcs': server !== undefined && !isReported(about, 'messages'),
     'no-power-cuts': hasRestarts && hasFiles && unseenSyncs !== undefined,
@@ -46,11 +46,11 @@ export function serverGaps(about: Implementation, hasSnapshot: boolean) {
     'no-snapshot-function': hasSnapshots && hasSnapshot && !server.functions.includes('snapshot'),
     'no-snapshot': hasSnapshots && !hasSnapshot,
   };
-  const textOf = (name: Name): string =>
+  const textOf = (name: ServerGapName): string =>
     name === 'no-view' && !isReported(about, 'messages')
-      ? TEXTS[name].replace('its logs', 'its messages, its logs')
-      : TEXTS[name];
-  return (Object.keys(TEXTS) as Name[])
+      ? NOT_CHECKED_TEXTS[name].replace('its logs', 'its messages, its logs')
+      : NOT_CHECKED_TEXTS[name];
+  return (Object.keys(NOT_CHECKED_TEXTS) as ServerGapName[])
     .filter((name) => applies[name])
     .map((name) => ({ kind: 'unchecked', code: `server/${name}`, text: textOf(name) }) as const);
 }

@@ -48,26 +48,26 @@ export interface Panic {
 }
 
 const FRAMES_MAX = 5;
-const TEXT_MAX = 300;
+const FRAME_TEXT_MAX = 300;
 
 /** The innermost frames of a stack, with texts of bounded length. */
 export function topFrames(frames: readonly StackFrame[], most = FRAMES_MAX): StackFrame[] {
   return frames.slice(0, most).map((frame) => ({
-    function: frame.function.slice(0, TEXT_MAX),
-    file: frame.file.slice(-TEXT_MAX),
+    function: frame.function.slice(0, FRAME_TEXT_MAX),
+    file: frame.file.slice(-FRAME_TEXT_MAX),
     line: frame.line,
   }));
 }
 
 /** Matches the paths in which npm, pip and Go keep dependencies. A Go module's folder ends with its version. */
-const OF_DEPENDENCY = /(?:^|[\\/])(?:node_modules|(?:site|dist)-packages|vendor)[\\/]|@v\d+\.\d/;
+const DEPENDENCY_PATH = /(?:^|[\\/])(?:node_modules|(?:site|dist)-packages|vendor)[\\/]|@v\d+\.\d/;
 
 /**
  * Sorts the frames of dependencies last. A server sends and stores through frameworks, whose frames would
  * otherwise push the server's own frames out of a report.
  */
 export function ownFramesFirst(frames: readonly StackFrame[]): StackFrame[] {
-  const rankOf = ({ file }: StackFrame): number => Number(OF_DEPENDENCY.test(file));
+  const rankOf = ({ file }: StackFrame): number => Number(DEPENDENCY_PATH.test(file));
   return frames.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
@@ -75,10 +75,10 @@ export function ownFramesFirst(frames: readonly StackFrame[]): StackFrame[] {
  * Matches the names of logging and assertion types or packages. Plain `log` is left out: it is often the Raft
  * log.
  */
-const OF_HELPERS =
+const LOGGING_OR_ASSERT_PACKAGE =
   /logger\b|\b(?:logging|slf4j|slog|hclog|zap|logrus|asserts?|preconditions|validit)\W/i;
 /** Matches the names of functions that panic on behalf of their caller, such as `assert` or `Panicf`. */
-const HELPER =
+const PANIC_HELPER_NAME =
   /^_*(?:(?:[Aa]ssert|[Pp]anic|[Ff]atal|[Mm]ust|[Rr]equire)(?:f|ln)?(?![a-z])|(?:[Ii]nvariant|[Uu]nreachable|[Ff]ail|check(?:State|Argument|NotNull))$)/;
 
 /**
@@ -86,24 +86,29 @@ const HELPER =
  * anonymous functions such as `<lambda>`, which many unrelated panics share.
  */
 export function blamedFrames(frames: readonly StackFrame[]): StackFrame[] {
-  const first = frames.findIndex(isBlamed);
+  const first = frames.findIndex(isPanicSiteFrame);
   return first < 0 ? [] : topFrames(frames.slice(first));
 }
 
 /** The anonymous frames that `blamedFrames` skips. They are still needed for the line of the panic. */
 export function namelessFrames(frames: readonly StackFrame[]): StackFrame[] {
-  const end = frames.findIndex(isBlamed);
-  return topFrames(frames.slice(0, end < 0 ? undefined : end).filter((frame) => !isHelper(frame)));
+  const end = frames.findIndex(isPanicSiteFrame);
+  return topFrames(
+    frames.slice(0, end < 0 ? undefined : end).filter((frame) => !isPanicHelperFrame(frame)),
+  );
 }
 
-function isBlamed(frame: StackFrame): boolean {
-  return !isHelper(frame) && !/^(?:<(?!init>).*>)?$/.test(lastNameOf(frame));
+function isPanicSiteFrame(frame: StackFrame): boolean {
+  return !isPanicHelperFrame(frame) && !/^(?:<(?!init>).*>)?$/.test(unqualifiedFunctionName(frame));
 }
 
-function isHelper(frame: StackFrame): boolean {
-  return OF_HELPERS.test(frame.function.slice(0, TEXT_MAX)) || HELPER.test(lastNameOf(frame));
+function isPanicHelperFrame(frame: StackFrame): boolean {
+  return (
+    LOGGING_OR_ASSERT_PACKAGE.test(frame.function.slice(0, FRAME_TEXT_MAX)) ||
+    PANIC_HELPER_NAME.test(unqualifiedFunctionName(frame))
+  );
 }
 
-function lastNameOf(frame: StackFrame): string {
-  return frame.function.slice(0, TEXT_MAX).split(/[.:]/).at(-1) ?? '';
+function unqualifiedFunctionName(frame: StackFrame): string {
+  return frame.function.slice(0, FRAME_TEXT_MAX).split(/[.:]/).at(-1) ?? '';
 }

@@ -15,7 +15,7 @@ export const EVIDENCE_KINDS = ['outcome', 'act', 'convention'] as const;
 export type EvidenceKind = (typeof EVIDENCE_KINDS)[number];
 
 /** Whether a finding fails a run. Otherwise it is a warning. */
-export function fails(evidence: EvidenceKind, failOn: EvidenceKind): boolean {
+export function isFailingEvidence(evidence: EvidenceKind, failOn: EvidenceKind): boolean {
   return EVIDENCE_KINDS.indexOf(evidence) <= EVIDENCE_KINDS.indexOf(failOn);
 }
 

@@ -61,7 +61,7 @@ export interface Violation {
 }
 
 /** The fields of a violation that describe it, without the property, the node and the tick. */
-export type Words = Pick<
+export type ViolationText = Pick<
   Violation,
   'rule' | 'facts' | 'message' | 'expected' | 'observed' | 'about'
 >;

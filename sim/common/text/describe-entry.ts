@@ -11,12 +11,12 @@ import { UNREPORTED_TERM } from '../declared/model.ts';
  */
 export function entryText(entry: Entry): string {
   if (entry.term === UNREPORTED_TERM && entry.kind === 'command')
-    return `command ${entry.index}: ${contentText(entry)}`;
-  return `${positionName(entry.index, entry.term)} ${contentText(entry)}`;
+    return `command ${entry.index}: ${entryContentText(entry)}`;
+  return `${positionName(entry.index, entry.term)} ${entryContentText(entry)}`;
 }
 
 /** Formats an entry's content, without its index and term. */
-export function contentText(entry: Entry): string {
+export function entryContentText(entry: Entry): string {
   switch (entry.kind) {
     case 'no-op':
       return 'no-op';

@@ -1,16 +1,16 @@
 // Axes and predicates that several tables of protocol cases share. table.ts explains tables and axes.
 
 import type { LogIndex, Message, NodeId, VoteRequest } from '../../../core/index.ts';
-import { hasHalf, hasMajority } from '../../common/majority.ts';
+import { hasHalfOfVoters, hasMajority } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { PeerResponse } from '../../listener.ts';
-import type { Step } from './step.ts';
+import type { NodeStep } from './step.ts';
 import { axis } from './table.ts';
 
 type TermMessage = Extract<Message, { readonly term: number }>;
 
 /** Returns the first, second or third name if `value` is below, equal to or above `mark`. */
-export function compared<const Name>(
+export function pickByComparison<const Name>(
   value: number,
   mark: number,
   names: readonly [Name, Name, Name],
@@ -18,41 +18,42 @@ export function compared<const Name>(
   return names[Math.sign(value - mark) + 1];
 }
 
-export const ROLE = axis(
+export const ROLE_AXIS = axis(
   {
     follower: 'A follower',
     'pre-candidate': ['A pre-candidate', 'pre-vote'],
     candidate: 'A candidate',
     leader: 'A leader',
   },
-  ({ node, input }: Step) => {
+  ({ node, input }: NodeStep) => {
     const role = input.kind === 'timeout' ? input.role : node.role.kind;
     return role === 'read-only' ? undefined : role;
   },
 );
 
 /** The axis "leader or former leader", for responses that all non-leaders treat alike. */
-export const LEADS = axis({ leader: 'A leader', former: 'A former leader' }, ({ node }: Step) =>
-  node.role.kind === 'leader' ? 'leader' : 'former',
+export const LEADERSHIP_AXIS = axis(
+  { leader: 'A leader', former: 'A former leader' },
+  ({ node }: NodeStep) => (node.role.kind === 'leader' ? 'leader' : 'former'),
 );
 
-export const TERM = axis(
+export const MESSAGE_TERM_AXIS = axis(
   { older: 'of an earlier term', same: 'of its own term', newer: 'of a later term' },
-  ({ input, node }: Step<TermMessage['kind']>) =>
-    compared(input.term, node.currentTerm, ['older', 'same', 'newer']),
+  ({ input, node }: NodeStep<TermMessage['kind']>) =>
+    pickByComparison(input.term, node.currentTerm, ['older', 'same', 'newer']),
 );
 
-export const ANSWER = axis(
+export const APPEND_RESULT_AXIS = axis(
   { accepted: 'gets an acknowledgement', rejected: 'gets a rejection' },
-  ({ input }: Step<'append-response'>) => (input.success ? 'accepted' : 'rejected'),
+  ({ input }: NodeStep<'append-response'>) => (input.success ? 'accepted' : 'rejected'),
 );
 
 /** Whether a message's term is at least its receiver's term. */
-export function isCurrent({ input, node }: Step<TermMessage['kind']>): boolean {
+export function hasCurrentOrNewerTerm({ input, node }: NodeStep<TermMessage['kind']>): boolean {
   return input.term >= node.currentTerm;
 }
 
-export function isToItsLeader({ input, node }: Step<PeerResponse['kind']>): boolean {
+export function reachesLeaderOfSameTerm({ input, node }: NodeStep<PeerResponse['kind']>): boolean {
   return node.role.kind === 'leader' && input.term === node.currentTerm;
 }
 
@@ -65,7 +66,7 @@ export function isOutdatedCampaign(
   return role.kind === 'follower' && request.term > currentTerm && isBehind;
 }
 
-export const SHARES = {
+export const VOTER_SHARES = {
   minority: 'less than half of the voters',
   half: 'exactly half of the voters',
   majority: 'a majority',
@@ -75,17 +76,20 @@ export const SHARES = {
  * Whether a node and the peers for which `counts` holds are a minority, exactly half or a majority of the
  * voters.
  */
-export function shareOf(node: NodeView, counts: (peer: NodeId) => boolean): keyof typeof SHARES {
+export function voterShareOf(
+  node: NodeView,
+  counts: (peer: NodeId) => boolean,
+): keyof typeof VOTER_SHARES {
   const has = (id: NodeId): boolean => id === node.id || counts(id);
   if (hasMajority(node.configuration, has)) return 'majority';
-  return hasHalf(node.configuration, has) ? 'half' : 'minority';
+  return hasHalfOfVoters(node.configuration, has) ? 'half' : 'minority';
 }
 
 /**
  * The index that a response acknowledges, or 0. A response with `endTerm` only reports where the peer's log
  * ends, which is an acknowledgement only if the leader has the same entry.
  */
-export function acknowledgedIn(
+export function acknowledgedIndexIn(
   { matchIndex, endTerm }: PeerResponse & { readonly endTerm?: number | undefined },
   { log }: NodeView,
 ): LogIndex {

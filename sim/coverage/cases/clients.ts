@@ -1,10 +1,10 @@
 // The cases of reads and writes that wait at a leader.
 
-import { ANSWER, isToItsLeader } from './axes.ts';
-import { type Table, table } from './table.ts';
+import { APPEND_RESULT_AXIS, reachesLeaderOfSameTerm } from './axes.ts';
+import { type CaseTable, caseTable } from './table.ts';
 
-export const CLIENTS: readonly Table[] = [
-  table({
+export const CLIENT_CASE_TABLES: readonly CaseTable[] = [
+  caseTable({
     name: 'early-read',
     source: 'thesis 6.4',
     on: ['append-response'],
@@ -12,12 +12,17 @@ export const CLIENTS: readonly Table[] = [
     when(step) {
       const { log, commitIndex, currentTerm } = step.node;
       return (
-        isToItsLeader(step) && step.past.wasAskedToRead && !log.holds(commitIndex, currentTerm)
+        reachesLeaderOfSameTerm(step) &&
+        step.past.wasAskedToRead &&
+        !log.holds(commitIndex, currentTerm)
       );
     },
-    sentence: ['A leader that was asked to read, and has committed nothing in its term,', ANSWER],
+    sentence: [
+      'A leader that was asked to read, and has committed nothing in its term,',
+      APPEND_RESULT_AXIS,
+    ],
   }),
-  table({
+  caseTable({
     name: 'replaced-write',
     source: 'paper 8',
     on: ['elected'],

@@ -1,31 +1,38 @@
 // The cases of votes, pre-votes, election timers and TimeoutNow.
 
 import { NOBODY } from '../../../core/index.ts';
-import { compared, isOutdatedCampaign, ROLE, shareOf, SHARES, TERM } from './axes.ts';
-import type { Step } from './step.ts';
-import { axis, type Table, table } from './table.ts';
+import {
+  pickByComparison,
+  isOutdatedCampaign,
+  ROLE_AXIS,
+  voterShareOf,
+  VOTER_SHARES,
+  MESSAGE_TERM_AXIS,
+} from './axes.ts';
+import type { NodeStep } from './step.ts';
+import { axis, type CaseTable, caseTable } from './table.ts';
 
-type Asked = Step<'vote-request' | 'pre-vote-request'>;
+type VoteRequestStep = NodeStep<'vote-request' | 'pre-vote-request'>;
 
-const LAST_TERM = axis(
+const LAST_LOG_TERM_AXIS = axis(
   {
     lower: 'ends in an earlier term',
     same: 'ends in the same term',
     higher: 'ends in a later term',
   },
-  ({ input, node }: Asked) =>
-    compared(input.lastLogTerm, node.log.lastTerm, ['lower', 'same', 'higher']),
+  ({ input, node }: VoteRequestStep) =>
+    pickByComparison(input.lastLogTerm, node.log.lastTerm, ['lower', 'same', 'higher']),
 );
 
-const LENGTH = axis(
+const LOG_LENGTH_AXIS = axis(
   { shorter: 'and is shorter', equal: 'and is as long', longer: 'and is longer' },
-  ({ input, node }: Asked) =>
-    compared(input.lastLogIndex, node.log.lastIndex, ['shorter', 'equal', 'longer']),
+  ({ input, node }: VoteRequestStep) =>
+    pickByComparison(input.lastLogIndex, node.log.lastIndex, ['shorter', 'equal', 'longer']),
 );
 
-const GRANT = axis(
+const VOTE_RESULT_AXIS = axis(
   { granted: 'gets a granted', rejected: 'gets a rejected' },
-  ({ input }: Step<'vote-response' | 'pre-vote-response'>) =>
+  ({ input }: NodeStep<'vote-response' | 'pre-vote-response'>) =>
     input.granted ? 'granted' : 'rejected',
 );
 
@@ -33,7 +40,7 @@ const GRANT = axis(
  * Whether only the log comparison decides the vote: the request has a newer term, and the voter hears no
  * leader.
  */
-function isFree({ input, node, past }: Asked): boolean {
+function isFreeToVote({ input, node, past }: VoteRequestStep): boolean {
   const hearsLeader =
     node.role.kind === 'leader' ||
     (node.role.kind === 'follower' &&
@@ -43,40 +50,41 @@ function isFree({ input, node, past }: Asked): boolean {
 }
 
 /** Whether neither an earlier vote nor the logs forbid a vote. */
-function deservesVote({ input, node: { votedFor, log } }: Asked): boolean {
+function deservesVote({ input, node: { votedFor, log } }: VoteRequestStep): boolean {
   return (
     votedFor === NOBODY && input.lastLogTerm >= log.lastTerm && input.lastLogIndex >= log.lastIndex
   );
 }
 
-export const ELECTIONS: readonly Table[] = [
-  table({
+export const ELECTION_CASE_TABLES: readonly CaseTable[] = [
+  caseTable({
     name: 'vote-request',
     source: 'paper 5.1',
     on: ['vote-request'],
-    sentence: [ROLE, 'gets a RequestVote', TERM],
+    sentence: [ROLE_AXIS, 'gets a RequestVote', MESSAGE_TERM_AXIS],
   }),
-  table({
+  caseTable({
     name: 'vote-log',
     source: 'paper 5.4.1',
     on: ['vote-request'],
     needs: ['writes'],
-    when: isFree,
+    when: isFreeToVote,
     sentence: [
       axis(
         { entries: 'A node', compacted: ['A node whose log ends with its snapshot', 'snapshots'] },
-        ({ node }: Step) => (node.snapshot?.index === node.log.lastIndex ? 'compacted' : 'entries'),
+        ({ node }: NodeStep) =>
+          node.snapshot?.index === node.log.lastIndex ? 'compacted' : 'entries',
       ),
       'is free to vote, and the candidate’s log',
-      LAST_TERM,
-      LENGTH,
+      LAST_LOG_TERM_AXIS,
+      LOG_LENGTH_AXIS,
     ],
     impossible: {
       'compacted/higher/shorter|equal':
         'An entry of a later term comes after each committed entry.',
     },
   }),
-  table({
+  caseTable({
     name: 'second-vote',
     source: 'paper 5.2',
     on: ['vote-request'],
@@ -88,7 +96,7 @@ export const ELECTIONS: readonly Table[] = [
           restarted: 'A follower that has restarted in its term',
           led: 'A follower that has heard the leader of its term',
         },
-        ({ node, past, server }: Step) => {
+        ({ node, past, server }: NodeStep) => {
           if (past.followedIn === node.currentTerm) return 'led';
           return server.incarnation > 1 && past.startTerm === node.currentTerm
             ? 'restarted'
@@ -98,7 +106,7 @@ export const ELECTIONS: readonly Table[] = [
       'gets a RequestVote of its term, and has voted for',
       axis(
         { nobody: 'nobody', sender: 'the sender', rival: 'another candidate', itself: 'itself' },
-        ({ input, node: { id, votedFor } }: Asked) => {
+        ({ input, node: { id, votedFor } }: VoteRequestStep) => {
           if (votedFor === NOBODY) return 'nobody';
           if (votedFor === id) return 'itself';
           return votedFor === input.from ? 'sender' : 'rival';
@@ -106,7 +114,7 @@ export const ELECTIONS: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'stale-vote',
     source: 'paper 5.1',
     on: ['vote-request'],
@@ -116,7 +124,7 @@ export const ELECTIONS: readonly Table[] = [
       'A node with a free vote gets a RequestVote of an earlier term, with an up-to-date log',
     ],
   }),
-  table({
+  caseTable({
     name: 'known-term-vote',
     source: 'paper Figure 2',
     on: ['vote-request'],
@@ -129,7 +137,7 @@ export const ELECTIONS: readonly Table[] = [
       'A node with a free vote and no leader gets a RequestVote of its own term, with an up-to-date log',
     ],
   }),
-  table({
+  caseTable({
     name: 'outdated-candidate',
     source: 'paper Figure 2',
     on: ['vote-request'],
@@ -140,14 +148,14 @@ export const ELECTIONS: readonly Table[] = [
       'A follower without pre-vote gets one RequestVote of a later term after another, each with an outdated log',
     ],
   }),
-  table({
+  caseTable({
     name: 'vote-response',
     source: 'paper 5.1',
     on: ['vote-response'],
-    sentence: [ROLE, GRANT, 'vote', TERM],
+    sentence: [ROLE_AXIS, VOTE_RESULT_AXIS, 'vote', MESSAGE_TERM_AXIS],
     impossible: { '*/granted/newer': 'A vote has the term of its request.' },
   }),
-  table({
+  caseTable({
     name: 'vote-count',
     source: 'paper 5.2',
     on: ['vote-response'],
@@ -156,45 +164,49 @@ export const ELECTIONS: readonly Table[] = [
     sentence: [
       axis(
         { first: 'A candidate gets a new vote', repeated: 'A candidate gets a vote again' },
-        ({ input, past }: Step<'vote-response'>) =>
+        ({ input, past }: NodeStep<'vote-response'>) =>
           past.votes.includes(input.from) ? 'repeated' : 'first',
       ),
       ', and then has',
-      axis(SHARES, ({ input, node, past }: Step<'vote-response'>) =>
-        shareOf(node, (id) => id === input.from || past.votes.includes(id)),
+      axis(VOTER_SHARES, ({ input, node, past }: NodeStep<'vote-response'>) =>
+        voterShareOf(node, (id) => id === input.from || past.votes.includes(id)),
       ),
     ],
     impossible: { 'repeated/majority': 'The first copy of the vote has ended the election.' },
   }),
-  table({
+  caseTable({
     name: 'pre-vote-request',
     source: 'thesis 9.6',
     on: ['pre-vote-request'],
     needs: ['pre-vote'],
-    sentence: [ROLE, 'is asked for a pre-vote', TERM],
+    sentence: [ROLE_AXIS, 'is asked for a pre-vote', MESSAGE_TERM_AXIS],
   }),
-  table({
+  caseTable({
     name: 'pre-vote-log',
     source: 'thesis 9.6',
     on: ['pre-vote-request'],
     needs: ['pre-vote', 'writes'],
-    when: isFree,
-    sentence: ['A node is free to grant a pre-vote, and the sender’s log', LAST_TERM, LENGTH],
+    when: isFreeToVote,
+    sentence: [
+      'A node is free to grant a pre-vote, and the sender’s log',
+      LAST_LOG_TERM_AXIS,
+      LOG_LENGTH_AXIS,
+    ],
   }),
-  table({
+  caseTable({
     name: 'pre-vote-response',
     source: 'thesis 9.6',
     on: ['pre-vote-response'],
     needs: ['pre-vote'],
-    sentence: [ROLE, GRANT, 'pre-vote', TERM],
+    sentence: [ROLE_AXIS, VOTE_RESULT_AXIS, 'pre-vote', MESSAGE_TERM_AXIS],
   }),
-  table({
+  caseTable({
     name: 'timeout',
     source: 'paper 5.2',
     on: ['timeout'],
-    sentence: [ROLE, 'reaches the end of an election timeout'],
+    sentence: [ROLE_AXIS, 'reaches the end of an election timeout'],
   }),
-  table({
+  caseTable({
     name: 'leader-contact',
     source: 'thesis 6.2',
     on: ['timeout'],
@@ -202,15 +214,17 @@ export const ELECTIONS: readonly Table[] = [
     when: ({ input }) => input.role === 'leader',
     sentence: [
       'For an election timeout, a leader is in contact with',
-      axis(SHARES, ({ node, past }: Step) => shareOf(node, (id) => past.heard.includes(id))),
+      axis(VOTER_SHARES, ({ node, past }: NodeStep) =>
+        voterShareOf(node, (id) => past.heard.includes(id)),
+      ),
     ],
   }),
-  table({
+  caseTable({
     name: 'timeout-now',
     source: 'thesis 3.10',
     on: ['timeout-now'],
     needs: ['transfer'],
-    sentence: [ROLE, 'gets a TimeoutNow', TERM],
+    sentence: [ROLE_AXIS, 'gets a TimeoutNow', MESSAGE_TERM_AXIS],
     impossible: {
       '*/newer': 'The target has acknowledged entries in the sender’s term.',
       'leader/same': 'A term has one leader.',

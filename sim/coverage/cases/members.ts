@@ -3,62 +3,72 @@
 import type { NodeId } from '../../../core/index.ts';
 import { hasMajority, isJoint, isSoleVoter, mayVote } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
-import { hasChangeAfter, isCurrent, isToItsLeader } from './axes.ts';
-import { conflictIn, hasAsMuch, isProgress } from './replication.ts';
-import type { Step } from './step.ts';
-import { axis, type Table, table } from './table.ts';
+import { hasChangeAfter, hasCurrentOrNewerTerm, reachesLeaderOfSameTerm } from './axes.ts';
+import {
+  firstConflictingEntry,
+  hasAcknowledgedAsMuch,
+  acknowledgesNewEntry,
+} from './replication.ts';
+import type { NodeStep } from './step.ts';
+import { axis, type CaseTable, caseTable } from './table.ts';
 
 const needs = ['changes', 'writes'] as const;
 
-type Asked = Step<'vote-request' | 'append-request' | 'snapshot-request'>;
-type Counted = Step<'vote-response' | 'append-response'>;
+type PeerRequestStep = NodeStep<'vote-request' | 'append-request' | 'snapshot-request'>;
+type QuorumResponseStep = NodeStep<'vote-response' | 'append-response'>;
 
-function standingOf({ configuration }: NodeView, id: NodeId): 'voter' | 'learner' | 'outsider' {
+function membershipKindOf(
+  { configuration }: NodeView,
+  id: NodeId,
+): 'voter' | 'learner' | 'outsider' {
   if (mayVote(configuration, id)) return 'voter';
   return configuration.learners.includes(id) ? 'learner' : 'outsider';
 }
 
-const STANDINGS = {
+const MEMBERSHIP_WORDINGS = {
   voter: 'A voter',
   learner: ['A learner', 'learners'],
   outsider: 'A node outside its own configuration',
 } as const;
 
-const STANDING = axis(STANDINGS, ({ node }: Step) => standingOf(node, node.id));
+const MEMBERSHIP_AXIS = axis(MEMBERSHIP_WORDINGS, ({ node }: NodeStep) =>
+  membershipKindOf(node, node.id),
+);
 
-export const MEMBERS: readonly Table[] = [
-  table({
+export const MEMBERSHIP_CASE_TABLES: readonly CaseTable[] = [
+  caseTable({
     name: 'member-request',
     source: 'thesis 4.1',
     on: ['vote-request', 'append-request', 'snapshot-request'],
     needs,
-    when: isCurrent,
+    when: hasCurrentOrNewerTerm,
     sentence: [
-      STANDING,
+      MEMBERSHIP_AXIS,
       axis(
         {
           'vote-request': 'gets a RequestVote',
           'append-request': 'gets an AppendEntries',
           'snapshot-request': ['gets an InstallSnapshot', 'snapshots'],
         },
-        ({ input }: Asked) => input.kind,
+        ({ input }: PeerRequestStep) => input.kind,
       ),
       axis(
         { voter: 'from a voter', other: 'from a node that is no voter in its configuration' },
-        ({ input, node }: Asked) => (mayVote(node.configuration, input.from) ? 'voter' : 'other'),
+        ({ input, node }: PeerRequestStep) =>
+          mayVote(node.configuration, input.from) ? 'voter' : 'other',
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'member-response',
     source: 'thesis 4.2',
     on: ['append-response'],
     needs,
-    when: isToItsLeader,
+    when: reachesLeaderOfSameTerm,
     sentence: [
       axis(
         { voter: 'A leader', removed: 'A leader that is no voter any more' },
-        ({ node }: Step) => (mayVote(node.configuration, node.id) ? 'voter' : 'removed'),
+        ({ node }: NodeStep) => (mayVote(node.configuration, node.id) ? 'voter' : 'removed'),
       ),
       'gets a response from',
       axis(
@@ -68,22 +78,22 @@ export const MEMBERS: readonly Table[] = [
           outsider: 'a removed node',
           returned: ['a node that it has removed and added again', 'reused-ids'],
         },
-        ({ input: { from }, node, past }: Step<'append-response'>) => {
-          const standing = standingOf(node, from);
+        ({ input: { from }, node, past }: NodeStep<'append-response'>) => {
+          const standing = membershipKindOf(node, from);
           return standing !== 'outsider' && past.removed.includes(from) ? 'returned' : standing;
         },
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'member-timeout',
     source: 'thesis 4.2.2',
     on: ['timeout'],
     needs,
     when: ({ input }) => input.role !== 'leader',
     sentence: [
-      axis({ ...STANDINGS, sole: 'The only voter' }, ({ node }: Step) =>
-        isSoleVoter(node.configuration, node.id) ? 'sole' : standingOf(node, node.id),
+      axis({ ...MEMBERSHIP_WORDINGS, sole: 'The only voter' }, ({ node }: NodeStep) =>
+        isSoleVoter(node.configuration, node.id) ? 'sole' : membershipKindOf(node, node.id),
       ),
       'times out',
       axis(
@@ -92,14 +102,14 @@ export const MEMBERS: readonly Table[] = [
           uncommitted: 'with an uncommitted membership change',
           unapplied: ['with a committed membership change that it has not applied', 'slow-apply'],
         },
-        ({ node, world: { before } }: Step) => {
+        ({ node, world: { before } }: NodeStep) => {
           if (hasChangeAfter(node, before.commitIndex)) return 'uncommitted';
           return hasChangeAfter(node, node.lastApplied) ? 'unapplied' : 'settled';
         },
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'brief-voter',
     source: 'thesis 4.2.2',
     on: ['timeout'],
@@ -114,7 +124,7 @@ export const MEMBERS: readonly Table[] = [
       'A node times out while an uncommitted change takes the vote that the change before gave it',
     ],
   }),
-  table({
+  caseTable({
     name: 'first-change',
     source: 'thesis 4.1',
     on: ['client-request'],
@@ -126,7 +136,7 @@ export const MEMBERS: readonly Table[] = [
       log.entryAt(commitIndex)?.kind === 'no-op',
     sentence: ['A leader that has committed only its no-op is asked for a membership change'],
   }),
-  table({
+  caseTable({
     name: 'joint',
     source: 'thesis 4.3',
     on: ['vote-response', 'append-response'],
@@ -138,11 +148,11 @@ export const MEMBERS: readonly Table[] = [
           votes: 'A candidate in a joint configuration has the votes',
           entry: 'A leader in a joint configuration has the acknowledgements',
         },
-        (step: Counted) => {
+        (step: QuorumResponseStep) => {
           const { input, node } = step;
           if (input.kind === 'append-response')
-            return isProgress({ ...step, input }) ? 'entry' : undefined;
-          return input.granted && node.role.kind === 'candidate' && isCurrent(step)
+            return acknowledgesNewEntry({ ...step, input }) ? 'entry' : undefined;
+          return input.granted && node.role.kind === 'candidate' && hasCurrentOrNewerTerm(step)
             ? 'votes'
             : undefined;
         },
@@ -154,14 +164,14 @@ export const MEMBERS: readonly Table[] = [
           new: 'of only the new majority',
           both: 'of both majorities',
         },
-        (step: Counted) => {
+        (step: QuorumResponseStep) => {
           const { input, node, past } = step;
           const counts = (id: NodeId): boolean =>
             id === node.id ||
             id === input.from ||
             (input.kind === 'vote-response'
               ? past.votes.includes(id)
-              : hasAsMuch({ ...step, input }, id));
+              : hasAcknowledgedAsMuch({ ...step, input }, id));
           const has = (voters: readonly NodeId[]): boolean =>
             hasMajority({ ...node.configuration, voters, outgoing: [] }, counts);
           const { voters, outgoing } = node.configuration;
@@ -171,19 +181,19 @@ export const MEMBERS: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'rollback',
     source: 'thesis 4.1',
     on: ['append-request'],
     needs,
-    when: (step) => hasChangeAfter(step.node, (conflictIn(step)?.index ?? Infinity) - 1),
+    when: (step) => hasChangeAfter(step.node, (firstConflictingEntry(step)?.index ?? Infinity) - 1),
     sentence: [
       'An AppendEntries replaces a membership change, and the configuration before it is',
       axis(
         { first: 'the first one', log: 'in the log', snapshot: ['in the snapshot', 'snapshots'] },
-        (step: Step<'append-request'>) => {
+        (step: NodeStep<'append-request'>) => {
           const { configurations, log } = step.node;
-          const from = conflictIn(step)?.index ?? 0;
+          const from = firstConflictingEntry(step)?.index ?? 0;
           const index = configurations.findLast((one) => one.index < from)?.index ?? 0;
           if (index <= 1) return 'first';
           return index > log.baseIndex ? 'log' : 'snapshot';
@@ -191,18 +201,18 @@ export const MEMBERS: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'member-append',
     source: 'thesis 4.1',
     on: ['append-request'],
     needs,
     when: (step) => {
-      const index = conflictIn(step)?.index ?? 0;
+      const index = firstConflictingEntry(step)?.index ?? 0;
       return index > 2 && step.node.log.entryAt(index - 1)?.kind === 'configuration';
     },
     sentence: ['An AppendEntries replaces the entry right after a membership change'],
   }),
-  table({
+  caseTable({
     name: 'client',
     source: 'thesis 4.1, 6.2, 6.4',
     on: ['client-request'],
@@ -217,7 +227,7 @@ export const MEMBERS: readonly Table[] = [
           changing: ['A leader with an uncommitted membership change', 'changes'],
           replaced: 'A leader that does not know of its successor',
         },
-        ({ node, world }: Step) => {
+        ({ node, world }: NodeStep) => {
           const { kind } = node.role;
           if (kind === 'read-only') return undefined;
           if (kind !== 'leader') return kind === 'follower' ? kind : 'candidate';
@@ -234,7 +244,7 @@ export const MEMBERS: readonly Table[] = [
           change: ['a membership change', 'changes'],
           transfer: ['a leadership transfer', 'transfer'],
         },
-        ({ input }: Step<'client-request'>) => input.ask.kind,
+        ({ input }: NodeStep<'client-request'>) => input.ask.kind,
       ),
     ],
   }),

@@ -1,12 +1,12 @@
 // The cases of starts, of completed writes, and of the first step after a node's state was replaced.
 
-import { hasChangeAfter, isCurrent } from './axes.ts';
-import { conflictIn, isProgress } from './replication.ts';
-import type { Step } from './step.ts';
-import { axis, type Table, table } from './table.ts';
+import { hasChangeAfter, hasCurrentOrNewerTerm } from './axes.ts';
+import { firstConflictingEntry, acknowledgesNewEntry } from './replication.ts';
+import type { NodeStep } from './step.ts';
+import { axis, type CaseTable, caseTable } from './table.ts';
 
-export const PERSISTENCE: readonly Table[] = [
-  table({
+export const PERSISTENCE_CASE_TABLES: readonly CaseTable[] = [
+  caseTable({
     name: 'restart',
     source: 'thesis 3.8',
     on: ['start'],
@@ -17,7 +17,7 @@ export const PERSISTENCE: readonly Table[] = [
           log: 'A node restarts without a snapshot',
           snapshot: ['A node restarts from a snapshot', 'snapshots'],
         },
-        ({ node }: Step) => (node.snapshot === null ? 'log' : 'snapshot'),
+        ({ node }: NodeStep) => (node.snapshot === null ? 'log' : 'snapshot'),
       ),
       ', and its log has',
       axis(
@@ -27,7 +27,7 @@ export const PERSISTENCE: readonly Table[] = [
           uncommitted: 'uncommitted entries',
           change: ['an uncommitted membership change', 'changes'],
         },
-        ({ node, world: { checker } }: Step) => {
+        ({ node, world: { checker } }: NodeStep) => {
           if (node.log.lastIndex <= (node.snapshot?.index ?? 0)) return 'nothing';
           if (node.log.lastIndex <= checker.committedIndex) return 'committed';
           return hasChangeAfter(node, checker.committedIndex) ? 'change' : 'uncommitted';
@@ -35,7 +35,7 @@ export const PERSISTENCE: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'first-step',
     source: 'thesis 3.8, 5.1',
     on: ['vote-request', 'append-request', 'snapshot-request', 'timeout'],
@@ -51,7 +51,7 @@ export const PERSISTENCE: readonly Table[] = [
           write: 'During an unfinished write',
           'snapshot-write': ['During the unfinished write of a snapshot', 'snapshots'],
         },
-        ({ past, server: { disk } }: Step) => {
+        ({ past, server: { disk } }: NodeStep) => {
           if (disk.pending.length === 0) return past.after;
           return disk.pending.some(({ snapshot }) => snapshot !== null)
             ? 'snapshot-write'
@@ -66,12 +66,12 @@ export const PERSISTENCE: readonly Table[] = [
           'snapshot-request': ['gets an InstallSnapshot', 'snapshots'],
           timeout: 'times out',
         },
-        ({ input }: Step<'vote-request' | 'append-request' | 'snapshot-request' | 'timeout'>) =>
+        ({ input }: NodeStep<'vote-request' | 'append-request' | 'snapshot-request' | 'timeout'>) =>
           input.kind,
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'before-restart',
     source: 'thesis 3.8',
     on: ['vote-response', 'append-response'],
@@ -82,7 +82,7 @@ export const PERSISTENCE: readonly Table[] = [
           vote: 'A former candidate gets a vote of its term',
           acknowledgement: 'A leader gets an acknowledgement',
         },
-        ({ input, node }: Step<'vote-response' | 'append-response'>) => {
+        ({ input, node }: NodeStep<'vote-response' | 'append-response'>) => {
           if (input.kind === 'vote-response')
             return input.granted && input.term === node.currentTerm ? 'vote' : undefined;
           return node.role.kind === 'leader' && input.success ? 'acknowledgement' : undefined;
@@ -91,17 +91,17 @@ export const PERSISTENCE: readonly Table[] = [
       ', which it asked for before a restart',
     ],
   }),
-  table({
+  caseTable({
     name: 'append-during-install',
     source: 'paper Figure 13; thesis 10.2.1',
     on: ['append-request'],
     needs: ['writes', 'snapshots', 'concurrent-writes'],
-    when: isCurrent,
+    when: hasCurrentOrNewerTerm,
     sentence: [
       'A follower gets an AppendEntries while the write of a snapshot',
       axis(
         { longer: 'replaces a longer log', queued: 'waits behind a write of entries' },
-        ({ node, server: { disk } }: Step) => {
+        ({ node, server: { disk } }: NodeStep) => {
           const at = disk.pending.findIndex(({ snapshot }) => snapshot !== null);
           if (at < 0) return undefined;
           if (disk.pending.slice(0, at).some(({ entries }) => entries.length > 0)) return 'queued';
@@ -110,7 +110,7 @@ export const PERSISTENCE: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'truncation',
     source: 'paper 5.3',
     on: ['append-request'],
@@ -124,8 +124,8 @@ export const PERSISTENCE: readonly Table[] = [
           inside: ['entries from the middle of an unfinished write', 'concurrent-writes'],
           both: ['durable entries, and those of an unfinished write', 'concurrent-writes'],
         },
-        (step: Step<'append-request'>) => {
-          const index = conflictIn(step)?.index;
+        (step: NodeStep<'append-request'>) => {
+          const index = firstConflictingEntry(step)?.index;
           if (index === undefined) return undefined;
           const first = step.server.disk.pending.find(({ entries }) => entries.length > 0);
           if (first === undefined) return 'durable';
@@ -135,7 +135,7 @@ export const PERSISTENCE: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'written',
     source: 'thesis 10.2.1',
     on: ['written'],
@@ -147,7 +147,7 @@ export const PERSISTENCE: readonly Table[] = [
           entries: 'A write of entries',
           snapshot: ['A write of a snapshot', 'snapshots'],
         },
-        ({ input: { write } }: Step<'written'>) => {
+        ({ input: { write } }: NodeStep<'written'>) => {
           if (write.snapshot !== null) return 'snapshot';
           return write.entries.length > 0 ? 'entries' : 'state';
         },
@@ -160,7 +160,7 @@ export const PERSISTENCE: readonly Table[] = [
           replaced: ['after the end of the log was replaced', 'concurrent-writes'],
           covered: ['after a snapshot has replaced the log', 'concurrent-writes', 'snapshots'],
         },
-        ({ input: { write }, node }: Step<'written'>) => {
+        ({ input: { write }, node }: NodeStep<'written'>) => {
           if (write.lastIndex < node.log.baseIndex) return 'covered';
           if (!node.log.holds(write.lastIndex, write.lastTerm)) return 'replaced';
           return write.term < node.currentTerm ? 'term' : 'unchanged';
@@ -168,12 +168,12 @@ export const PERSISTENCE: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'ahead-of-disk',
     source: 'thesis 10.2.1',
     on: ['append-response'],
     needs: ['writes', 'concurrent-writes'],
-    when: (step) => isProgress(step) && step.input.matchIndex > step.node.stableIndex,
+    when: (step) => acknowledgesNewEntry(step) && step.input.matchIndex > step.node.stableIndex,
     sentence: ['A peer acknowledges an entry that its leader is still writing'],
   }),
 ];

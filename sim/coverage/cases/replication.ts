@@ -2,44 +2,47 @@
 
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import {
-  acknowledgedIn,
-  ANSWER,
-  compared,
+  acknowledgedIndexIn,
+  APPEND_RESULT_AXIS,
+  pickByComparison,
   hasChangeAfter,
-  isCurrent,
-  isToItsLeader,
-  LEADS,
-  ROLE,
-  shareOf,
-  SHARES,
-  TERM,
+  hasCurrentOrNewerTerm,
+  reachesLeaderOfSameTerm,
+  LEADERSHIP_AXIS,
+  ROLE_AXIS,
+  voterShareOf,
+  VOTER_SHARES,
+  MESSAGE_TERM_AXIS,
 } from './axes.ts';
-import type { Step } from './step.ts';
-import { axis, type Table, table } from './table.ts';
+import type { NodeStep } from './step.ts';
+import { axis, type CaseTable, caseTable } from './table.ts';
 
-type Append = Step<'append-request'>;
-type Response = Step<'append-response'>;
+type AppendRequestStep = NodeStep<'append-request'>;
+type AppendResponseStep = NodeStep<'append-response'>;
 
-function endOf({ input }: Append): LogIndex {
+function lastIndexOfRequest({ input }: AppendRequestStep): LogIndex {
   return input.prevLogIndex + input.entries.length;
 }
 
-function matches(step: Append): boolean {
-  return isCurrent(step) && step.node.log.holds(step.input.prevLogIndex, step.input.prevLogTerm);
+function passesConsistencyCheck(step: AppendRequestStep): boolean {
+  return (
+    hasCurrentOrNewerTerm(step) &&
+    step.node.log.holds(step.input.prevLogIndex, step.input.prevLogTerm)
+  );
 }
 
 /**
  * The first entry of an AppendEntries that conflicts with the follower's log, if the consistency check passes.
  */
-export function conflictIn(step: Append): Entry | undefined {
-  if (!matches(step)) return undefined;
+export function firstConflictingEntry(step: AppendRequestStep): Entry | undefined {
+  if (!passesConsistencyCheck(step)) return undefined;
   const { log } = step.node;
   return step.input.entries.find(
     ({ index, term }) => index <= log.lastIndex && !log.holds(index, term),
   );
 }
 
-const BATCH = axis(
+const ENTRIES_AXIS = axis(
   {
     none: 'no entries',
     known: 'only entries that it has',
@@ -48,26 +51,26 @@ const BATCH = axis(
     conflict: 'a conflict in the first entry',
     'later-conflict': 'a conflict after entries that it has',
   },
-  (step: Append) => {
+  (step: AppendRequestStep) => {
     const { input, node } = step;
-    const conflict = conflictIn(step);
+    const conflict = firstConflictingEntry(step);
     if (conflict !== undefined)
       return conflict === input.entries[0] ? 'conflict' : 'later-conflict';
     if (input.entries.length === 0) return 'none';
-    if (endOf(step) <= node.log.lastIndex) return 'known';
+    if (lastIndexOfRequest(step) <= node.log.lastIndex) return 'known';
     return input.prevLogIndex < node.log.lastIndex ? 'overlap' : 'new';
   },
 );
 
-const TAIL = axis(
+const FOLLOWER_TAIL_AXIS = axis(
   {
     nothing: ', its log has nothing after them',
     valid: ', its log goes on with the leader’s entries',
     stale: ', its log goes on with entries that the leader lacks',
   },
-  (step: Append) => {
+  (step: AppendRequestStep) => {
     const { lastIndex, lastTerm } = step.node.log;
-    if (lastIndex <= endOf(step)) return 'nothing';
+    if (lastIndex <= lastIndexOfRequest(step)) return 'nothing';
     const leader = step.world.nodes[step.input.from].core;
     if (leader?.currentTerm !== step.input.term || lastIndex < leader.log.baseIndex)
       return undefined;
@@ -75,55 +78,57 @@ const TAIL = axis(
   },
 );
 
-const COMMIT = axis(
+const COMMIT_VS_REQUEST_AXIS = axis(
   {
     within: ', and leaderCommit is not beyond the request',
     beyond: ', and leaderCommit is news beyond the request',
   },
-  (step: Append) => {
+  (step: AppendRequestStep) => {
     const { leaderCommit } = step.input;
-    if (leaderCommit <= endOf(step)) return 'within';
+    if (leaderCommit <= lastIndexOfRequest(step)) return 'within';
     return leaderCommit > step.node.commitIndex ? 'beyond' : undefined;
   },
 );
 
-const NEWS = axis(
+const COMMIT_VS_FOLLOWER_AXIS = axis(
   {
     lower: 'is below its commit index',
     same: 'is its commit index',
     higher: 'is above its commit index',
   },
-  ({ input, node }: Append) =>
-    compared(input.leaderCommit, node.commitIndex, ['lower', 'same', 'higher']),
+  ({ input, node }: AppendRequestStep) =>
+    pickByComparison(input.leaderCommit, node.commitIndex, ['lower', 'same', 'higher']),
 );
 
 /** Whether a response is a peer's first acknowledgement of an uncommitted entry. */
-export function isProgress(step: Response): boolean {
+export function acknowledgesNewEntry(step: AppendResponseStep): boolean {
   const { input, node, past } = step;
   const known = Math.max(node.commitIndex, past.acknowledged[input.from] ?? 0);
-  return isToItsLeader(step) && acknowledgedIn(input, node) > known;
+  return reachesLeaderOfSameTerm(step) && acknowledgedIndexIn(input, node) > known;
 }
 
 /** Whether peer `id` has acknowledged at least the index that this response acknowledges. */
-export function hasAsMuch({ input, past }: Response, id: number): boolean {
+export function hasAcknowledgedAsMuch({ input, past }: AppendResponseStep, id: number): boolean {
   return id === input.from || (past.acknowledged[id] ?? 0) >= input.matchIndex;
 }
 
-export const REPLICATION: readonly Table[] = [
-  table({
+export const REPLICATION_CASE_TABLES: readonly CaseTable[] = [
+  caseTable({
     name: 'append-request',
     source: 'paper 5.1',
     on: ['append-request'],
-    sentence: [ROLE, 'gets an AppendEntries', TERM],
+    sentence: [ROLE_AXIS, 'gets an AppendEntries', MESSAGE_TERM_AXIS],
     impossible: { 'leader/same': 'A term has one leader.' },
   }),
-  table({
+  caseTable({
     name: 'append-mismatch',
     source: 'paper 5.3',
     on: ['append-request'],
     needs: ['writes'],
     when: (step) =>
-      isCurrent(step) && !matches(step) && step.input.prevLogIndex >= step.node.log.baseIndex,
+      hasCurrentOrNewerTerm(step) &&
+      !passesConsistencyCheck(step) &&
+      step.input.prevLogIndex >= step.node.log.baseIndex,
     sentence: [
       'A follower gets an AppendEntries whose previous entry',
       axis(
@@ -133,7 +138,7 @@ export const REPLICATION: readonly Table[] = [
           older: 'has an earlier term than its own entry',
           newer: 'has a later term than its own entry',
         },
-        ({ input: { prevLogIndex, prevLogTerm }, node: { log } }: Append) => {
+        ({ input: { prevLogIndex, prevLogTerm }, node: { log } }: AppendRequestStep) => {
           const own = log.termAt(prevLogIndex);
           if (own !== undefined) return prevLogTerm < own ? 'older' : 'newer';
           return prevLogIndex === log.lastIndex + 1 ? 'next' : 'far';
@@ -141,54 +146,61 @@ export const REPLICATION: readonly Table[] = [
       ),
       axis(
         { old: ', with no new commit', news: ', with a new commit' },
-        ({ input, node }: Append) => (input.leaderCommit > node.commitIndex ? 'news' : 'old'),
+        ({ input, node }: AppendRequestStep) =>
+          input.leaderCommit > node.commitIndex ? 'news' : 'old',
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'append-match',
     source: 'paper 5.3, Figure 2',
     on: ['append-request'],
     needs: ['writes'],
-    when: matches,
-    sentence: ['A follower gets a matching AppendEntries with', BATCH, TAIL, COMMIT],
+    when: passesConsistencyCheck,
+    sentence: [
+      'A follower gets a matching AppendEntries with',
+      ENTRIES_AXIS,
+      FOLLOWER_TAIL_AXIS,
+      COMMIT_VS_REQUEST_AXIS,
+    ],
     impossible: {
       'overlap|new/valid|stale': 'New entries go beyond the end of the log.',
       'conflict|later-conflict/valid':
         'By log matching, no entry after a conflict is the leader’s.',
     },
   }),
-  table({
+  caseTable({
     name: 'append-commit',
     source: 'paper Figure 2',
     on: ['append-request'],
     needs: ['writes'],
-    when: matches,
+    when: passesConsistencyCheck,
     sentence: [
       'A follower gets a matching AppendEntries that',
       axis(
         { below: 'ends below its commit index', reaches: 'reaches its commit index' },
-        (step: Append) => (endOf(step) < step.node.commitIndex ? 'below' : 'reaches'),
+        (step: AppendRequestStep) =>
+          lastIndexOfRequest(step) < step.node.commitIndex ? 'below' : 'reaches',
       ),
       ', and whose leaderCommit',
-      NEWS,
+      COMMIT_VS_FOLLOWER_AXIS,
     ],
   }),
-  table({
+  caseTable({
     name: 'append-response',
     source: 'paper 5.1',
     on: ['append-response'],
-    sentence: [LEADS, ANSWER, TERM],
+    sentence: [LEADERSHIP_AXIS, APPEND_RESULT_AXIS, MESSAGE_TERM_AXIS],
     impossible: { '*/accepted/newer': 'A follower rejects a request of an earlier term.' },
   }),
-  table({
+  caseTable({
     name: 'append-progress',
     source: 'paper 5.3',
     on: ['append-response'],
-    when: isToItsLeader,
+    when: reachesLeaderOfSameTerm,
     sentence: [
       'A leader',
-      ANSWER,
+      APPEND_RESULT_AXIS,
       'of its own term for',
       axis(
         {
@@ -197,10 +209,14 @@ export const REPLICATION: readonly Table[] = [
           at: 'the peer’s matchIndex',
           above: 'an index above the peer’s matchIndex',
         },
-        ({ input, past, askedIn = input.term }: Response) => {
+        ({ input, past, askedIn = input.term }: AppendResponseStep) => {
           if (askedIn < input.term) return 'earlier-leadership';
           const index = input.success ? input.matchIndex : input.rejectedIndex;
-          return compared(index, past.acknowledged[input.from] ?? 0, ['below', 'at', 'above']);
+          return pickByComparison(index, past.acknowledged[input.from] ?? 0, [
+            'below',
+            'at',
+            'above',
+          ]);
         },
       ),
     ],
@@ -208,43 +224,49 @@ export const REPLICATION: readonly Table[] = [
       'accepted/earlier-leadership': 'A follower rejects a request of an earlier term.',
     },
   }),
-  table({
+  caseTable({
     name: 'surplus-rejection',
     source: 'paper 5.3',
     on: ['append-response'],
     needs: ['writes'],
     when: (step) =>
-      isToItsLeader(step) &&
+      reachesLeaderOfSameTerm(step) &&
       !step.input.success &&
       (step.past.rejections[step.input.from] ?? 0) >= step.node.log.lastIndex,
     sentence: [
       'A leader gets more rejections in a row from a peer than its log has entries, the last for a request of',
       axis(
         { own: 'its own term', earlier: 'its earlier leadership' },
-        ({ input, askedIn = input.term }: Response) => (askedIn < input.term ? 'earlier' : 'own'),
+        ({ input, askedIn = input.term }: AppendResponseStep) =>
+          askedIn < input.term ? 'earlier' : 'own',
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'commit',
     source: 'paper 5.4.2, Figure 8',
     on: ['append-response'],
     needs: ['writes'],
-    when: isProgress,
+    when: acknowledgesNewEntry,
     sentence: [
       'A leader learns that an uncommitted entry of',
-      axis({ older: 'an earlier term', own: 'its own term' }, ({ input, node }: Response) =>
-        node.log.holds(input.matchIndex, node.currentTerm) ? 'own' : 'older',
+      axis(
+        { older: 'an earlier term', own: 'its own term' },
+        ({ input, node }: AppendResponseStep) =>
+          node.log.holds(input.matchIndex, node.currentTerm) ? 'own' : 'older',
       ),
       axis(
         { last: 'at the end of its log', inner: 'before the end of its log' },
-        ({ input, node }: Response) => (input.matchIndex < node.log.lastIndex ? 'inner' : 'last'),
+        ({ input, node }: AppendResponseStep) =>
+          input.matchIndex < node.log.lastIndex ? 'inner' : 'last',
       ),
       'is on',
-      axis(SHARES, (step: Response) => shareOf(step.node, (id) => hasAsMuch(step, id))),
+      axis(VOTER_SHARES, (step: AppendResponseStep) =>
+        voterShareOf(step.node, (id) => hasAcknowledgedAsMuch(step, id)),
+      ),
     ],
   }),
-  table({
+  caseTable({
     name: 'elected',
     source: 'paper 5.3',
     on: ['elected'],
@@ -252,7 +274,7 @@ export const REPLICATION: readonly Table[] = [
     sentence: [
       axis(
         { first: 'A node is elected', again: 'A node is elected again without a restart' },
-        ({ past }: Step) => (past.wins > 0 ? 'again' : 'first'),
+        ({ past }: NodeStep) => (past.wins > 0 ? 'again' : 'first'),
       ),
       ', and its log ends with',
       axis(
@@ -262,7 +284,7 @@ export const REPLICATION: readonly Table[] = [
           change: ['an uncommitted membership change', 'changes'],
           snapshot: ['its snapshot', 'snapshots'],
         },
-        ({ node, world: { before } }: Step) => {
+        ({ node, world: { before } }: NodeStep) => {
           if (node.snapshot?.index === before.lastIndex) return 'snapshot';
           if (before.lastIndex === before.commitIndex) return 'committed';
           return hasChangeAfter(node, before.commitIndex) ? 'change' : 'uncommitted';

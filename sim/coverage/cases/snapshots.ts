@@ -1,26 +1,34 @@
 // The cases of InstallSnapshot, and of logs that begin with a snapshot.
 
-import { compared, hasChangeAfter, isCurrent, isToItsLeader, LEADS, ROLE, TERM } from './axes.ts';
-import type { Step } from './step.ts';
-import { axis, type Table, table } from './table.ts';
+import {
+  pickByComparison,
+  hasChangeAfter,
+  hasCurrentOrNewerTerm,
+  reachesLeaderOfSameTerm,
+  LEADERSHIP_AXIS,
+  ROLE_AXIS,
+  MESSAGE_TERM_AXIS,
+} from './axes.ts';
+import type { NodeStep } from './step.ts';
+import { axis, type CaseTable, caseTable } from './table.ts';
 
 const needs = ['snapshots', 'writes'] as const;
 
-export const SNAPSHOTS: readonly Table[] = [
-  table({
+export const SNAPSHOT_CASE_TABLES: readonly CaseTable[] = [
+  caseTable({
     name: 'snapshot-request',
     source: 'paper Figure 13',
     on: ['snapshot-request'],
     needs,
-    sentence: [ROLE, 'gets an InstallSnapshot', TERM],
+    sentence: [ROLE_AXIS, 'gets an InstallSnapshot', MESSAGE_TERM_AXIS],
     impossible: { 'leader/same': 'A term has one leader.' },
   }),
-  table({
+  caseTable({
     name: 'snapshot-log',
     source: 'paper Figure 13',
     on: ['snapshot-request'],
     needs,
-    when: isCurrent,
+    when: hasCurrentOrNewerTerm,
     sentence: [
       'A follower gets a snapshot that ends',
       axis(
@@ -32,16 +40,20 @@ export const SNAPSHOTS: readonly Table[] = [
           conflict: 'at a conflicting entry',
           beyond: 'beyond its log',
         },
-        ({ input: { index, indexTerm }, node }: Step<'snapshot-request'>) => {
+        ({ input: { index, indexTerm }, node }: NodeStep<'snapshot-request'>) => {
           if (index <= node.commitIndex)
-            return compared(index, node.snapshot?.index ?? 0, ['older', 'same', 'committed']);
+            return pickByComparison(index, node.snapshot?.index ?? 0, [
+              'older',
+              'same',
+              'committed',
+            ]);
           if (index > node.log.lastIndex) return 'beyond';
           return node.log.holds(index, indexTerm) ? 'matching' : 'conflict';
         },
       ),
       axis(
         { nothing: ', and has no entry after both snapshots', entries: ', and has later entries' },
-        ({ input, node }: Step<'snapshot-request'>) =>
+        ({ input, node }: NodeStep<'snapshot-request'>) =>
           node.log.lastIndex > Math.max(input.index, node.snapshot?.index ?? 0)
             ? 'entries'
             : 'nothing',
@@ -49,26 +61,29 @@ export const SNAPSHOTS: readonly Table[] = [
     ],
     impossible: { 'beyond/entries': 'The log ends before the snapshot.' },
   }),
-  table({
+  caseTable({
     name: 'snapshot-overtaken',
     source: 'paper Figure 13',
     on: ['snapshot-request'],
     needs,
     when: (step) =>
-      isCurrent(step) && step.past.after === 'install' && step.input.index < step.past.received,
+      hasCurrentOrNewerTerm(step) &&
+      step.past.after === 'install' &&
+      step.input.index < step.past.received,
     sentence: ['Right after it has installed a snapshot, a follower gets an older one'],
   }),
-  table({
+  caseTable({
     name: 'snapshot-suffix',
     source: 'paper Figure 13; thesis 4.1',
     on: ['snapshot-request'],
     needs,
-    when: (step) => isCurrent(step) && step.node.log.holds(step.input.index, step.input.indexTerm),
+    when: (step) =>
+      hasCurrentOrNewerTerm(step) && step.node.log.holds(step.input.index, step.input.indexTerm),
     sentence: [
       'A follower gets a snapshot that matches its log, and has',
       axis(
         { stale: 'entries that its leader lacks', change: ['a membership change', 'changes'] },
-        ({ input, node, world }: Step<'snapshot-request'>) => {
+        ({ input, node, world }: NodeStep<'snapshot-request'>) => {
           const { lastIndex, lastTerm } = node.log;
           const sender = world.nodes[input.from].core?.log;
           if (sender && lastIndex > sender.baseIndex && !sender.holds(lastIndex, lastTerm))
@@ -79,19 +94,19 @@ export const SNAPSHOTS: readonly Table[] = [
       'after it',
     ],
   }),
-  table({
+  caseTable({
     name: 'snapshot-response',
     source: 'paper Figure 13',
     on: ['snapshot-response'],
     needs,
-    sentence: [LEADS, 'gets a response to InstallSnapshot', TERM],
+    sentence: [LEADERSHIP_AXIS, 'gets a response to InstallSnapshot', MESSAGE_TERM_AXIS],
   }),
-  table({
+  caseTable({
     name: 'snapshot-confirmed',
     source: 'paper 7',
     on: ['snapshot-response'],
     needs,
-    when: (step) => isToItsLeader(step) && step.input.matchIndex > 0,
+    when: (step) => reachesLeaderOfSameTerm(step) && step.input.matchIndex > 0,
     sentence: [
       'A peer confirms a snapshot',
       axis(
@@ -100,19 +115,20 @@ export const SNAPSHOTS: readonly Table[] = [
           replaced: 'after its leader has taken a newer one',
           overtaken: 'after it has acknowledged later entries',
         },
-        ({ input: { from, matchIndex }, node, past }: Step<'snapshot-response'>) => {
+        ({ input: { from, matchIndex }, node, past }: NodeStep<'snapshot-response'>) => {
           if (matchIndex < (past.acknowledged[from] ?? 0)) return 'overtaken';
           return matchIndex < (node.snapshot?.index ?? 0) ? 'replaced' : 'newest';
         },
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'append-compacted',
     source: 'paper 7',
     on: ['append-request'],
     needs,
-    when: (step) => isCurrent(step) && step.input.prevLogIndex + step.input.entries.length > 0,
+    when: (step) =>
+      hasCurrentOrNewerTerm(step) && step.input.prevLogIndex + step.input.entries.length > 0,
     sentence: [
       'A follower gets an AppendEntries that begins',
       axis(
@@ -120,10 +136,10 @@ export const SNAPSHOTS: readonly Table[] = [
           inside: 'in the compacted part of its log',
           edge: 'right after the compacted part of its log',
         },
-        ({ input, node: { log } }: Step<'append-request'>) =>
+        ({ input, node: { log } }: NodeStep<'append-request'>) =>
           log.baseIndex === 0
             ? undefined
-            : compared(input.prevLogIndex, log.baseIndex, ['inside', 'edge', undefined]),
+            : pickByComparison(input.prevLogIndex, log.baseIndex, ['inside', 'edge', undefined]),
       ),
       axis(
         {
@@ -131,7 +147,7 @@ export const SNAPSHOTS: readonly Table[] = [
           log: ', and ends in its log',
           beyond: ', and ends beyond its log',
         },
-        ({ input, node: { log } }: Step<'append-request'>) => {
+        ({ input, node: { log } }: NodeStep<'append-request'>) => {
           const end = input.prevLogIndex + input.entries.length;
           if (end <= log.baseIndex) return 'compacted';
           return end <= log.lastIndex ? 'log' : 'beyond';
@@ -139,31 +155,31 @@ export const SNAPSHOTS: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'peer-behind',
     source: 'paper 7',
     on: ['append-response', 'snapshot-response'],
     needs,
-    when: (step) => isToItsLeader(step) && step.node.log.baseIndex > 0,
+    when: (step) => reachesLeaderOfSameTerm(step) && step.node.log.baseIndex > 0,
     sentence: [
       'A leader hears from a peer whose log ends',
       axis(
         { far: 'several entries before', one: 'one entry before', at: 'with' },
-        ({ input, node, world }: Step<'append-response' | 'snapshot-response'>) => {
+        ({ input, node, world }: NodeStep<'append-response' | 'snapshot-response'>) => {
           const missing = node.log.baseIndex - world.nodes[input.from].disk.lastIndex;
-          return missing < 0 ? undefined : compared(missing, 1, ['at', 'one', 'far']);
+          return missing < 0 ? undefined : pickByComparison(missing, 1, ['at', 'one', 'far']);
         },
       ),
       'the leader’s last compacted entry',
     ],
   }),
-  table({
+  caseTable({
     name: 'own-snapshot',
     source: 'thesis 5.1',
     on: ['own-snapshot'],
     needs,
     sentence: [
-      axis({ leader: 'A leader', other: 'A node that does not lead' }, ({ node }: Step) =>
+      axis({ leader: 'A leader', other: 'A node that does not lead' }, ({ node }: NodeStep) =>
         node.role.kind === 'leader' ? 'leader' : 'other',
       ),
       'takes a snapshot, after which its log has',
@@ -174,7 +190,7 @@ export const SNAPSHOTS: readonly Table[] = [
           'later-term': 'entries of a later term',
           change: ['a membership change', 'changes'],
         },
-        ({ input: { index }, node }: Step<'own-snapshot'>) => {
+        ({ input: { index }, node }: NodeStep<'own-snapshot'>) => {
           if (node.log.lastIndex <= index) return 'nothing';
           if (hasChangeAfter(node, index)) return 'change';
           return node.log.holds(index, node.log.lastTerm) ? 'entries' : 'later-term';
@@ -182,7 +198,7 @@ export const SNAPSHOTS: readonly Table[] = [
       ),
     ],
   }),
-  table({
+  caseTable({
     name: 'own-snapshot-order',
     source: 'thesis 5.1',
     on: ['own-snapshot'],
@@ -192,8 +208,8 @@ export const SNAPSHOTS: readonly Table[] = [
       'A node takes a snapshot after a leader has sent it',
       axis(
         { newer: 'a newer one', continued: 'a newer one and later entries', older: 'an older one' },
-        ({ input, past: { received, offered } }: Step<'own-snapshot'>) =>
-          compared(received, input.index, [
+        ({ input, past: { received, offered } }: NodeStep<'own-snapshot'>) =>
+          pickByComparison(received, input.index, [
             'older',
             undefined,
             offered > received ? 'continued' : 'newer',

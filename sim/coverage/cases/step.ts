@@ -8,7 +8,7 @@ import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 
-export type Input =
+export type NodeStepInput =
   | Packet
   /** The node has campaigned by its timer, or has waited for the longest election timeout. */
   | { readonly kind: 'timeout'; readonly role: RoleKind }
@@ -17,17 +17,17 @@ export type Input =
   | { readonly kind: 'elected' }
   | { readonly kind: 'own-snapshot'; readonly index: LogIndex };
 
-export type StepKind = Input['kind'];
+export type NodeStepKind = NodeStepInput['kind'];
 
-type InputByKind = { readonly [One in Input as One['kind']]: One };
+type InputByKind = { readonly [One in NodeStepInput as One['kind']]: One };
 
-export interface Step<out Kind extends StepKind = StepKind> {
+export interface NodeStep<out Kind extends NodeStepKind = NodeStepKind> {
   readonly input: InputByKind[Kind];
   /** The node's state: before the input for a packet or a completed write, and after the input otherwise. */
   readonly node: NodeView;
   readonly server: Server;
   readonly world: World;
-  readonly past: Past;
+  readonly past: NodeHistory;
   /** For a response: the term of its request, if the responder answered in the same step. */
   readonly askedIn: Term | undefined;
 }
@@ -37,7 +37,7 @@ export interface Step<out Kind extends StepKind = StepKind> {
  * reset whenever the node's term or role changes. All fields must be plain data, because a copied world clones
  * them.
  */
-export interface Past {
+export interface NodeHistory {
   readonly startTerm: Term;
   /** Set if the node's last step was a restart, a restart from a snapshot, or the installation of a snapshot. */
   after: 'start' | 'restore' | 'install' | undefined;

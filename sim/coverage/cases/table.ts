@@ -6,44 +6,44 @@
 // of a later term."
 
 import type { Capability } from '../../common/declared/implementation.ts';
-import type { Report } from '../../common/declared/model.ts';
-import type { Step, StepKind } from './step.ts';
+import type { AdapterReport } from '../../common/declared/model.ts';
+import type { NodeStep, NodeStepKind } from './step.ts';
 
 /** What a Raft must support, or its adapter report, for a case to occur and be seen. */
-export type Need = Capability | Report;
+export type CaseRequirement = Capability | AdapterReport;
 
 /**
  * The phrase for one value of an axis, optionally followed by the capabilities or reports that the value needs.
  */
-type Wording = string | readonly [words: string, ...needs: Need[]];
+type AxisValueWording = string | readonly [words: string, ...needs: CaseRequirement[]];
 
 export interface Axis<Of> {
-  readonly values: Readonly<Record<string, Wording>>;
+  readonly values: Readonly<Record<string, AxisValueWording>>;
   /** The step's value on this axis. Undefined if the table does not cover the step. */
   valueIn(step: Of): string | undefined;
 }
 
 export function axis<Of, Value extends string>(
-  values: Readonly<Record<Value, Wording>>,
+  values: Readonly<Record<Value, AxisValueWording>>,
   valueIn: (step: Of) => NoInfer<Value> | undefined,
 ): Axis<Of> {
   return { values, valueIn };
 }
 
-export interface Table<Kind extends StepKind = StepKind> {
+export interface CaseTable<Kind extends NodeStepKind = NodeStepKind> {
   readonly name: string;
   readonly source: string;
   readonly on: readonly Kind[];
-  readonly needs?: readonly Need[];
+  readonly needs?: readonly CaseRequirement[];
   /** Set if the table is about inputs that wait for a blocking write. Other tables ignore those. */
   readonly seesBlocked?: true;
-  when?(step: Step<NoInfer<Kind>>): boolean;
-  readonly sentence: readonly (string | Axis<Step<NoInfer<Kind>>>)[];
+  when?(step: NodeStep<NoInfer<Kind>>): boolean;
+  readonly sentence: readonly (string | Axis<NodeStep<NoInfer<Kind>>>)[];
   /** The cases that no correct cluster reaches: a pattern of axis values (see `matchesCase`), and the reason. */
   readonly impossible?: Readonly<Record<string, string>>;
 }
 
-export function table<Kind extends StepKind>(described: Table<Kind>): Table {
+export function caseTable<Kind extends NodeStepKind>(described: CaseTable<Kind>): CaseTable {
   return described;
 }
 
@@ -52,7 +52,7 @@ export interface ProtocolCase {
   readonly id: string;
   readonly sentence: string;
   readonly source: string;
-  readonly needs: readonly Need[];
+  readonly needs: readonly CaseRequirement[];
   /** Why no correct cluster gets into the case. */
   readonly impossible?: string | undefined;
 }
@@ -68,19 +68,21 @@ export function matchesCase(pattern: string, id: string): boolean {
     .every((part, at) => part === '*' || part.split('|').includes(values[at]));
 }
 
-export function casesOf({
+export function casesOfTable({
   name,
   source,
   sentence,
   needs = [],
   impossible = {},
-}: Table): ProtocolCase[] {
+}: CaseTable): ProtocolCase[] {
   let cases: ProtocolCase[] = [{ id: name, sentence: '', source, needs }];
   for (const part of sentence) {
     cases = cases.flatMap((start) =>
       typeof part === 'string'
-        ? extended(start, '', part)
-        : Object.entries(part.values).map(([value, words]) => extended(start, `/${value}`, words)),
+        ? extendCase(start, '', part)
+        : Object.entries(part.values).map(([value, words]) =>
+            extendCase(start, `/${value}`, words),
+          ),
     );
   }
   const reasons = Object.entries(impossible);
@@ -91,7 +93,7 @@ export function casesOf({
   }));
 }
 
-function extended(start: ProtocolCase, suffix: string, wording: Wording): ProtocolCase {
+function extendCase(start: ProtocolCase, suffix: string, wording: AxisValueWording): ProtocolCase {
   const [words, ...needs] = typeof wording === 'string' ? [wording] : wording;
   return {
     ...start,
@@ -102,7 +104,7 @@ function extended(start: ProtocolCase, suffix: string, wording: Wording): Protoc
 }
 
 /** The id of the case that a step is in, if the table has one. */
-export function caseIn(one: Table, step: Step): string | undefined {
+export function caseIdOfStep(one: CaseTable, step: NodeStep): string | undefined {
   if (one.when?.(step) === false) return undefined;
   let id = one.name;
   for (const part of one.sentence) {

@@ -11,24 +11,24 @@ import type { PendingWrite } from '../../server/disk.ts';
 import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import type { Coverage } from '../coverage.ts';
-import { acknowledgedIn, isOutdatedCampaign } from './axes.ts';
-import { tablesOn } from './catalogue.ts';
-import type { Input, Past, Step } from './step.ts';
-import { caseIn } from './table.ts';
+import { acknowledgedIndexIn, isOutdatedCampaign } from './axes.ts';
+import { tablesForInput } from './catalogue.ts';
+import type { NodeStepInput, NodeHistory, NodeStep } from './step.ts';
+import { caseIdOfStep } from './table.ts';
 
-export class CaseWatch implements Partial<Events> {
+export class ProtocolCaseListener implements Partial<Events> {
   private readonly world: World;
   private readonly coverage: Coverage;
-  private readonly pasts: (Past | undefined)[];
+  private readonly pasts: (NodeHistory | undefined)[];
   /**
    * For each response, the term of the request that it answers. Copies of a world share packets, so they share
    * this map.
    */
-  private readonly askedIn: WeakMap<Input, Term>;
+  private readonly askedIn: WeakMap<NodeStepInput, Term>;
   /** The packet or timer that triggers the next call into a node. */
   private cause: Packet | 'timer' | undefined;
 
-  constructor(world: World, coverage: Coverage, original?: CaseWatch) {
+  constructor(world: World, coverage: Coverage, original?: ProtocolCaseListener) {
     this.world = world;
     this.coverage = coverage;
     this.pasts = structuredClone(original?.pasts ?? []);
@@ -49,7 +49,7 @@ export class CaseWatch implements Partial<Events> {
     if (server.core === null) return;
     this.cause = packet;
     this.recordCases(server, server.core, packet);
-    remember(this.pastOf(server.core), server.core, packet);
+    recordPacketInHistory(this.pastOf(server.core), server.core, packet);
   }
 
   timerDue(): void {
@@ -86,7 +86,7 @@ export class CaseWatch implements Partial<Events> {
     )
       past.lastWrite = { index, term };
     if (before.role === node.role.kind && before.term === node.currentTerm) return;
-    Object.assign(past, inNewRole());
+    Object.assign(past, emptyRoleHistory());
     if (node.role.kind !== 'leader') return;
     this.recordCases(server, node, { kind: 'elected' });
     past.wins += 1;
@@ -123,22 +123,22 @@ export class CaseWatch implements Partial<Events> {
     return [...messages, ...messagesAfterWrite];
   }
 
-  private recordCases(server: Server, node: NodeView, input: Input): void {
+  private recordCases(server: Server, node: NodeView, input: NodeStepInput): void {
     const { world } = this;
     const past = this.pastOf(node);
-    const step: Step = { input, node, server, world, past, askedIn: this.askedIn.get(input) };
+    const step: NodeStep = { input, node, server, world, past, askedIn: this.askedIn.get(input) };
     // A node that is blocked on a disk write handles the packet later, in a state that is not known yet.
     const isBlocked =
       'from' in input &&
       server.disk.pending.length > 0 &&
       !world.raft.about.can.has('concurrent-writes');
-    for (const table of tablesOn(input.kind)) {
-      const id = isBlocked && !table.seesBlocked ? undefined : caseIn(table, step);
+    for (const table of tablesForInput(input.kind)) {
+      const id = isBlocked && !table.seesBlocked ? undefined : caseIdOfStep(table, step);
       if (id !== undefined) this.coverage.cases[id] = 1;
     }
   }
 
-  private pastOf({ id, currentTerm }: NodeView): Past {
+  private pastOf({ id, currentTerm }: NodeView): NodeHistory {
     return (this.pasts[id] ??= {
       startTerm: currentTerm,
       after: undefined,
@@ -149,13 +149,13 @@ export class CaseWatch implements Partial<Events> {
       lastWrite: undefined,
       outdatedCampaigns: 0,
       followedIn: -1,
-      ...inNewRole(),
+      ...emptyRoleHistory(),
     });
   }
 }
 
-function inNewRole(): Pick<
-  Past,
+function emptyRoleHistory(): Pick<
+  NodeHistory,
   'quietTicks' | 'votes' | 'acknowledged' | 'heard' | 'removed' | 'rejections' | 'wasAskedToRead'
 > {
   return {
@@ -169,7 +169,7 @@ function inNewRole(): Pick<
   };
 }
 
-function remember(past: Past, node: NodeView, packet: Packet): void {
+function recordPacketInHistory(past: NodeHistory, node: NodeView, packet: Packet): void {
   if (packet.kind === 'client-request' && packet.ask.kind === 'read') past.wasAskedToRead = true;
   // A pre-vote changes nothing in its receiver, and neither does a packet of an earlier term.
   if (!('term' in packet) || packet.term < node.currentTerm || packet.kind === 'pre-vote-request')
@@ -189,7 +189,10 @@ function remember(past: Past, node: NodeView, packet: Packet): void {
     past.quietTicks = 0;
   } else if (kind === 'vote-response' && packet.granted) past.votes.push(from);
   else if (kind === 'append-response' || kind === 'snapshot-response') {
-    past.acknowledged[from] = Math.max(past.acknowledged[from] ?? 0, acknowledgedIn(packet, node));
+    past.acknowledged[from] = Math.max(
+      past.acknowledged[from] ?? 0,
+      acknowledgedIndexIn(packet, node),
+    );
     if (!past.heard.includes(from)) past.heard.push(from);
   }
 }

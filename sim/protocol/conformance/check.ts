@@ -1,16 +1,23 @@
 // What a conformance check is, and the steps that many of them share.
 
-import type { ExcludableFault, Report } from '../../index.ts';
+import type { ExcludableFault, AdapterReport } from '../../index.ts';
 import { implementationOf } from '../hello.ts';
 import type { Capability, HelloAnswer, Members } from '../messages.ts';
 import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
 import { electionTicks, findLeader, successorOf } from './leaders.ts';
-import { ensure, Mismatch, same, sameMembers, shown, StepNotReached } from './mismatch.ts';
+import {
+  ensure,
+  Mismatch,
+  isSameJson,
+  sameMembers,
+  toSortedJson,
+  StepNotReached,
+} from './mismatch.ts';
 import type { ConformanceNode } from './node.ts';
-import type { Stage } from './repetition.ts';
+import type { ReplayContext } from './repetition.ts';
 
 /** The sections of docs/reference/protocol.md that explain what an adapter must do. */
-export type Section =
+export type ProtocolDocSection =
   | 'time'
   | 'elections'
   | 'nodes'
@@ -30,10 +37,10 @@ export interface ConformanceCheck {
   readonly name: string;
   /** The requirement that the check tests, as a sentence for the report. */
   readonly required: string;
-  readonly section: Section;
+  readonly section: ProtocolDocSection;
   readonly needs?: readonly Capability[];
   /** What the adapter must report for this check to apply. */
-  readonly reports?: readonly Report[];
+  readonly reports?: readonly AdapterReport[];
   /** The faults that the check injects. It is skipped if the library's fault model excludes one. */
   readonly faults?: readonly ExcludableFault[];
   /** The check tests a server's view, directly through the kit. If it fails, all later checks are skipped. */
@@ -55,12 +62,12 @@ export interface ConformanceCheck {
   readonly run: (
     cluster: ConformanceHost,
     newCluster: () => ConformanceHost,
-    context: Stage,
+    context: ReplayContext,
   ) => void;
 }
 
 /** Whether a node can start from a disk that the library has not written itself. */
-export function takesGivenLogs({ hello }: ConformanceHost): boolean {
+export function supportsInitialLogs({ hello }: ConformanceHost): boolean {
   return implementationOf(hello).can.has('given-logs');
 }
 
@@ -92,7 +99,7 @@ export const withCommit: typeof withLeader = (run) =>
     return run(cluster, leader, others);
   });
 
-const ELECTION = 'an election';
+const ELECTION_STEP = 'an election';
 
 /** Waits for a leader other than `old`, and prevents further elections (see `keptTerm`). */
 export function nextLeader(host: ConformanceHost, old?: ConformanceNode): ConformanceNode {
@@ -102,13 +109,16 @@ export function nextLeader(host: ConformanceHost, old?: ConformanceNode): Confor
   const what = old === undefined ? 'leader' : 'new leader';
   if (leader === undefined && !host.reports('status')) {
     throw new StepNotReached(
-      ELECTION,
+      ELECTION_STEP,
       `no node took a command and applied it within ${most} ticks`,
       'see whether nodes send `messages` and get them in `step`, whether `tick` moves the library’s clock, and whether `applied` has the commands',
     );
   }
   if (leader === undefined)
-    throw new StepNotReached(ELECTION, `no ${what} within ${most} ticks${statesOf(host)}`);
+    throw new StepNotReached(
+      ELECTION_STEP,
+      `no ${what} within ${most} ticks${nodeStatesText(host)}`,
+    );
   host.keptTerm = leader.status.term;
   return leader;
 }
@@ -148,7 +158,7 @@ export function mayAskForVote(host: ConformanceHost, message: SentMessage): bool
   return asksForVote(message) || !host.reports('messages');
 }
 
-export function ensureTaken(refusal: string | undefined): void {
+export function ensureAccepted(refusal: string | undefined): void {
   if (refusal !== undefined) throw new Mismatch(`the leader rejected it: ${refusal}`);
 }
 
@@ -156,15 +166,15 @@ export function ensureTaken(refusal: string | undefined): void {
  * Repeats a request until the leader accepts it.
  * Errors: throws a `Mismatch` if the leader keeps rejecting it.
  */
-export function insist(host: ConformanceHost, ask: () => string | undefined): void {
-  ensureTaken(refusalAfterAWhile(host, ask));
+export function retryUntilAccepted(host: ConformanceHost, ask: () => string | undefined): void {
+  ensureAccepted(rejectionAfterRetries(host, ask));
 }
 
 /**
  * Retries a request for up to one election timeout, and returns the last rejection if none succeeds. A leader
  * may reject requests until a quorum has answered it, or a peer has caught up.
  */
-function refusalAfterAWhile(
+function rejectionAfterRetries(
   host: ConformanceHost,
   ask: () => string | undefined,
 ): string | undefined {
@@ -177,8 +187,12 @@ function refusalAfterAWhile(
 }
 
 /** Proposes a command until the leader accepts it, without waiting for the commit. */
-export function offer(host: ConformanceHost, { id }: ConformanceNode, data: string): void {
-  insist(host, () => host.call(id, { call: 'propose', data }).refused);
+export function proposeWithoutWaiting(
+  host: ConformanceHost,
+  { id }: ConformanceNode,
+  data: string,
+): void {
+  retryUntilAccepted(host, () => host.call(id, { call: 'propose', data }).refused);
 }
 
 /** Proposes a command, and waits until all nodes have applied it, except those in `except`. */
@@ -193,7 +207,7 @@ export function propose(
       .filter(({ id, commands }) => !except.includes(id) && !commands.includes(data))
       .map(({ id }) => `n${id}`);
   const ask = ({ id }: ConformanceNode): string | undefined => {
-    const refusal = refusalAfterAWhile(
+    const refusal = rejectionAfterRetries(
       host,
       () => host.call(id, { call: 'propose', data }).refused,
     );
@@ -208,11 +222,11 @@ export function propose(
     if (isLost) refusal = ask(next);
     else host.runUntil(() => missing().length === 0);
   }
-  ensureTaken(refusal);
+  ensureAccepted(refusal);
   if (missing().length === 0) return;
   throw new StepNotReached(
     'a command that all nodes apply',
-    `${missing().join(' and ')} did not apply ${shown(data)} within ${host.patience} ticks${statesOf(host)}`,
+    `${missing().join(' and ')} did not apply ${toSortedJson(data)} within ${host.patience} ticks${nodeStatesText(host)}`,
     leader.commands.includes(data)
       ? 'the leader has applied it, so see whether followers learn the commit index from a heartbeat'
       : undefined,
@@ -225,8 +239,8 @@ export function ensureApplied(host: ConformanceHost, expected: readonly string[]
     const hasAll = (): boolean => node.commands.length >= expected.length;
     if (!host.runUntil(hasAll) && successorOf(host) !== undefined) host.runUntil(hasAll);
     ensure(
-      same(node.commands, expected),
-      `n${node.id} applied the commands ${shown(node.commands)} instead of ${shown(expected)}`,
+      isSameJson(node.commands, expected),
+      `n${node.id} applied the commands ${toSortedJson(node.commands)} instead of ${toSortedJson(expected)}`,
     );
   }
 }
@@ -246,11 +260,15 @@ export function askForChange(
 }
 
 /** Makes a membership change, and waits until the leader has applied it. */
-export function change(host: ConformanceHost, leader: ConformanceNode, members: Members): void {
-  insist(host, () => askForChange(host, leader, members));
+export function changeAndAwaitApply(
+  host: ConformanceHost,
+  leader: ConformanceNode,
+  members: Members,
+): void {
+  retryUntilAccepted(host, () => askForChange(host, leader, members));
   ensure(
     hasMembers(leader, members),
-    `after ${host.patience} ticks, the leader reports the configuration ${shown(leader.members)}`,
+    `after ${host.patience} ticks, the leader reports the configuration ${toSortedJson(leader.members)}`,
   );
 }
 
@@ -259,12 +277,12 @@ export function hasMembers(node: ConformanceNode, members: Members): boolean {
 }
 
 /** The initial configuration without the voter `removed`. */
-export function without({ members }: ConformanceHost, removed: number): Members {
+export function initialVotersWithout({ members }: ConformanceHost, removed: number): Members {
   return { voters: members.voters.filter((id) => id !== removed) };
 }
 
 /** The role and term of each node, as a suffix for an error message. Empty if the adapter reports no status. */
-function statesOf(host: ConformanceHost): string {
+function nodeStatesText(host: ConformanceHost): string {
   const states = [...host.nodes.values()].map(
     ({ id, status }) => `n${id} is a ${status.role} in term ${status.term}`,
   );

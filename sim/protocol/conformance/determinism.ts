@@ -6,34 +6,34 @@ import {
   nextLeader,
   propose,
   ticksToCampaign,
-  without,
+  initialVotersWithout,
 } from './check.ts';
 import type { ConformanceHost } from './host.ts';
 import { Mismatch } from './mismatch.ts';
-import { repeat, type Variation } from './repetition.ts';
+import { ensureSameOnReplay, type ReplayVariation } from './repetition.ts';
 
-const AGAIN: Variation = {
+const PLAIN_REPLAY: ReplayVariation = {
   when: 'the second time',
   suspects:
     'a real clock, a real thread, a variable that nodes share, or a random choice that does not follow from `seed`',
 };
-const NODE_BY_NODE: Variation = {
+const NODE_BY_NODE_REPLAY: ReplayVariation = {
   when: 'if the nodes get their calls one node after the other',
   suspects: 'state that nodes share, such as a global variable or one random generator',
   isNodeByNode: true,
 };
-const VERBOSE: Variation = {
+const VERBOSE_REPLAY: ReplayVariation = {
   when: 'with `verbose`',
   suspects: 'logging that draws a random number or changes the node',
   isVerbose: true,
 };
-const SLOWLY: Variation = {
+const REPLAY_WITH_PAUSES: ReplayVariation = {
   when: 'if real time passes between the calls',
   suspects: 'a real clock, or a real thread that goes on after its call was answered',
   pauses: true,
 };
 
-const FRESH: Variation = {
+const NEW_PROCESS_REPLAY: ReplayVariation = {
   when: 'in a new process',
   suspects:
     'state that outlives its node, such as a static counter, pool or cache, or for the id of the process',
@@ -47,7 +47,11 @@ export const SAME_CALLS: ConformanceCheck = {
   run(cluster, _, context) {
     for (const id of [0, 1]) cluster.start(id);
     for (let round = 0; round < 20; round++) ticksToCampaign(cluster, round % 2);
-    repeat(context, [AGAIN, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
+    ensureSameOnReplay(context, [
+      PLAIN_REPLAY,
+      NODE_BY_NODE_REPLAY,
+      ...verboseReplayIfSupported(cluster),
+    ]);
   },
 };
 
@@ -58,7 +62,12 @@ export const SAME_HISTORY: ConformanceCheck = {
   voters: 'any',
   run(cluster, _, context) {
     replaceLeader(cluster);
-    repeat(context, [AGAIN, SLOWLY, NODE_BY_NODE, ...verboseIfKnown(cluster)]);
+    ensureSameOnReplay(context, [
+      PLAIN_REPLAY,
+      REPLAY_WITH_PAUSES,
+      NODE_BY_NODE_REPLAY,
+      ...verboseReplayIfSupported(cluster),
+    ]);
   },
 };
 
@@ -79,7 +88,9 @@ export const NEW_PROCESS: ConformanceCheck = {
     const { length: from } = context.exchanges;
     useAllFeatures(newCluster());
     const exchanges = context.exchanges.slice(from);
-    context.inNewProcess((other) => repeat({ ...other, exchanges }, [FRESH]));
+    context.inNewProcess((other) =>
+      ensureSameOnReplay({ ...other, exchanges }, [NEW_PROCESS_REPLAY]),
+    );
   },
 };
 
@@ -122,14 +133,14 @@ function useAllFeatures(cluster: ConformanceHost): void {
       cluster.start(late, disk, { seed: 98 });
       propose(cluster, leader, '1.6 f');
     }
-    if (can.includes('changes')) askForChange(cluster, leader, without(cluster, late));
+    if (can.includes('changes')) askForChange(cluster, leader, initialVotersWithout(cluster, late));
   } catch (error) {
     if (!(error instanceof Mismatch)) throw error;
   }
 }
 
-function verboseIfKnown({ hello }: ConformanceHost): readonly Variation[] {
+function verboseReplayIfSupported({ hello }: ConformanceHost): readonly ReplayVariation[] {
   if (hello.protocol >= 4)
-    return [{ ...VERBOSE, when: 'with `verbose` and `stacks`', hasStacks: true }];
-  return hello.protocol > 1 ? [VERBOSE] : [];
+    return [{ ...VERBOSE_REPLAY, when: 'with `verbose` and `stacks`', hasStacks: true }];
+  return hello.protocol > 1 ? [VERBOSE_REPLAY] : [];
 }

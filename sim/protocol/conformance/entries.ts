@@ -1,23 +1,23 @@
 // Conformance checks about the log: commands, writes, and what a node has after a restart.
 
 import type { AdapterEntry } from '../messages.ts';
-import { serverIn } from '../server/hello.ts';
+import { serverDeclarationsOf } from '../server/hello.ts';
 import {
   type ConformanceCheck,
   ensureApplied,
   nextLeader,
-  offer,
+  proposeWithoutWaiting,
   propose,
-  takesGivenLogs,
+  supportsInitialLogs,
   withCommit,
   withLeader,
 } from './check.ts';
-import { withLookalike } from './declared/lookalikes.ts';
+import { withLookalikeBug } from './declared/lookalikes.ts';
 import type { ConformanceHost } from './host.ts';
-import { ensure, ensureRule, Mismatch, shown } from './mismatch.ts';
+import { ensure, ensureRule, Mismatch, toSortedJson } from './mismatch.ts';
 import type { ConformanceNode, StoredState } from './node.ts';
 
-export const ENTRIES: readonly ConformanceCheck[] = [
+export const LOG_CHECKS: readonly ConformanceCheck[] = [
   {
     name: 'commands',
     required: 'every node applies each command once, exactly as it was proposed',
@@ -34,7 +34,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     required: 'a follower answers `refused`, or later `failed`, and does not pass the command on',
     section: 'refusals',
     // A server answers its clients itself, so it may forward their requests to the leader.
-    concerns: (hello) => serverIn(hello) === undefined,
+    concerns: (hello) => serverDeclarationsOf(hello) === undefined,
     reports: ['status'],
     voters: 'any',
     run: withLeader((cluster, leader, [follower]) => {
@@ -56,11 +56,11 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       const slowOnes = cluster.reports('status') ? [slow] : [slow, other];
       if (slowOnes.length === 1) cluster.stop(other);
       for (const id of slowOnes) cluster.slowDisks.add(id);
-      offer(cluster, leader, '1.2 b');
+      proposeWithoutWaiting(cluster, leader, '1.2 b');
       cluster.runUntil(() => cluster.node(slow).writes.length > 0);
       cluster.run(1);
       const isEarly = leader.commands.includes('1.2 b');
-      const advice = cluster.reports('writes') ? undefined : STORE_FIRST;
+      const advice = cluster.reports('writes') ? undefined : PERSIST_FIRST_ADVICE;
       ensureRule(
         'entries-not-durable',
         !isEarly,
@@ -93,7 +93,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
       ]) {
         ensure(
           progress?.find(({ id }) => id === peer)?.match === index,
-          `n${peer} has the log up to index ${index}, but the last \`progress\` is ${shown(progress)}`,
+          `n${peer} has the log up to index ${index}, but the last \`progress\` is ${toSortedJson(progress)}`,
         );
       }
     }),
@@ -125,7 +125,7 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     voters: 'any',
     faults: ['duplication'],
     run: withLeader((cluster, leader) => {
-      offer(cluster, leader, '1.1 a');
+      proposeWithoutWaiting(cluster, leader, '1.1 a');
       if (cluster.messages.length === 0) cluster.tick([leader.id]);
       for (let steps = 0; steps < 100 && cluster.messages.length > 0; steps++) {
         const [message] = cluster.messages.splice(0, 1);
@@ -181,27 +181,30 @@ export const ENTRIES: readonly ConformanceCheck[] = [
     section: 'restarts',
     reports: ['messages', 'writes'],
     run(cluster) {
-      const disk = takesGivenLogs(cluster) ? givenDisk(cluster) : undefined;
+      const disk = supportsInitialLogs(cluster) ? preparedDisk(cluster) : undefined;
       try {
-        continueFrom(cluster, disk);
+        ensureCommitsFromDisk(cluster, disk);
       } catch (error) {
         const { protocol, fixed, options } = cluster.hello;
         const isUndeclared = protocol > 1 && fixed?.noOp === undefined && !options.includes('noOp');
         if (!(error instanceof Mismatch) || disk === undefined || !isUndeclared) throw error;
-        throw new Mismatch(error.message, error.advice ?? DECLARE_NO_OP);
+        throw new Mismatch(error.message, error.advice ?? DECLARE_NO_OP_ADVICE);
       }
     },
   },
 ];
 
-const STORE_FIRST =
+const PERSIST_FIRST_ADVICE =
   'answer with `write.state` whenever the library stores something, and hold back what it sends after that until `written`';
-const DECLARE_NO_OP = withLookalike(
+const DECLARE_NO_OP_ADVICE = withLookalikeBug(
   'if a term of your library’s log can only begin with an empty entry, declare `fixed.noOp: true` in the answer to `hello`',
   'a restart may lose or misread the stored entries',
 );
 
-function continueFrom(cluster: ConformanceHost, disk: Partial<StoredState> | undefined): void {
+function ensureCommitsFromDisk(
+  cluster: ConformanceHost,
+  disk: Partial<StoredState> | undefined,
+): void {
   const disks = disk === undefined ? writtenDisks(cluster) : [disk, disk, disk];
   for (const [id, each] of disks.entries()) cluster.start(id, each);
   const leader = nextLeader(cluster);
@@ -224,7 +227,7 @@ function continueFrom(cluster: ConformanceHost, disk: Partial<StoredState> | und
  * A prepared disk with two commands of different terms. As in a test's initial logs, each term begins with a
  * no-op if the library declares that. Protocol 1 cannot declare it, and gets the no-ops by default.
  */
-function givenDisk({ hello }: ConformanceHost): Partial<StoredState> {
+function preparedDisk({ hello }: ConformanceHost): Partial<StoredState> {
   const entries: AdapterEntry[] = [];
   for (const [term, data] of [
     [1, '1.1 a'],

@@ -2,21 +2,21 @@
 // configurations, and library-specific settings. Each applies only if the adapter declares its feature.
 
 import type { Capability, HelloAnswer } from '../messages.ts';
-import { type ConformanceCheck, ensureTaken, propose, withCommit } from './check.ts';
-import { ensure, shown } from './mismatch.ts';
+import { type ConformanceCheck, ensureAccepted, propose, withCommit } from './check.ts';
+import { ensure, toSortedJson } from './mismatch.ts';
 
-const offers =
+const declaresCapability =
   (capability: Capability) =>
   ({ can }: HelloAnswer): boolean =>
     can.includes(capability);
 
-export const HARSH_HOST: readonly ConformanceCheck[] = [
+export const HOST_FEATURE_CHECKS: readonly ConformanceCheck[] = [
   {
     name: 'a state machine that lags',
     required: 'a node hands out what has waited as soon as `apply` lifts the limit',
     section: 'entries',
     reports: ['writes'],
-    concerns: offers('slow-apply'),
+    concerns: declaresCapability('slow-apply'),
     run: withCommit((cluster, leader, [id]) => {
       const node = cluster.node(id);
       cluster.call(id, { call: 'apply', limit: node.last.index });
@@ -25,7 +25,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
       ensure(hasCommitted, `the commit index in the status of n${id} waits for the limit`);
       cluster.call(id, { call: 'apply', limit: -1 });
       const hasApplied = cluster.runUntil(() => node.commands.includes('1.2 b'), 1);
-      ensure(hasApplied, `n${id} has applied only ${shown(node.commands)}`);
+      ensure(hasApplied, `n${id} has applied only ${toSortedJson(node.commands)}`);
     }),
   },
   {
@@ -33,7 +33,7 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
     required: 'after a `start` with `applied`, a node hands out only later entries',
     section: 'restarts',
     reports: ['writes'],
-    concerns: offers('durable-state-machine'),
+    concerns: declaresCapability('durable-state-machine'),
     run: withCommit((cluster, leader, [id]) => {
       const { last, members = cluster.members } = cluster.node(id);
       const node = cluster.start(id, cluster.stop(id), { applied: { index: last.index, members } });
@@ -50,16 +50,17 @@ export const HARSH_HOST: readonly ConformanceCheck[] = [
     required: 'with `joint` in `change`, the configuration stays joint until it is told to leave',
     section: 'members',
     reports: ['writes'],
-    concerns: offers('explicit-joint'),
+    concerns: declaresCapability('explicit-joint'),
     run: withCommit((cluster, leader, [kept]) => {
       const members = { voters: [leader.id, kept].sort((a, b) => a - b) };
       const ask = (joint: 'stay' | 'leave'): void => {
         const call = { call: 'change', members, joint, request: joint } as const;
-        ensureTaken(cluster.call(leader.id, call).refused);
+        ensureAccepted(cluster.call(leader.id, call).refused);
         cluster.run(cluster.patience);
-        ensureTaken(leader.lateRefusalOf(joint));
+        ensureAccepted(leader.lateRefusalOf(joint));
       };
-      const state = (): string => `the leader reports the configuration ${shown(leader.members)}`;
+      const state = (): string =>
+        `the leader reports the configuration ${toSortedJson(leader.members)}`;
       ask('stay');
       ensure(leader.members?.staysJoint === true, `after \`stay\`, ${state()}`);
       ask('leave');

@@ -3,10 +3,10 @@
 
 import {
   HELLO_DEFAULTS,
-  isBeyond,
+  isTopicBeyondStage,
   isReported,
-  type Report,
-  REPORTS,
+  type AdapterReport,
+  ADAPTER_REPORTS,
   type Stage,
   type StageTopic,
 } from '../../index.ts';
@@ -19,19 +19,19 @@ import type {
   Call,
   HelloAnswer,
   Members,
-  SENT_IF_LISTED,
+  OPTIONS_SENT_IF_LISTED,
 } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
-import { serverIn } from '../server/hello.ts';
+import { serverDeclarationsOf } from '../server/hello.ts';
 import { ownSettingsOf } from '../start.ts';
 import { optionsInSteps, stepsPerTickOf } from '../steps.ts';
-import { withLookalike } from './declared/lookalikes.ts';
-import { ensure, Mismatch, same, sameMembers, shown } from './mismatch.ts';
+import { withLookalikeBug } from './declared/lookalikes.ts';
+import { ensure, Mismatch, isSameJson, sameMembers, toSortedJson } from './mismatch.ts';
 import { diskAfter, EMPTY_DISK, ConformanceNode, type StoredState } from './node.ts';
 import { mismatchOfPanic } from './panic.ts';
 import { BeyondStage, ExcludedRestart, excludesCrashes, topicOfCall } from './stages.ts';
 
-export const OPTIONS = {
+export const CONFORMANCE_OPTIONS = {
   electionTimeoutTicksMin: 10,
   electionTimeoutTicksMax: 20,
   heartbeatTicks: 2,
@@ -42,7 +42,9 @@ export const OPTIONS = {
 } as const;
 
 /** The values of the options that are sent only if the adapter lists them in `hello`. */
-const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LISTED)[number]>> = {
+const LISTED_OPTIONS: Required<
+  Pick<Call<'start'>['options'], (typeof OPTIONS_SENT_IF_LISTED)[number]>
+> = {
   noOp: true,
   jointConsensus: true,
   batchEntriesMax: 64,
@@ -52,7 +54,7 @@ const LISTED_OPTIONS: Required<Pick<Call<'start'>['options'], (typeof SENT_IF_LI
 };
 
 /** Conformance checks test the adapter and not the server, so they turn off interleaved I/O and split streams. */
-const CHOICES = { interleavesIo: false, splitsStreams: false };
+const SIMPLE_KIT_CHOICES = { interleavesIo: false, splitsStreams: false };
 
 /** The most messages that one `settle` delivers, because some nodes answer each other for ever. */
 const DELIVERED_MAX = 200;
@@ -67,7 +69,7 @@ type OneNodeCall = { [C in Call as C['call']]: Omit<C, 'node'> }[Exclude<
   'hello' | 'start' | 'tick'
 >];
 
-type Starting = Partial<Pick<Call<'start'>, 'seed' | 'joins' | 'verbose' | 'applied'>>;
+type StartOverrides = Partial<Pick<Call<'start'>, 'seed' | 'joins' | 'verbose' | 'applied'>>;
 
 /**
  * Drives one cluster for a conformance check. `nodes` has only the running nodes, by id. Unless a node is in
@@ -116,7 +118,7 @@ export class ConformanceHost {
   deposesFounder: boolean;
   /** The ticks of `run` so far. */
   now = 0;
-  private readonly about: { readonly reports: ReadonlySet<Report> };
+  private readonly about: { readonly reports: ReadonlySet<AdapterReport> };
   /** The steps of all clocks together, so that no clock is ahead of this. */
   private steps = 0;
   private crashes = 0;
@@ -144,13 +146,13 @@ export class ConformanceHost {
     const { preVote = usual.preVote, checkQuorum = usual.checkQuorum } = hello.fixed ?? {};
     this.connection = connection;
     this.hello = hello;
-    this.about = { reports: new Set(hello.reports ?? REPORTS) };
+    this.about = { reports: new Set(hello.reports ?? ADAPTER_REPORTS) };
     this.members = members;
     this.takeNumber = takeNumber;
     const listed = Object.entries(LISTED_OPTIONS).filter(([name]) =>
       hello.options.some((one) => one === name),
     );
-    this.options = { ...OPTIONS, preVote, checkQuorum, ...Object.fromEntries(listed) };
+    this.options = { ...CONFORMANCE_OPTIONS, preVote, checkQuorum, ...Object.fromEntries(listed) };
     this.deposesFounder = contractOf(hello).firstLeader === 'founder' && members.voters.length > 1;
     this.reportsLosses = hello.protocol > 1 && hello.can.includes('lost-messages');
   }
@@ -161,13 +163,15 @@ export class ConformanceHost {
     return node;
   }
 
-  reports(report: Report): boolean {
+  reports(report: AdapterReport): boolean {
     return isReported(this.about, report);
   }
 
   /** Whether a feature, such as restarts, is within the tested stage and the library's fault model. */
   has(topic: StageTopic): boolean {
-    return !isBeyond(this, topic) && !(topic === 'restarts' && excludesCrashes(this.hello));
+    return (
+      !isTopicBeyondStage(this, topic) && !(topic === 'restarts' && excludesCrashes(this.hello))
+    );
   }
 
   /**
@@ -176,7 +180,7 @@ export class ConformanceHost {
    */
   private require(topic: StageTopic | undefined): void {
     if (topic === undefined || this.has(topic)) return;
-    throw isBeyond(this, topic) ? new BeyondStage() : new ExcludedRestart();
+    throw isTopicBeyondStage(this, topic) ? new BeyondStage() : new ExcludedRestart();
   }
 
   /** The leader of the highest term. */
@@ -206,7 +210,7 @@ export class ConformanceHost {
       joins = !this.members.voters.includes(id),
       verbose = false,
       applied,
-    }: Starting = {},
+    }: StartOverrides = {},
   ): ConformanceNode {
     if (Object.keys(disk).length > 0) this.require('restarts');
     const node = new ConformanceNode(
@@ -235,12 +239,12 @@ export class ConformanceHost {
       entries: entries.filter(({ index }) => index > covered),
       ...(this.hello.protocol > 1 && newer),
       ...ownSettingsOf(this.hello, this.settings),
-      ...(this.hello.wantsChoices === true && { choices: CHOICES, clock: this.steps }),
+      ...(this.hello.wantsChoices === true && { choices: SIMPLE_KIT_CHOICES, clock: this.steps }),
     });
     if (output.refused !== undefined) {
       throw new Mismatch(
         `it refused to start n${id}: ${output.refused}`,
-        withLookalike(
+        withLookalikeBug(
           'if a setting cannot be chosen, take it out of `options`, and declare its value in `fixed`',
           'the adapter may pass an option in the wrong unit or field',
         ),
@@ -266,7 +270,7 @@ export class ConformanceHost {
    * Restarts a node that began as leader without an election, as if it had crashed before its first entry as
    * a leader.
    */
-  private depose(id: number, starting: Starting): ConformanceNode {
+  private depose(id: number, starting: StartOverrides): ConformanceNode {
     const { entries, ...disk } = this.stop(id);
     const first = entries.filter(({ kind }) => kind === 'configuration');
     return this.start(id, { ...disk, commit: 0, entries: first }, starting);
@@ -457,9 +461,9 @@ export class ConformanceHost {
       );
     }
     if (panic !== undefined)
-      throw mismatchOfPanic(panic, output, serverIn(this.hello) !== undefined);
+      throw mismatchOfPanic(panic, output, serverDeclarationsOf(this.hello) !== undefined);
     // Skip this for a whole server, whose reports Whitewater derives itself.
-    const undeclared = serverIn(this.hello)
+    const undeclared = serverDeclarationsOf(this.hello)
       ? undefined
       : undeclaredIn(output, this.hello, this.about);
     ensure(undeclared === undefined, `an answer of n${node.id} ${undeclared ?? ''}`);
@@ -489,20 +493,20 @@ export class ConformanceHost {
    * index.
    */
   private commandsIn({ index, data }: AdapterSnapshot): readonly string[] {
-    if (serverIn(this.hello) === undefined) return JSON.parse(data) as string[];
+    if (serverDeclarationsOf(this.hello) === undefined) return JSON.parse(data) as string[];
     return [...this.commands].flatMap(([at, command]) => (at <= index ? [command] : []));
   }
 
   private ensureOffered({ id }: ConformanceNode, written: AdapterSnapshot): void {
     // A server takes its own snapshots.
-    if (serverIn(this.hello) !== undefined) return;
+    if (serverDeclarationsOf(this.hello) !== undefined) return;
     const offer = this.offers.find(({ index }) => index === written.index);
-    const wrote = `n${id} wrote the snapshot ${shown(written)}`;
+    const wrote = `n${id} wrote the snapshot ${toSortedJson(written)}`;
     ensure(offer !== undefined, `${wrote}, but no node was given one up to that index`);
     const isSame =
-      same([offer.term, offer.data], [written.term, written.data]) &&
+      isSameJson([offer.term, offer.data], [written.term, written.data]) &&
       sameMembers(offer.members, written.members);
-    ensure(isSame, `${wrote} instead of ${shown(offer)}`);
+    ensure(isSame, `${wrote} instead of ${toSortedJson(offer)}`);
   }
 }
 

@@ -1,42 +1,42 @@
 // The conformance checks of an adapter, from the simplest to the hardest. Each is about one duty of an
 // adapter, because that is where most of them go wrong.
 
-import { fails, findRule, type Stage as RaftStage } from '../../index.ts';
+import { isFailingEvidence, findRule, type Stage as RaftStage } from '../../index.ts';
 import { AdapterFailure, type Connection } from '../connection.ts';
 import { implementationOf } from '../hello.ts';
 import { type AnswerTo, type Call, type HelloAnswer, PROTOCOL } from '../messages.ts';
-import { withViews } from '../server/connection.ts';
+import { withServerTranslation } from '../server/connection.ts';
 import type { ConformanceCheck } from './check.ts';
 import { DECLARED_LOG } from './declared/log.ts';
 import { DECLARED_ELECTIONS } from './declared/elections.ts';
 import { DECLARED_MEMBERS } from './declared/members.ts';
 import { DECLARED_TIMES } from './declared/times.ts';
 import { NEW_PROCESS, SAME_HISTORY } from './determinism.ts';
-import { ENTRIES } from './entries.ts';
-import { HARSH_HOST } from './host-faults.ts';
+import { LOG_CHECKS } from './entries.ts';
+import { HOST_FEATURE_CHECKS } from './host-faults.ts';
 import { ConformanceHost } from './host.ts';
-import { MEMBERS } from './members.ts';
+import { MEMBERSHIP_AND_LEADER_CHECKS } from './members.ts';
 import { type Correction, Mismatch, RuleBroken, StepNotReached } from './mismatch.ts';
-import { NODE_STARTS, NODES } from './nodes.ts';
+import { NODE_STARTS, SINGLE_NODE_CHECKS } from './nodes.ts';
 import { followersPull } from './pulling.ts';
 import { QUEUED_WRITES } from './queued-writes.ts';
-import type { Stage } from './repetition.ts';
-import { DECLARED_REPORTS, OWN_SNAPSHOTS, WHOLE_STATUS } from './reports.ts';
+import type { ReplayContext } from './repetition.ts';
+import { DECLARED_REPORTS, RESTORED_SNAPSHOT_CHECK, CONSISTENT_STATUS_CHECK } from './reports.ts';
 import { VIEW_CHECKS } from './server/checks.ts';
-import { type Skip, skipOf, votersFor } from './skipping.ts';
-import { SNAPSHOTS } from './snapshots.ts';
+import { type ConformanceSkipReason, skipOf, votersFor } from './skipping.ts';
+import { SNAPSHOT_CHECKS } from './snapshots.ts';
 import type { Exchange } from './transcript.ts';
-import { VOTES } from './votes.ts';
+import { VOTE_CHECKS } from './votes.ts';
 import { BeyondStage, ExcludedRestart } from './stages.ts';
 
-export { VIEW_PREFIX } from './server/cluster.ts';
+export { VIEW_CHECK_NAME_PREFIX } from './server/cluster.ts';
 export { votersFor } from './skipping.ts';
-export { Abilities } from './stages.ts';
+export { ObservedAbilities } from './stages.ts';
 export { type Exchange, transcript } from './transcript.ts';
 
 /** How a conformance check went. */
 export interface ConformanceResult
-  extends Pick<ConformanceCheck, 'name' | 'required' | 'section'>, Skip {
+  extends Pick<ConformanceCheck, 'name' | 'required' | 'section'>, ConformanceSkipReason {
   readonly outcome: 'passed' | 'skipped' | 'failed';
   /** What the adapter did instead of what is required. If it has passed all the same, this is a note. */
   readonly answered?: string;
@@ -54,20 +54,20 @@ export const CONFORMANCE_CHECKS: readonly ConformanceCheck[] = [
   ...VIEW_CHECKS,
   NODE_STARTS,
   ...DECLARED_REPORTS,
-  ...NODES,
-  ...VOTES,
+  ...SINGLE_NODE_CHECKS,
+  ...VOTE_CHECKS,
   ...DECLARED_ELECTIONS,
-  ...ENTRIES,
+  ...LOG_CHECKS,
   ...QUEUED_WRITES,
-  OWN_SNAPSHOTS,
-  WHOLE_STATUS,
+  RESTORED_SNAPSHOT_CHECK,
+  CONSISTENT_STATUS_CHECK,
   SAME_HISTORY,
   ...DECLARED_TIMES,
   ...DECLARED_LOG,
-  ...SNAPSHOTS,
-  ...MEMBERS,
+  ...SNAPSHOT_CHECKS,
+  ...MEMBERSHIP_AND_LEADER_CHECKS,
   ...DECLARED_MEMBERS,
-  ...HARSH_HOST,
+  ...HOST_FEATURE_CHECKS,
   NEW_PROCESS,
 ];
 
@@ -82,7 +82,7 @@ export function* checkConformance(
   open?: () => Connection,
   stage?: RaftStage,
 ): Generator<ConformanceResult> {
-  const connection = withViews(adapter);
+  const connection = withServerTranslation(adapter);
   const hello = connection.call({ call: 'hello', protocol: PROTOCOL });
   // A node's handle ends in its id, which makes transcripts easier to read.
   let starts = 0;
@@ -132,7 +132,7 @@ export function* checkConformance(
       return host;
     };
     try {
-      const contextOn = (one: Connection): Stage => ({
+      const contextOn = (one: Connection): ReplayContext => ({
         exchanges,
         recorded: recording(one, exchanges),
         unrecorded: one,
@@ -140,7 +140,7 @@ export function* checkConformance(
         ignoresWrites: hello.unseenSyncs !== undefined,
         pause,
         inNewProcess(run) {
-          const other = open && withViews(open());
+          const other = open && withServerTranslation(open());
           if (other === undefined) return;
           try {
             other.call({ call: 'hello', protocol: PROTOCOL });
@@ -203,7 +203,9 @@ function noteReasonOf(
   const { failOn = 'act', waivers = [] } = implementationOf(hello);
   if (waivers.some((waiver) => waiver.rule === rule.code))
     return `because the adapter waives \`${rule.code}\``;
-  return fails(rule.evidence, failOn) ? undefined : `because runs only warn of \`${rule.code}\``;
+  return isFailingEvidence(rule.evidence, failOn)
+    ? undefined
+    : `because runs only warn of \`${rule.code}\``;
 }
 
 function recording(connection: Connection, exchanges: Exchange[]): Pick<Connection, 'call'> {

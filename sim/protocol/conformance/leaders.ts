@@ -1,7 +1,7 @@
 // How a conformance check finds the leader: by the status, or by a command that a node accepts and applies.
 
 import type { ConformanceHost } from './host.ts';
-import { type ConformanceNode, PROBE } from './node.ts';
+import { type ConformanceNode, PROBE_COMMAND_PREFIX } from './node.ts';
 
 /** The ticks that a cluster gets for an election. */
 export function electionTicks({ options }: ConformanceHost): number {
@@ -41,7 +41,7 @@ function probeForLeader(host: ConformanceHost, old?: ConformanceNode): Conforman
   const applier = () => taken.find(({ node, data }) => node.probes.has(data))?.node;
   for (const end = host.now + electionTicks(host); host.now < end && applier() === undefined;) {
     for (const node of host.nodes.values()) {
-      const data = `${PROBE}${node.number}${host.now} probe`;
+      const data = `${PROBE_COMMAND_PREFIX}${node.number}${host.now} probe`;
       if (node !== old && host.call(node.id, { call: 'propose', data }).refused === undefined)
         taken.push({ node, data });
     }

@@ -1,18 +1,18 @@
 // Conformance checks about membership changes, and about requests that only a leader can answer.
 
-import { serverIn } from '../server/hello.ts';
+import { serverDeclarationsOf } from '../server/hello.ts';
 import {
-  change,
+  changeAndAwaitApply,
   type ConformanceCheck,
   ensureApplied,
   hasMembers,
-  insist,
+  retryUntilAccepted,
   propose,
   withCommit,
 } from './check.ts';
-import { ensure, ensureRule, shown } from './mismatch.ts';
+import { ensure, ensureRule, toSortedJson } from './mismatch.ts';
 
-export const MEMBERS: readonly ConformanceCheck[] = [
+export const MEMBERSHIP_AND_LEADER_CHECKS: readonly ConformanceCheck[] = [
   {
     name: 'a new member',
     required: 'a new member gets the whole log, and reports the configuration once it applies it',
@@ -23,10 +23,13 @@ export const MEMBERS: readonly ConformanceCheck[] = [
       const node = cluster.start(3);
       ensure(node.disk.entries.length === 0, 'n3 began a log of its own, although it only joins');
       const members = { voters: [0, 1, 2, 3] };
-      change(cluster, leader, members);
+      changeAndAwaitApply(cluster, leader, members);
       propose(cluster, leader, '1.2 b');
       ensureApplied(cluster, ['1.1 a', '1.2 b']);
-      ensure(hasMembers(node, members), `the last \`members\` it applied: ${shown(node.members)}`);
+      ensure(
+        hasMembers(node, members),
+        `the last \`members\` it applied: ${toSortedJson(node.members)}`,
+      );
     }),
   },
   {
@@ -37,7 +40,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     needs: ['changes'],
     voters: 2,
     run: withCommit((cluster, leader) => {
-      change(cluster, leader, { voters: [leader.id] });
+      changeAndAwaitApply(cluster, leader, { voters: [leader.id] });
       cluster.stop(1 - leader.id);
       propose(cluster, leader, '1.2 b');
     }),
@@ -50,7 +53,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     needs: ['changes', 'learners'],
     run: withCommit((cluster, leader, [one, other]) => {
       cluster.start(3);
-      change(cluster, leader, { voters: [0, 1, 2], learners: [3] });
+      changeAndAwaitApply(cluster, leader, { voters: [0, 1, 2], learners: [3] });
       propose(cluster, leader, '1.2 b');
       cluster.stop(one);
       cluster.slowDisks.add(3);
@@ -73,7 +76,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     needs: ['changes', 'joint-consensus'],
     run: withCommit((cluster, leader) => {
       for (const id of [3, 4]) cluster.start(id);
-      change(cluster, leader, { voters: [leader.id, 3, 4] });
+      changeAndAwaitApply(cluster, leader, { voters: [leader.id, 3, 4] });
       for (const id of [0, 1, 2]) if (id !== leader.id) cluster.stop(id);
       propose(cluster, leader, '1.2 b');
     }),
@@ -92,13 +95,13 @@ export const MEMBERS: readonly ConformanceCheck[] = [
       const [read] = leader.reads;
       ensure(
         read?.request === '2.1',
-        `after ${10 + cluster.patience} ticks, its \`reads\` were ${shown(leader.reads)}`,
+        `after ${10 + cluster.patience} ticks, its \`reads\` were ${toSortedJson(leader.reads)}`,
       );
       const covers = read.index >= commit || !cluster.reports('writes');
       ensure(covers, `at index ${read.index}, although ${commit} was committed`);
       cluster.loses = () => true;
       // A server's leases cannot be turned off, so they have to run out.
-      if (serverIn(cluster.hello)?.reads === 'lease')
+      if (serverDeclarationsOf(cluster.hello)?.reads === 'lease')
         cluster.run(cluster.options.electionTimeoutTicksMax);
       cluster.call(leader.id, { call: 'read', request: '2.2' });
       cluster.run(5);
@@ -118,7 +121,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     needs: ['reads'],
     isNoteBefore: 4,
     // A server forwards a read in an RPC that has no name. Runs check the value that it returns.
-    concerns: (hello) => serverIn(hello) === undefined,
+    concerns: (hello) => serverDeclarationsOf(hello) === undefined,
     run: withCommit((cluster, _, [id]) => {
       const follower = cluster.node(id);
       const before = cluster.sent.length;
@@ -144,7 +147,7 @@ export const MEMBERS: readonly ConformanceCheck[] = [
     reports: ['status'],
     needs: ['transfer'],
     run: withCommit((cluster, leader, [to]) => {
-      insist(cluster, () => cluster.call(leader.id, { call: 'transfer', to }).refused);
+      retryUntilAccepted(cluster, () => cluster.call(leader.id, { call: 'transfer', to }).refused);
       const hasMoved = cluster.runUntil(() => cluster.leader?.id === to);
       const next = cluster.leader === undefined ? 'no node' : `n${cluster.leader.id}`;
       const answered = `${next} leads instead of n${to}`;

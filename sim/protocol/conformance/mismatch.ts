@@ -63,19 +63,19 @@ export function ensure(isSo: boolean, answered: string, advice?: string): assert
 export function sameMembers(one: Members, other: Members): boolean {
   const lists = ({ voters, outgoing = [], learners = [] }: Members): number[][] =>
     [voters, outgoing, learners].map((ids) => ids.toSorted((a, b) => a - b));
-  return same(lists(one), lists(other));
+  return isSameJson(lists(one), lists(other));
 }
 
-export function same(one: unknown, other: unknown): boolean {
-  return shown(one) === shown(other);
+export function isSameJson(one: unknown, other: unknown): boolean {
+  return toSortedJson(one) === toSortedJson(other);
 }
 
 /** Formats a value as JSON with sorted keys, for comparisons and error messages. */
-export function shown(value: unknown): string {
-  return JSON.stringify(value, (_, part: unknown) => sorted(part)) ?? 'nothing';
+export function toSortedJson(value: unknown): string {
+  return JSON.stringify(value, (_, part: unknown) => sortObjectKeys(part)) ?? 'nothing';
 }
 
-function sorted(value: unknown): unknown {
+function sortObjectKeys(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -32,7 +32,7 @@ export const EMPTY_DISK: StoredState = {
 };
 
 /** The prefix of commands that only serve to find the leader. The state machine ignores them. */
-export const PROBE = '9.';
+export const PROBE_COMMAND_PREFIX = '9.';
 
 /** A write that is not durable yet, and what waits for it. */
 interface PendingWrite {
@@ -149,7 +149,7 @@ export class ConformanceNode {
   }
 
   private carryOut(data: string): void {
-    if (data.startsWith(PROBE)) this.probes.add(data);
+    if (data.startsWith(PROBE_COMMAND_PREFIX)) this.probes.add(data);
     else this.commands = [...this.commands, data];
   }
 
@@ -183,6 +183,6 @@ export function diskAfter(
 }
 
 /** Where the log on a disk ends. */
-export function endOf({ entries, snapshot }: StoredState): { index: number; term: number } {
+export function storedLogEnd({ entries, snapshot }: StoredState): { index: number; term: number } {
   return entries.at(-1) ?? snapshot ?? { index: 0, term: 0 };
 }

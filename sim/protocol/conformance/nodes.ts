@@ -1,10 +1,15 @@
 // Conformance checks with one node: how it starts, and how its time passes.
 
-import { type ConformanceCheck, mayAskForVote, takesGivenLogs, ticksToCampaign } from './check.ts';
+import {
+  type ConformanceCheck,
+  mayAskForVote,
+  supportsInitialLogs,
+  ticksToCampaign,
+} from './check.ts';
 import { SAME_CALLS } from './determinism.ts';
-import { type ConformanceHost, OPTIONS } from './host.ts';
-import { ensure, ensureRule, shown } from './mismatch.ts';
-import { orTakeOut } from './reports.ts';
+import { type ConformanceHost, CONFORMANCE_OPTIONS } from './host.ts';
+import { ensure, ensureRule, toSortedJson } from './mismatch.ts';
+import { missingReportAdvice } from './reports.ts';
 
 export const NODE_STARTS: ConformanceCheck = {
   name: 'a node starts',
@@ -14,11 +19,12 @@ export const NODE_STARTS: ConformanceCheck = {
   run(cluster) {
     // From protocol 2 on, a library may keep its vote in `state`, which only it can write.
     const given = { term: 3, vote: cluster.hello.protocol === 1 ? 2 : -1 };
-    const isGiven = cluster.has('restarts') && cluster.reports('writes') && takesGivenLogs(cluster);
+    const isGiven =
+      cluster.has('restarts') && cluster.reports('writes') && supportsInitialLogs(cluster);
     const { status, disk, answers } = cluster.start(0, isGiven ? given : {});
     if (!cluster.reports('status')) return;
     const { term, vote } = isGiven ? given : disk;
-    const advice = cluster.hello.protocol < 3 ? undefined : orTakeOut('status');
+    const advice = cluster.hello.protocol < 3 ? undefined : missingReportAdvice('status');
     // A library that blocks in a write as it starts has no status until that has ended.
     const hasStatus = answers.some((one) => (one.status ?? one.statusAfterWrite) !== undefined);
     ensure(hasStatus, 'no `status`', advice);
@@ -26,11 +32,14 @@ export const NODE_STARTS: ConformanceCheck = {
     const follows = status.role === 'follower' || status.role === 'pre-candidate';
     const campaigns = status.role === 'candidate' && (!isGiven || status.term > term);
     const isSo = campaigns || (follows && status.term === term && status.vote === vote);
-    ensure(isSo, `the status ${shown(status)}, for a disk with term ${term} and vote ${vote}`);
+    ensure(
+      isSo,
+      `the status ${toSortedJson(status)}, for a disk with term ${term} and vote ${vote}`,
+    );
   },
 };
 
-export const NODES: readonly ConformanceCheck[] = [
+export const SINGLE_NODE_CHECKS: readonly ConformanceCheck[] = [
   {
     name: 'quiet ticks',
     required: 'a node waits for the shortest election timeout before it campaigns',
@@ -40,7 +49,7 @@ export const NODES: readonly ConformanceCheck[] = [
     rules: ['times-out-early'],
     run(cluster) {
       cluster.start(0);
-      const least = OPTIONS.electionTimeoutTicksMin;
+      const least = CONFORMANCE_OPTIONS.electionTimeoutTicksMin;
       const ticks = ticksToCampaign(cluster, 0);
       // A library may campaign early once, as it starts. A clock that is too fast also shows later.
       const later = (): number[] => Array.from({ length: 10 }, () => ticksToCampaign(cluster, 0));
@@ -60,7 +69,7 @@ export const NODES: readonly ConformanceCheck[] = [
       const node = cluster.start(0);
       const before = node.answers.length;
       const ticks = cluster.tick([0], 1000);
-      const most = 2 * OPTIONS.electionTimeoutTicksMax;
+      const most = 2 * CONFORMANCE_OPTIONS.electionTimeoutTicksMax;
       ensure(ticks <= most, `no election began within ${most} ticks; ${ticks} passed`);
       const hasOutput = node.answers.slice(before).some((one) => Object.keys(one).length > 0);
       ensure(hasOutput, `it stopped after ${ticks} of 1000 ticks without any output`);
@@ -124,7 +133,7 @@ export const NODES: readonly ConformanceCheck[] = [
     isNoteBefore: 4,
     concerns: ({ options }) => options.includes('electionTimeoutTicksMax'),
     run(_, newCluster) {
-      const least = OPTIONS.electionTimeoutTicksMin;
+      const least = CONFORMANCE_OPTIONS.electionTimeoutTicksMin;
       const series = new Set<string>();
       for (let seed = 1; seed <= 20 && series.size < 2; seed++) {
         const cluster = newCluster();
@@ -163,9 +172,9 @@ function ensureDifferentMessages(newCluster: () => ConformanceHost): void {
   for (let seed = 1; seed <= 20 && series.size < 2; seed++) {
     const cluster = newCluster();
     cluster.start(0, {}, { seed: seed * 7919 });
-    cluster.run(10 * OPTIONS.electionTimeoutTicksMax);
+    cluster.run(10 * CONFORMANCE_OPTIONS.electionTimeoutTicksMax);
     ensure(cluster.sent.length > 0, `it sent no message in ${cluster.now} ticks`);
-    series.add(shown(cluster.sent));
+    series.add(toSortedJson(cluster.sent));
   }
   ensure(series.size > 1, 'with each of 20 seeds, it sent the same messages in the same ticks');
 }

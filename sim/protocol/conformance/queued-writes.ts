@@ -1,14 +1,18 @@
 // Conformance checks for a library that keeps running while its writes are queued. An adapter that reports
 // each write only when it begins makes a correct library look wrong.
 
-import { LATE_ENTRIES_ADVICE, IMPLIED_TERM_ADVICE, takesBack } from '../queued-writes.ts';
+import {
+  LATE_ENTRIES_ADVICE,
+  IMPLIED_TERM_ADVICE,
+  revertsImpliedTermOrVote,
+} from '../queued-writes.ts';
 import { type ConformanceCheck, withCommit } from './check.ts';
 import type { ConformanceHost } from './host.ts';
 import { findLeader } from './leaders.ts';
 import { ensure, Mismatch } from './mismatch.ts';
-import { type ConformanceNode, endOf } from './node.ts';
+import { type ConformanceNode, storedLogEnd } from './node.ts';
 
-const COMMON = {
+const SHARED_CHECK_FIELDS = {
   section: 'writes',
   reports: ['writes'],
   faults: ['disk-faults'],
@@ -19,18 +23,18 @@ export const QUEUED_WRITES: readonly ConformanceCheck[] = [
   {
     name: 'three queued writes at a leader',
     required: 'entries are reported when they enter the log, even if their write has to wait',
-    ...COMMON,
+    ...SHARED_CHECK_FIELDS,
     run: withCommit((cluster, leader, others) => {
       cluster.slowDisks.add(leader.id);
       proposeThree(cluster, leader);
-      const reported = lastReported(leader);
-      const replicated = Math.max(...others.map((id) => endOf(cluster.node(id).disk).index));
+      const reported = lastReportedIndex(leader);
+      const replicated = Math.max(...others.map((id) => storedLogEnd(cluster.node(id).disk).index));
       if (replicated <= reported || leader.status.role !== 'leader') return;
       cluster.finishWrites(leader.id);
       // Blame the adapter only if it reports the entries late. If they are never written, the library is at
       // fault.
       ensure(
-        lastReported(leader) < replicated,
+        lastReportedIndex(leader) < replicated,
         `n${leader.id} replicated its entries up to ${replicated} during a write, but the adapter reported those after ${reported} only when that write had ended`,
         LATE_ENTRIES_ADVICE,
       );
@@ -39,7 +43,7 @@ export const QUEUED_WRITES: readonly ConformanceCheck[] = [
   {
     name: 'three queued writes at a follower',
     required: 'a write that has waited stores no newer term or vote than the library gave it',
-    ...COMMON,
+    ...SHARED_CHECK_FIELDS,
     run: withCommit((cluster, leader, [slow, other]) => {
       const node = cluster.node(slow);
       cluster.slowDisks.add(slow);
@@ -51,7 +55,7 @@ export const QUEUED_WRITES: readonly ConformanceCheck[] = [
       const writes = node.answers.flatMap(({ write }) => write ?? []);
       for (const [at, later] of node.votes.entries()) {
         const earlier = node.votes[at - 1];
-        if (at === 0 || !takesBack(writes[at - 1], earlier, later)) continue;
+        if (at === 0 || !revertsImpliedTermOrVote(writes[at - 1], earlier, later)) continue;
         throw new Mismatch(
           `a write of n${slow} that left out \`term\` or \`vote\` stored term ${earlier.term} and vote ${earlier.vote} from the status, and the next one term ${later.term} and vote ${later.vote}`,
           IMPLIED_TERM_ADVICE,
@@ -82,7 +86,7 @@ function electAgain(cluster: ConformanceHost, ids: readonly number[]): void {
 }
 
 /** The highest log index that a node has reported in `write` or `memory`. */
-function lastReported({ answers }: ConformanceNode): number {
+function lastReportedIndex({ answers }: ConformanceNode): number {
   const changes = answers.flatMap(({ write = {}, memory = [] }) => [write, ...memory]);
   return Math.max(0, ...changes.map(({ entries }) => entries?.at(-1)?.index ?? 0));
 }

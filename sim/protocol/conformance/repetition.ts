@@ -2,11 +2,11 @@
 
 import type { Connection } from '../connection.ts';
 import type { AdapterOutput, Call, TickAnswer } from '../messages.ts';
-import { Mismatch, same, shown } from './mismatch.ts';
+import { Mismatch, isSameJson, toSortedJson } from './mismatch.ts';
 import type { Exchange } from './transcript.ts';
 
 /** What a conformance check needs to replay its calls on new nodes. */
-export interface Stage {
+export interface ReplayContext {
   /** The calls and answers of the check so far. Calls made through `recorded` are appended. */
   readonly exchanges: readonly Exchange[];
   readonly recorded: Pick<Connection, 'call'>;
@@ -20,20 +20,20 @@ export interface Stage {
   /** Lets real time pass. */
   readonly pause: (milliseconds: number) => void;
   /** Runs `run` on a fresh process of the adapter, and then ends that process. */
-  readonly inNewProcess: (run: (context: Stage) => void) => void;
+  readonly inNewProcess: (run: (context: ReplayContext) => void) => void;
 }
 
 /** A recorded call of one node, with its answer. */
-interface Step {
+interface RecordedCall {
   readonly node: number;
   readonly call: Exclude<Call, { call: 'hello' }>;
-  readonly outcome: Outcome;
+  readonly outcome: RecordedAnswer;
 }
 
-type Outcome = AdapterOutput & { readonly ticks?: number };
+type RecordedAnswer = AdapterOutput & { readonly ticks?: number };
 
 /** How a replay differs from the original run, such as by real pauses between the calls. */
-export interface Variation {
+export interface ReplayVariation {
   readonly when: string;
   /** The likely causes if an answer differs in this variation, for the advice. */
   readonly suspects: string;
@@ -49,16 +49,21 @@ export interface Variation {
  */
 const PAUSE_MILLISECONDS = { short: 3, long: 1100 };
 const SHORT_PAUSES = 50;
-const SHOWN_MAX = 120;
+const SHOWN_CHARACTERS_MAX = 120;
 
 /** Repeats the calls so far once for each variation. Errors: a `Mismatch` at the first difference. */
-export function repeat(context: Stage, variations: readonly Variation[]): void {
-  const steps = context.exchanges.flatMap(stepsOf);
+export function ensureSameOnReplay(
+  context: ReplayContext,
+  variations: readonly ReplayVariation[],
+): void {
+  const steps = context.exchanges.flatMap(recordedCallsOf);
   for (const variation of variations) {
     const copies = new Map<number, { number: number; id: number; calls: number }>();
     try {
       const ordered = variation.isNodeByNode ? steps.toSorted((a, b) => b.node - a.node) : steps;
-      for (const { node, call, outcome } of variation.pauses ? slowly(ordered, context) : ordered) {
+      for (const { node, call, outcome } of variation.pauses
+        ? withRealPauses(ordered, context)
+        : ordered) {
         if (call.call === 'start')
           copies.set(node, { number: context.takeNumber(call.id), id: call.id, calls: 0 });
         const copy = copies.get(node);
@@ -67,11 +72,11 @@ export function repeat(context: Stage, variations: readonly Variation[]): void {
         if (call.call === 'stop') copies.delete(node);
         const verbose = call.call === 'start' &&
           variation.isVerbose && { verbose: true, ...(variation.hasStacks && { stacks: true }) };
-        const again = outcomeOf(context, copy.number, { ...call, ...verbose });
+        const again = replayCall(context, copy.number, { ...call, ...verbose });
         const [was, is] = [outcome, again].map((one) =>
           context.ignoresWrites ? { ...one, write: null } : one,
         );
-        if (same(was, is)) continue;
+        if (isSameJson(was, is)) continue;
         const which = `answer ${copy.calls} of n${copy.id}, to \`${call.call}\``;
         throw new Mismatch(
           `${which}, is the first that differs ${variation.when}: ${differenceOf(was, is)}`,
@@ -90,20 +95,23 @@ export function repeat(context: Stage, variations: readonly Variation[]): void {
 }
 
 /** Splits an exchange into one recorded call for each node, since a `tick` can address several. */
-function stepsOf({ call, answer }: Exchange): Step[] {
+function recordedCallsOf({ call, answer }: Exchange): RecordedCall[] {
   if (call.call === 'hello') return [];
   if (call.call !== 'tick')
-    return [{ node: call.node, call, outcome: essenceOf(answer as AdapterOutput) }];
+    return [{ node: call.node, call, outcome: comparableOutput(answer as AdapterOutput) }];
   const { ticks, outputs = [] } = answer as TickAnswer;
   return call.nodes.map((node) => ({
     node,
     call: { ...call, count: ticks },
-    outcome: { ticks, ...essenceOf(outputs.find((output) => output.node === node)) },
+    outcome: { ticks, ...comparableOutput(outputs.find((output) => output.node === node)) },
   }));
 }
 
 /** Yields the calls with real pauses between them. The long pause follows the first committed command. */
-function* slowly(steps: readonly Step[], { pause }: Stage): Generator<Step> {
+function* withRealPauses(
+  steps: readonly RecordedCall[],
+  { pause }: ReplayContext,
+): Generator<RecordedCall> {
   const long = steps.findIndex(
     ({ outcome: { committed = [], applied = [] } }) =>
       applied.length > 0 || committed.some(({ kind }) => !kind),
@@ -117,12 +125,16 @@ function* slowly(steps: readonly Step[], { pause }: Stage): Generator<Step> {
   }
 }
 
-function outcomeOf({ recorded }: Stage, node: number, call: Step['call']): Outcome {
-  if (call.call !== 'tick') return essenceOf(recorded.call({ ...call, node }));
+function replayCall(
+  { recorded }: ReplayContext,
+  node: number,
+  call: RecordedCall['call'],
+): RecordedAnswer {
+  if (call.call !== 'tick') return comparableOutput(recorded.call({ ...call, node }));
   // A log line also ends a `tick` early, so keep ticking until there is real output or the count is reached.
   for (let ticks = 0; ;) {
     const answer = recorded.call({ ...call, nodes: [node], count: call.count - ticks });
-    const output = essenceOf(answer.outputs?.[0]);
+    const output = comparableOutput(answer.outputs?.[0]);
     ticks += answer.ticks;
     const isOver = ticks >= call.count || answer.ticks === 0 || Object.keys(output).length > 0;
     if (isOver) return { ticks, ...output };
@@ -130,7 +142,7 @@ function outcomeOf({ recorded }: Stage, node: number, call: Step['call']): Outco
 }
 
 /** An output without the node's handle, log lines, view and stacks, which may differ in a replay. */
-function essenceOf(output: AdapterOutput & { node?: number } = {}): AdapterOutput {
+function comparableOutput(output: AdapterOutput & { node?: number } = {}): AdapterOutput {
   const { node: _node, log: _log, view: _view, stacks: _stacks, ...rest } = output;
   return rest;
 }
@@ -139,18 +151,18 @@ function essenceOf(output: AdapterOutput & { node?: number } = {}): AdapterOutpu
 function differenceOf(first: unknown, again: unknown, path = ''): string {
   if (isObject(first) && isObject(again)) {
     for (const key of new Set([...Object.keys(first), ...Object.keys(again)])) {
-      if (same(first[key], again[key])) continue;
+      if (isSameJson(first[key], again[key])) continue;
       const below = Array.isArray(first) ? `${path}[${key}]` : `${path}${path && '.'}${key}`;
       return differenceOf(first[key], again[key], below);
     }
   }
-  const was = shown(first);
-  const is = shown(again);
+  const was = toSortedJson(first);
+  const is = toSortedJson(again);
   let common = 0;
   while (common < was.length && was[common] === is[common]) common += 1;
-  const from = common < SHOWN_MAX / 2 ? 0 : common - SHOWN_MAX / 4;
+  const from = common < SHOWN_CHARACTERS_MAX / 2 ? 0 : common - SHOWN_CHARACTERS_MAX / 4;
   const cut = (text: string): string =>
-    `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN_MAX)}${text.length > from + SHOWN_MAX ? '…' : ''}`;
+    `${from > 0 ? '…' : ''}${text.slice(from, from + SHOWN_CHARACTERS_MAX)}${text.length > from + SHOWN_CHARACTERS_MAX ? '…' : ''}`;
   return `\`${path}\` was ${cut(was)} at first, and now it is ${cut(is)}`;
 }
 

@@ -1,13 +1,13 @@
 // Conformance checks about `reports`: an adapter reports what it declares, and never reads a status in the
 // middle of an update.
 
-import type { Report } from '../../index.ts';
+import type { AdapterReport } from '../../index.ts';
 import type { HelloAnswer } from '../messages.ts';
 import {
   type ConformanceCheck,
   ensureApplied,
   nextLeader,
-  offer,
+  proposeWithoutWaiting,
   propose,
   withCommit,
   withLeader,
@@ -22,12 +22,12 @@ import type { ConformanceNode } from './node.ts';
  */
 const MISSED_COMMANDS = 40;
 
-export function orTakeOut(report: Report): string {
+export function missingReportAdvice(report: AdapterReport): string {
   return `report that, or give \`reports\` without \`${report}\` in the answer to \`hello\``;
 }
 
 /** Whether the adapter's protocol version has the field `reports`. */
-const canChoose = ({ protocol }: HelloAnswer): boolean => protocol >= 3;
+const canDeclareReports = ({ protocol }: HelloAnswer): boolean => protocol >= 3;
 
 export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
   {
@@ -36,14 +36,14 @@ export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
     section: 'messages',
     reports: ['messages'],
     voters: 'any',
-    concerns: canChoose,
+    concerns: canDeclareReports,
     run: withLeader((cluster, leader) => {
-      if (cluster.has('clients')) offer(cluster, leader, '1.1 a');
+      if (cluster.has('clients')) proposeWithoutWaiting(cluster, leader, '1.1 a');
       for (const kind of ['vote-request', 'vote-response', 'append-request', 'append-response']) {
         ensure(
           cluster.runUntil(() => cluster.sent.some((message) => message.kind === kind)),
           `n${leader.id} was elected${cluster.has('clients') ? ' and took a command' : ''}, but no message was of the kind \`${kind}\``,
-          orTakeOut('messages'),
+          missingReportAdvice('messages'),
         );
       }
     }),
@@ -55,23 +55,23 @@ export const DECLARED_REPORTS: readonly ConformanceCheck[] = [
     section: 'writes',
     reports: ['writes'],
     voters: 'any',
-    concerns: canChoose,
+    concerns: canDeclareReports,
     run: withLeader((cluster, leader) => {
       const { id, answers } = leader;
-      offer(cluster, leader, '1.1 a');
+      proposeWithoutWaiting(cluster, leader, '1.1 a');
       const isApplied = cluster.runUntil(() => leader.commands.length > 0);
       const isWritten = answers.some(({ write }) => write?.entries?.some(({ kind }) => !kind));
       const field = isWritten ? 'committed' : 'write.entries';
       ensure(
         isWritten && isApplied,
         `n${id} took a command, but did not report it in \`${field}\``,
-        orTakeOut('writes'),
+        missingReportAdvice('writes'),
       );
     }),
   },
 ];
 
-export const WHOLE_STATUS: ConformanceCheck = {
+export const CONSISTENT_STATUS_CHECK: ConformanceCheck = {
   name: 'a status during a write',
   required: 'a status is read before or after a call of the library, and never in the middle',
   section: 'status',
@@ -80,29 +80,29 @@ export const WHOLE_STATUS: ConformanceCheck = {
   isNoteBefore: 3,
   run(cluster, newCluster) {
     // An old leader hears of the next term from a candidate, or from its successor.
-    withCommit((_, old) => replace(cluster, old))(cluster);
+    withCommit((_, old) => deposeAndCheckStatus(cluster, old))(cluster);
     const other = newCluster();
     withCommit((_, old) => {
       other.isolate(old.id);
-      replace(other, old);
+      deposeAndCheckStatus(other, old);
     })(other);
   },
 };
 
-function replace(cluster: ConformanceHost, old: ConformanceNode): void {
+function deposeAndCheckStatus(cluster: ConformanceHost, old: ConformanceNode): void {
   cluster.paused.add(old.id);
   nextLeader(cluster, old);
   cluster.paused.clear();
   cluster.heal();
   cluster.runUntil(() => old.status.role !== 'leader');
-  for (const node of cluster.nodes.values()) ensureWholeStatus(node);
+  for (const node of cluster.nodes.values()) ensureConsistentStatus(node);
 }
 
 /**
  * Fails if a status was read in the middle of a step-down: it shows a leader with the new term, and the node
  * is a follower after nothing but `written` calls.
  */
-function ensureWholeStatus({ id, answers, calls }: ConformanceNode): void {
+function ensureConsistentStatus({ id, answers, calls }: ConformanceNode): void {
   let last = answers[0].status;
   let half = undefined as string | undefined;
   for (const [at, { write, statusAfterWrite, status = statusAfterWrite }] of answers.entries()) {
@@ -120,7 +120,7 @@ function ensureWholeStatus({ id, answers, calls }: ConformanceNode): void {
   }
 }
 
-export const OWN_SNAPSHOTS: ConformanceCheck = {
+export const RESTORED_SNAPSHOT_CHECK: ConformanceCheck = {
   name: 'a node that was away',
   required: 'a node catches up, and reports a snapshot that its library loads in `restored`',
   section: 'restarts',

@@ -1,17 +1,17 @@
 // Decides which conformance checks to skip for an adapter.
 
-import type { Report, Stage } from '../../index.ts';
+import type { AdapterReport, Stage } from '../../index.ts';
 import type { Capability, HelloAnswer } from '../messages.ts';
-import { serverIn } from '../server/hello.ts';
+import { serverDeclarationsOf } from '../server/hello.ts';
 import type { ConformanceCheck } from './check.ts';
-import { isLaterCheck } from './stages.ts';
+import { isCheckBeyondStage } from './stages.ts';
 
 /** Why a conformance check is skipped. At most one field is set. */
-export interface Skip {
+export interface ConformanceSkipReason {
   /** The capability that the check needs, and that the adapter lacks. */
   readonly lacks?: Capability;
   /** The report that the check needs, and that the adapter does not give. */
-  readonly unreported?: Report;
+  readonly unreported?: AdapterReport;
   /** What `model` rules out: a fault, or a number of voters. */
   readonly excluded?: string;
   /** The tested stage, if the check needs a feature of a later one. */
@@ -26,8 +26,8 @@ export function skipOf(
   check: ConformanceCheck,
   hello: HelloAnswer,
   stage?: Stage,
-): Skip | undefined {
-  if (stage !== undefined && isLaterCheck(check, stage)) return { beyond: stage };
+): ConformanceSkipReason | undefined {
+  if (stage !== undefined && isCheckBeyondStage(check, stage)) return { beyond: stage };
   const { needs = [], reports = [], faults = [], rules = [] } = check;
   const unreported = reports.find((report) => hello.reports?.includes(report) === false);
   if (unreported !== undefined) return { unreported };
@@ -36,7 +36,7 @@ export function skipOf(
   const fault = faults.find((one) => hello.model?.excludes?.includes(one));
   if (fault !== undefined) return { excluded: fault };
   const isOfDisk = rules.some((code) => code.endsWith('-not-durable'));
-  if (isOfDisk && serverIn(hello)?.inMemory === true) return { excluded: 'crashes' };
+  if (isOfDisk && serverDeclarationsOf(hello)?.inMemory === true) return { excluded: 'crashes' };
   if (check.delaysWrites && hello.unseenSyncs !== undefined) return { excluded: 'disk-faults' };
   const voters = votersFor(check, hello);
   if (hello.model?.clusterSizes?.includes(voters) === false)

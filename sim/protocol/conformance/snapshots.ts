@@ -1,7 +1,7 @@
 // Conformance checks about snapshots.
 
 import {
-  change,
+  changeAndAwaitApply,
   type ConformanceCheck,
   ensureApplied,
   nextLeader,
@@ -10,12 +10,12 @@ import {
 } from './check.ts';
 import type { ConformanceHost } from './host.ts';
 import { ensure } from './mismatch.ts';
-import { endOf, type ConformanceNode } from './node.ts';
+import { storedLogEnd, type ConformanceNode } from './node.ts';
 
 /** How many snapshot offers a library may ignore. One command is committed between two offers. */
-export const OFFERS_MAX = 200;
+export const SNAPSHOT_OFFERS_MAX = 200;
 
-export const SNAPSHOTS: readonly ConformanceCheck[] = [
+export const SNAPSHOT_CHECKS: readonly ConformanceCheck[] = [
   {
     name: 'a snapshot for a follower',
     required: 'a follower that needs removed entries gets the snapshot, and then the rest',
@@ -89,7 +89,7 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
     run: withCommit((cluster, leader) => {
       compactPast(cluster, leader, leader, leader.last.index);
       const late = cluster.start(3);
-      change(cluster, leader, { voters: [0, 1, 2, 3] });
+      changeAndAwaitApply(cluster, leader, { voters: [0, 1, 2, 3] });
       cluster.offerSnapshot(leader);
       cluster.offerCompaction(leader);
       propose(cluster, leader, '1.2 b');
@@ -102,7 +102,7 @@ export const SNAPSHOTS: readonly ConformanceCheck[] = [
 const behindSnapshot = withCommit((cluster, leader, [id]) => {
   const disk = cluster.stop(id);
   proposeAnother(cluster, leader);
-  compactPast(cluster, leader, leader, endOf(disk).index + 1);
+  compactPast(cluster, leader, leader, storedLogEnd(disk).index + 1);
   propose(cluster, leader, '1.2 b');
   return { leader, late: cluster.start(id, disk) };
 });
@@ -130,7 +130,7 @@ function compactPast(
     cluster.offerCompaction(node);
     if (node.disk.entries.every((entry) => entry.index > index)) return;
     ensure(
-      offers < OFFERS_MAX,
+      offers < SNAPSHOT_OFFERS_MAX,
       `after ${offers} commands and offers, no \`write.compact\` of n${node.id} has removed entry ${index}; set the library to keep fewer entries`,
     );
     proposeAnother(cluster, leader);

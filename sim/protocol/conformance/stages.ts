@@ -4,7 +4,7 @@
 import {
   electionsSuggestion,
   findRule,
-  isBeyond,
+  isTopicBeyondStage,
   type Stage,
   type StageSuggestion,
   type StageTopic,
@@ -39,7 +39,7 @@ export function topicOfCall({ call }: Pick<Call, 'call'>): StageTopic | undefine
 }
 
 /** Whether a check's `needs` or `rules` belong to a later stage than `stage`. */
-export function isLaterCheck(
+export function isCheckBeyondStage(
   { needs = [], rules = [] }: ConformanceCheck,
   stage: Stage | undefined,
 ): boolean {
@@ -47,14 +47,14 @@ export function isLaterCheck(
     ...needs.map(topicOfCapability),
     ...rules.flatMap((code) => findRule(code) ?? []).map(topicOfRule),
   ];
-  return topics.some((topic) => topic !== undefined && isBeyond({ stage }, topic));
+  return topics.some((topic) => topic !== undefined && isTopicBeyondStage({ stage }, topic));
 }
 
 /**
  * Records whether a Raft has led, applied or stored anything in any conformance check, to suggest a stage for
  * it.
  */
-export class Abilities {
+export class ObservedAbilities {
   private hasStatus = false;
   private hasLed = false;
   private wasAsked = false;
@@ -89,7 +89,8 @@ export class Abilities {
   ): StageSuggestion | undefined {
     if ((this.hasLed || !this.hasStatus) && this.wasAsked && !this.hasApplied)
       return electionsSuggestion(this.hasStatus);
-    if (!this.hasApplied || this.hasStored || isBeyond({ stage }, 'durability')) return undefined;
+    if (!this.hasApplied || this.hasStored || isTopicBeyondStage({ stage }, 'durability'))
+      return undefined;
     if (excludesCrashes(hello)) return undefined;
     return { stage: 'replication', observed: 'no node has ever stored anything' };
   }

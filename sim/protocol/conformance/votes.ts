@@ -3,9 +3,9 @@
 import { campaignUntil, type ConformanceCheck, propose, withCommit, withLeader } from './check.ts';
 import { asksForVote, type ConformanceHost, type SentMessage } from './host.ts';
 import { ensure, ensureRule } from './mismatch.ts';
-import { endOf, type ConformanceNode } from './node.ts';
+import { storedLogEnd, type ConformanceNode } from './node.ts';
 
-export const VOTES: readonly ConformanceCheck[] = [
+export const VOTE_CHECKS: readonly ConformanceCheck[] = [
   {
     name: 'a candidate’s own vote',
     required: 'a candidate counts its own vote only once that is durable',
@@ -38,9 +38,9 @@ export const VOTES: readonly ConformanceCheck[] = [
     run(cluster) {
       cluster.start(0);
       const voter = cluster.start(1);
-      cluster.loses = isVote;
-      campaignWithSlowDisk(cluster, voter, () => cluster.sent.some(isVote));
-      const vote = cluster.sent.find(isVote);
+      cluster.loses = isGrantedVote;
+      campaignWithSlowDisk(cluster, voter, () => cluster.sent.some(isGrantedVote));
+      const vote = cluster.sent.find(isGrantedVote);
       ensure(vote !== undefined, 'it sent no `vote-response` that grants its vote');
       const isDurable = voter.disk.vote === 0 && voter.disk.term === vote.term;
       ensureRule('vote-not-durable', isDurable, 'it sent its vote before that was durable');
@@ -60,7 +60,7 @@ export const VOTES: readonly ConformanceCheck[] = [
         cluster.tick([1]);
         cluster.start(1, cluster.stop(1));
       }
-      const terms = cluster.sent.filter(isVote).map(({ term }) => term);
+      const terms = cluster.sent.filter(isGrantedVote).map(({ term }) => term);
       ensureRule(
         'two-votes',
         new Set(terms).size === terms.length,
@@ -98,7 +98,7 @@ export const VOTES: readonly ConformanceCheck[] = [
       const sent = (from: number, isWanted: (one: SentMessage) => boolean): boolean =>
         cluster.sent.slice(before).some((one) => one.from === from && isWanted(one));
 
-      const end = endOf(short);
+      const end = storedLogEnd(short);
       cluster.messages = cluster.messages.filter(({ from }) => from === behind);
       campaignUntil(cluster, behind, () => sent(behind, asksForVote));
       cluster.settle();
@@ -114,12 +114,12 @@ export const VOTES: readonly ConformanceCheck[] = [
       // Only a pre-vote that the library has really granted lets the candidate go on.
       const goesOn = (): boolean => sent(behind, ({ kind }) => kind === 'vote-request');
       ensure(
-        (!isPreVoted || campaignUntil(cluster, behind, goesOn)) && !sent(ahead, isVote),
+        (!isPreVoted || campaignUntil(cluster, behind, goesOn)) && !sent(ahead, isGrantedVote),
         `the response of n${ahead} lacks \`refused\`, ${although}`,
       );
 
       campaignUntil(cluster, ahead, () => cluster.leader === next);
-      ensure(sent(behind, isVote), `no \`vote-response\` of n${behind} grants its vote`);
+      ensure(sent(behind, isGrantedVote), `no \`vote-response\` of n${behind} grants its vote`);
       propose(cluster, next, '1.3 c');
       const last = next.last.index;
       ensure(
@@ -147,7 +147,7 @@ export const VOTES: readonly ConformanceCheck[] = [
   },
 ];
 
-function isVote({ kind, refused = false }: SentMessage): boolean {
+function isGrantedVote({ kind, refused = false }: SentMessage): boolean {
   return kind === 'vote-response' && !refused;
 }
 

@@ -1,41 +1,42 @@
 // Writes the answers of a node into its mirror, and what they ask for into the world's output.
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
-import { harmless, isInFormerName } from '../../index.ts';
+import { sanitizedLine, isVoteRequestOfOldIdentity } from '../../index.ts';
 import { isFormerSoleVoter } from '../former-names.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import type { DerivedOutput } from '../server/output.ts';
-import { configurationFrom, entryFrom, readRequest } from '../translate.ts';
+import { configurationFrom, fromAdapterEntry, parseRequestId } from '../translate.ts';
 import { checkComplete, checkFields } from './declared.ts';
 import { adoptMembers, rememberMembers, takeStoredMembers } from './members.ts';
 import type { MirroredNode } from './mirror.ts';
-import { commandFrom, numbered, takeRestored, withoutLog } from './opaque.ts';
+import { commandFrom, asNumberedEntries, takeRestored, withoutLog } from './opaque.ts';
 import { messageFrom } from './packets.ts';
 import { failureOfPanic } from './panic.ts';
-import { watchEntries, watchTerm } from './queue-signs.ts';
+import { flagUnreportedEntries, flagRevertedTerm } from './queue-signs.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
 import { takeViolations } from './violations.ts';
-import { takeWords } from './words.ts';
-import { takeMemory, takeWrite } from './writes.ts';
+import { processDiagnostics } from './words.ts';
+import { applyMemoryChange, takeWrite } from './writes.ts';
 
 /**
  * Writes a node's queued answers into its mirror and into `out`. `taken`: the message that this call
  * delivered, if any.
  */
-export function handOut(node: MirroredNode, out: Output, taken?: Message): void {
+export function processAnswers(node: MirroredNode, out: Output, taken?: Message): void {
   const { remote, mirror } = node;
   const { writesAsked } = mirror;
   mirror.newestRequest = Math.max(mirror.newestRequest, taken?.id ?? 0);
   if (mirror.waiting.length > 0) releaseCommits(node, out);
-  for (let next = remote.take(); next !== undefined; next = remote.take()) take(node, next, out);
+  for (let next = remote.take(); next !== undefined; next = remote.take())
+    processAnswer(node, next, out);
   if (node.role.kind === 'leader' && isFormerSoleVoter(node))
     mirror.notify({ kind: 'former-leader' });
   if (out.write.needed) mirror.writes = [...mirror.writes, mirror.writesAsked - writesAsked];
   noteResponses(node, out, taken);
 }
 
-function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
+function processAnswer(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   const { mirror } = node;
   checkFields(node, answer);
   const output = mirror.hasLog ? answer : withoutLog(answer);
@@ -46,7 +47,7 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   const panic = output.panic ?? (mayStop ? undefined : stopped);
   const status = statusAfterWrite ?? output.status;
   if (panic !== undefined) throw failureOfPanic(node, panic, output);
-  takeWords(node, output);
+  processDiagnostics(node, output);
   if (answer.notices !== undefined) for (const notice of answer.notices) mirror.notify(notice);
   if (answer.served !== undefined) mirror.served = [...mirror.served, ...answer.served];
   if (output.violations !== undefined) takeViolations(node, output.violations);
@@ -70,7 +71,7 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   let covered = 0;
   if (output.memory !== undefined) {
     for (const change of output.memory) {
-      takeMemory(node, change, out);
+      applyMemoryChange(node, change, out);
       covered = change.snapshot?.index ?? covered;
     }
   }
@@ -78,9 +79,9 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   if (write?.snapshot !== undefined && write.diskOnly !== true) covered = write.snapshot.index;
   if (output.storedMembers !== undefined) takeStoredMembers(node, output.storedMembers, out);
   if (status !== undefined) takeStatus(node, status, out);
-  watchEntries(node, output);
+  flagUnreportedEntries(node, output);
   if (write !== undefined) {
-    watchTerm(node, write);
+    flagRevertedTerm(node, write);
     const { term = node.currentTerm, vote = node.votedFor, state = mirror.stored.state } = write;
     mirror.stored = mirror.hasLog
       ? { currentTerm: term, votedFor: vote, state, partialState: write.partialState }
@@ -92,7 +93,7 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
   if (output.restored !== undefined) takeRestored(node, output.restored, out);
   const committed = mirror.hasLog
     ? withoutCovered(node, output.committed ?? [], next, covered)
-    : numbered(node, output.applied);
+    : asNumberedEntries(node, output.applied);
   const awaited =
     statusAfterWrite === undefined ? (mirror.waiting.at(-1)?.write ?? 0) : mirror.writesAsked;
   if (awaited <= mirror.writesDurable) takeCommit(node, status?.commit, committed, out);
@@ -100,13 +101,13 @@ function take(node: MirroredNode, answer: DerivedOutput, out: Output): void {
     mirror.waiting = [...mirror.waiting, { write: awaited, commit: status?.commit, committed }];
     if (status !== undefined) node.waitingCommit = status.commit;
   }
-  takeOutcomes(node, output, node.leaderId !== leaderId, out);
+  processRequestOutcomes(node, output, node.leaderId !== leaderId, out);
   if (output.confirmed !== undefined)
     for (const data of output.confirmed)
       mirror.notify({ kind: 'confirmed', write: commandFrom({ index: 1, term: 1, data }) });
   if (output.returned !== undefined)
     for (const { request, error } of output.returned)
-      mirror.notify({ kind: 'returned', request, error: error && harmless(error) });
+      mirror.notify({ kind: 'returned', request, error: error && sanitizedLine(error) });
   if (output.shutDown !== undefined) mirror.notify({ kind: 'shut-down', ...output.shutDown });
   if (output.wantsSnapshot === true) mirror.wantsSnapshot = true;
   if (output.transferAborted === true && node.role.kind === 'leader') {
@@ -129,7 +130,7 @@ function withoutCovered(
   for (let at = 0; at < committed.length; at++) {
     const entry = committed[at];
     if (entry.index > covered || entry.index !== next + at) rest.push(entry);
-    else mirror.notify({ kind: 'covered-apply', entry: entryFrom(0, entry, false) });
+    else mirror.notify({ kind: 'covered-apply', entry: fromAdapterEntry(0, entry, false) });
   }
   return rest;
 }
@@ -144,7 +145,7 @@ function send(
     // The cast is safe: `Message` lacks the kind `other`, but the world sends the output as packets, which
     // have it.
     const message = messageFrom(node, each) as Message;
-    if (isInFormerName(node, message)) node.mirror.wasHeldBack = true;
+    if (isVoteRequestOfOldIdentity(node, message)) node.mirror.wasHeldBack = true;
     else out.push(message);
   }
 }
@@ -178,7 +179,7 @@ function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output)
   }
   const own = node.log.entryAt(index);
   const wasAdopted = own !== undefined && own.configuration !== null;
-  const entry = entryFrom(node.log.checksumAt(index - 1) ?? 0, committed, wasAdopted);
+  const entry = fromAdapterEntry(node.log.checksumAt(index - 1) ?? 0, committed, wasAdopted);
   out.committed.push(own?.checksum === entry.checksum ? own : entry);
   node.handedOutIndex = index;
   node.commitIndex = Math.max(node.commitIndex, Math.min(index, node.log.lastIndex));
@@ -193,7 +194,7 @@ function takeCommitted(node: MirroredNode, committed: AdapterEntry, out: Output)
 }
 
 /** Processes an answer's confirmed reads and late rejections. */
-function takeOutcomes(
+function processRequestOutcomes(
   node: MirroredNode,
   output: AdapterOutput,
   hasNewLeader: boolean,
@@ -201,7 +202,7 @@ function takeOutcomes(
 ): void {
   const { remote, mirror } = node;
   // In protocol 1, a read is rejected if the answer that confirms it also changes the node's leader.
-  if (hasNewLeader && mirror.adapter.hello.protocol === 1) refuseReads(node, out);
+  if (hasNewLeader && mirror.adapter.hello.protocol === 1) rejectPendingReads(node, out);
   for (const { request: name, index: given } of output.reads ?? []) {
     const index = mirror.hasLog ? given : mirror.commandCount;
     // A read that was asked for again may be confirmed more than once.
@@ -210,17 +211,17 @@ function takeOutcomes(
     else if (mirror.adapter.hello.protocol > 1) mirror.notify({ kind: 'late-read', name, index });
   }
   for (const { call, request: name, why } of output.failed ?? []) {
-    const request = call === 'read' ? remote.endRead(name) : readRequest(name);
+    const request = call === 'read' ? remote.endRead(name) : parseRequestId(name);
     if (request !== undefined) mirror.notify({ kind: 'failed', request, why });
   }
-  if (hasNewLeader) refuseReads(node, out);
+  if (hasNewLeader) rejectPendingReads(node, out);
 }
 
 /**
  * Rejects a node's pending reads after its leader has changed. A library may drop them, and only the host
  * knows their clients.
  */
-function refuseReads({ remote, mirror }: MirroredNode, out: Output): void {
+function rejectPendingReads({ remote, mirror }: MirroredNode, out: Output): void {
   for (const [name, { request, hasBegun }] of remote.reads) {
     if (!hasBegun) continue;
     remote.endRead(name);

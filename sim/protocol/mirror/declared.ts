@@ -2,7 +2,7 @@
 // library.
 
 import { isReported } from '../../index.ts';
-import { ownError } from '../check-answer.ts';
+import { adapterCodeFailure } from '../check-answer.ts';
 import { adapterFault } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
@@ -16,7 +16,9 @@ export function checkFields(node: MirroredNode, output: AdapterOutput): void {
   const problem = undeclaredIn(output, adapter.hello, adapter.about);
   if (problem !== undefined) throw adapter.fail(adapterFault(`an answer of n${id} ${problem}`));
   if (output.adapterError !== undefined)
-    throw adapter.fail(withLastLines(ownError(`on n${id}`, output.adapterError), node, output));
+    throw adapter.fail(
+      withLastLines(adapterCodeFailure(`on n${id}`, output.adapterError), node, output),
+    );
 }
 
 /**

@@ -9,7 +9,7 @@ import type { AdapterOutput, Members, Status } from '../messages.ts';
  * The highest node id and log index that one cluster has had. Both only grow, so copies of a world can share
  * them.
  */
-export class Extent {
+export class ClusterExtent {
   /** The names of the library-specific values that any node has reported in `own`. */
   readonly ownNames = new Set<string>();
   private lastId: NodeId = 0;

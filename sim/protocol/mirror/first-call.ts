@@ -3,15 +3,15 @@
 
 import type { Message, Output } from '../../../core/index.ts';
 import type { AdapterOutput } from '../messages.ts';
-import { handOut } from './answers.ts';
+import { processAnswers } from './answers.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /**
  * Processes the answer to a request with a stale term. As soon as `step` returns, the checks verify that such
  * a request changed nothing. So if the node has ignored it, but `earlierCount` older answers are still
- * queued, all answers wait for `finishCall`. Otherwise their changes would be blamed on the stale request.
+ * queued, all answers wait for `processPostponedAnswers`. Otherwise their changes would be blamed on the stale request.
  */
-export function handOutAfterOldRequest(
+export function processAnswersToStaleRequest(
   node: MirroredNode,
   out: Output,
   request: Message,
@@ -21,18 +21,18 @@ export function handOutAfterOldRequest(
   const earlier = waiting.slice(0, earlierCount);
   if (isIgnored(node, earlier, waiting.at(earlierCount) ?? {}))
     node.mirror.postponed = { out, request };
-  else handOut(node, out, request);
+  else processAnswers(node, out, request);
 }
 
 /**
- * Processes the answers that `handOutAfterOldRequest` has postponed, before the host handles the call's
+ * Processes the answers that `processAnswersToStaleRequest` has postponed, before the host handles the call's
  * output.
  */
-export function finishCall(node: MirroredNode): void {
+export function processPostponedAnswers(node: MirroredNode): void {
   const { postponed } = node.mirror;
   if (postponed === null) return;
   node.mirror.postponed = null;
-  handOut(node, postponed.out, postponed.request);
+  processAnswers(node, postponed.out, postponed.request);
 }
 
 function isIgnored(

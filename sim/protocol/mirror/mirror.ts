@@ -19,7 +19,7 @@ import {
 import type { Adapter } from '../adapter.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
 import type { RemoteNode } from '../remote-node.ts';
-import type { Extent } from './extent.ts';
+import type { ClusterExtent } from './extent.ts';
 import type { WrittenLog } from './written-log.ts';
 
 export interface MirroredNode extends Node {
@@ -48,7 +48,7 @@ const NO_VALUES: ReadonlyMap<string, string> = new Map();
  */
 export class Mirror {
   readonly adapter: Adapter;
-  readonly extent: Extent;
+  readonly extent: ClusterExtent;
   /** How often the node was started, including this time. */
   readonly incarnation: number;
   /** Whether the adapter reports its writes. If not, the mirror's log stays empty. */
@@ -140,7 +140,7 @@ export class Mirror {
   offeredSnapshot: LogIndex = 0;
   offeredCompaction: LogIndex = 0;
 
-  constructor(adapter: Adapter, extent: Extent, incarnation: number, stored: Stored) {
+  constructor(adapter: Adapter, extent: ClusterExtent, incarnation: number, stored: Stored) {
     this.adapter = adapter;
     this.extent = extent;
     this.incarnation = incarnation;

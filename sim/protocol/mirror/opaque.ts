@@ -4,21 +4,21 @@
 import { type Entry, makeEntry, NO_REQUEST, NOBODY, type Output } from '../../../core/index.ts';
 import { UNREPORTED_TERM } from '../../index.ts';
 import type { AdapterEntry, AdapterOutput, Status } from '../messages.ts';
-import { entryFrom } from '../translate.ts';
+import { fromAdapterEntry } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /** Matches the request id with which every command from Whitewater begins. */
-const PROPOSED = /^\d+\.\d+ /;
+const REQUEST_ID_PREFIX = /^\d+\.\d+ /;
 
 /** An answer without the parts of its status that mean nothing without a log. */
 export function withoutLog(output: AdapterOutput): AdapterOutput {
   const { status, statusAfterWrite } = output;
   if (statusAfterWrite !== undefined)
-    return { ...output, statusAfterWrite: roleOf(statusAfterWrite) };
-  return status === undefined ? output : { ...output, status: roleOf(status) };
+    return { ...output, statusAfterWrite: withoutVoteAndCommit(statusAfterWrite) };
+  return status === undefined ? output : { ...output, status: withoutVoteAndCommit(status) };
 }
 
-function roleOf(status: Status): Status {
+function withoutVoteAndCommit(status: Status): Status {
   return { ...status, vote: NOBODY, commit: 0 };
 }
 
@@ -38,7 +38,7 @@ export function takeRestored(node: MirroredNode, commands: readonly string[], ou
 }
 
 /** Turns the commands of `applied` into entries with consecutive indexes. */
-export function numbered(
+export function asNumberedEntries(
   { mirror }: MirroredNode,
   commands: readonly string[] = [],
 ): readonly AdapterEntry[] {
@@ -51,7 +51,7 @@ export function numbered(
 
 export function commandFrom(entry: AdapterEntry): Entry {
   const { index, term, data = '' } = entry;
-  if (PROPOSED.test(data)) return entryFrom(0, entry, false);
+  if (REQUEST_ID_PREFIX.test(data)) return fromAdapterEntry(0, entry, false);
   return makeEntry(0, index, term, {
     kind: 'command',
     command: data,

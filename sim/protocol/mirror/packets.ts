@@ -15,7 +15,7 @@ import type { AdapterMessage } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /** A library's message as a packet of the simulator, with the original in `body`. */
-export type Carried = (Message | OtherMessage) & {
+export type LibraryPacket = (Message | OtherMessage) & {
   readonly body: unknown;
   /** How often the sender had been started. */
   readonly incarnation: number;
@@ -32,7 +32,7 @@ export type Carried = (Message | OtherMessage) & {
 export function messageFrom(
   { id: from, log, mirror: { incarnation, newestRequest, hasLog, adapter } }: MirroredNode,
   message: AdapterMessage,
-): Carried {
+): LibraryPacket {
   const { kind, to, term, index = 0, logTerm = 0, refused = false, body } = message;
   switch (kind) {
     case 'pre-vote-request':
@@ -79,7 +79,7 @@ export function messageFrom(
         prevLogChecksum: 0,
         entries: hasLog
           ? entriesAfter(log, index, message.entries ?? 0)
-          : unseenEntries(index, message.entries ?? 0),
+          : placeholderEntries(index, message.entries ?? 0),
         leaderCommit: message.commit ?? 0,
         round: 0,
         body,
@@ -183,20 +183,20 @@ function entriesAfter(log: Log, index: number, count: number): readonly Entry[] 
 }
 
 /** The most placeholder entries that are created for one message. */
-const UNSEEN_MAX = 1000;
+const PLACEHOLDER_ENTRIES_MAX = 1000;
 
 /**
  * Placeholders for the entries of an AppendEntries, if the adapter reports no log. Only their indexes are
  * real.
  */
-function unseenEntries(index: number, count: number): readonly Entry[] {
+function placeholderEntries(index: number, count: number): readonly Entry[] {
   const content = {
     kind: 'command',
     command: '',
     configuration: null,
     request: NO_REQUEST,
   } as const;
-  return Array.from({ length: Math.min(count, UNSEEN_MAX) }, (_, offset) =>
+  return Array.from({ length: Math.min(count, PLACEHOLDER_ENTRIES_MAX) }, (_, offset) =>
     makeEntry(0, index + 1 + offset, UNREPORTED_TERM, content),
   );
 }

@@ -1,7 +1,7 @@
 // The failure of a node that answers with `panic`.
 
 import { blamedFrames, namelessFrames, ownFramesFirst, type Panic } from '../../index.ts';
-import { AdapterFailure, cutOff } from '../connection.ts';
+import { AdapterFailure, truncateMessage } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
 import { withLastLines } from './words.ts';
@@ -32,7 +32,7 @@ function partsOf(
   const nameless = namelessFrames(frames);
   return {
     ...diagnosis,
-    message: cutOff(diagnosis?.message ?? said),
+    message: truncateMessage(diagnosis?.message ?? said),
     frames: blamedFrames(frames),
     ...(nameless.length > 0 && { nameless }),
   };

@@ -2,14 +2,21 @@
 // they change no verdict: a later failure only points at the adapter first.
 
 import type { AdapterOutput } from '../messages.ts';
-import { IMPLIED_TERM_ADVICE, LATE_ENTRIES_ADVICE, takesBack } from '../queued-writes.ts';
+import {
+  IMPLIED_TERM_ADVICE,
+  LATE_ENTRIES_ADVICE,
+  revertsImpliedTermOrVote,
+} from '../queued-writes.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /**
  * Flags a write that reverts the term or vote which the previous write took from the status. Call it before
  * `mirror.stored` is updated.
  */
-export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['write']>): void {
+export function flagRevertedTerm(
+  node: MirroredNode,
+  write: NonNullable<AdapterOutput['write']>,
+): void {
   const { id, mirror } = node;
   const { lastWrite } = mirror;
   mirror.lastWrite = write;
@@ -19,7 +26,7 @@ export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['
   // If the term or vote of the status itself has gone back, the library is to blame, and not the
   // adapter.
   const isOld = term < node.currentTerm || vote !== node.votedFor;
-  if (!isOld || !takesBack(lastWrite, stored, { term, vote })) return;
+  if (!isOld || !revertsImpliedTermOrVote(lastWrite, stored, { term, vote })) return;
   mirror.notify({
     kind: 'adapter-sign',
     seen: `n${id} began to write an older term or vote than its write before, which had none and so stored that of the status`,
@@ -31,7 +38,10 @@ export function watchTerm(node: MirroredNode, write: NonNullable<AdapterOutput['
  * Flags a node that sends or applies an entry which its adapter has not reported yet. Call it after the
  * mirror's log is updated.
  */
-export function watchEntries({ id, mirror, log }: MirroredNode, output: AdapterOutput): void {
+export function flagUnreportedEntries(
+  { id, mirror, log }: MirroredNode,
+  output: AdapterOutput,
+): void {
   // An answer with a write is skipped, because its messages may have been sent before that write
   // shortened the log.
   const isWaiting = output.write === undefined && mirror.writesAsked > mirror.writesDurable;

@@ -50,8 +50,8 @@ function noteResponsesIn(
   for (let offset = 0; offset < count; offset++) {
     const response = items[offset];
     if (!RESPONSES.has(response.kind)) continue;
-    const isPrompt = open !== undefined && answers(response, open);
-    const request = isPrompt ? open : takeEarlier(node, response);
+    const isPrompt = open !== undefined && fitsAsResponse(response, open);
+    const request = isPrompt ? open : takeUnansweredRequest(node, response);
     if (isPrompt) open = undefined;
     if (request === undefined) continue;
     response.id = request.id;
@@ -60,7 +60,7 @@ function noteResponsesIn(
   return open;
 }
 
-function answers(response: Message, { kind, from }: Message): boolean {
+function fitsAsResponse(response: Message, { kind, from }: Message): boolean {
   if (response.to !== from) return false;
   const isOfLog = kind === 'snapshot-request' || kind === 'append-request';
   return (
@@ -72,8 +72,8 @@ function answers(response: Message, { kind, from }: Message): boolean {
  * Removes and returns the request that a late response answers: the oldest that fits and has the response's
  * term, or else the newest that fits.
  */
-function takeEarlier({ mirror }: MirroredNode, response: Message): Message | undefined {
-  const fitting = mirror.unanswered.filter((request) => answers(response, request));
+function takeUnansweredRequest({ mirror }: MirroredNode, response: Message): Message | undefined {
+  const fitting = mirror.unanswered.filter((request) => fitsAsResponse(response, request));
   const request = fitting.find((one) => termOf(one) === termOf(response)) ?? fitting.at(-1);
   mirror.unanswered = mirror.unanswered.filter((other) => other !== request);
   return request;

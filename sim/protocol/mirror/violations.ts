@@ -1,6 +1,6 @@
 // Violations of rules that an adapter defines and checks itself.
 
-import { adapterRuleCode, harmless, topFrames } from '../../index.ts';
+import { adapterRuleCode, sanitizedLine, topFrames } from '../../index.ts';
 import { adapterFault } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
@@ -23,7 +23,7 @@ export function takeViolations(
   for (const { rule: name, message, frames = [] } of violations) {
     const rule = adapterRuleCode(name);
     if (rule === undefined) {
-      const problem = `a violation of a rule named "${harmless(name, 70)}": use up to 60 small letters, digits and hyphens, as in \`applies-in-order\``;
+      const problem = `a violation of a rule named "${sanitizedLine(name, 70)}": use up to 60 small letters, digits and hyphens, as in \`applies-in-order\``;
       throw mirror.adapter.fail(adapterFault(`n${id} reports ${problem}`));
     }
     if (taken.has(rule)) continue;
@@ -31,7 +31,7 @@ export function takeViolations(
     const violation = {
       property: 'assertion',
       rule,
-      message: `n${id} reports: ${harmless(message) || `a violation of ${rule}`}`,
+      message: `n${id} reports: ${sanitizedLine(message) || `a violation of ${rule}`}`,
       expected: '',
       observed: '',
       ...(frames.length > 0 && { reportedAt: { node: id, frames: topFrames(frames, FRAMES_MAX) } }),

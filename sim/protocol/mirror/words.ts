@@ -12,13 +12,13 @@ const STACKS_MAX = 100;
 /** The most library-specific values (`own`) of a node, and the most characters in each. */
 const VALUES_MAX = 32;
 const VALUE_LENGTH_MAX = 200;
-const NAME = /^[A-Za-z]\w{0,39}$/;
+const VALUE_NAME_PATTERN = /^[A-Za-z]\w{0,39}$/;
 
 /**
  * Passes on an answer's diagnostics and goroutine pauses.
  * Errors: throws an `AdapterFailure` if `own` has an invalid name, or too many names.
  */
-export function takeWords(node: MirroredNode, output: AdapterOutput): void {
+export function processDiagnostics(node: MirroredNode, output: AdapterOutput): void {
   const { mirror } = node;
   const { log, view, own, stacks, paused } = output;
   if (paused !== undefined)
@@ -66,7 +66,7 @@ function takeOwnValue({ id, mirror }: MirroredNode, name: string, whole: string)
 
 function problemOf(name: string, own: ReadonlyMap<string, string>): string | undefined {
   if (own.has(name)) return undefined;
-  if (!NAME.test(name))
+  if (!VALUE_NAME_PATTERN.test(name))
     return `a value named ${JSON.stringify(name.slice(0, 60))} in \`own\`: use a letter, and then up to 39 letters, digits or underscores`;
   if (own.size < VALUES_MAX) return undefined;
   return `more than ${VALUES_MAX} names in \`own\`, the last being \`${name}\`: report fewer, or join several in one text`;

@@ -12,7 +12,12 @@ import {
 import { type LogWrite, withWrittenMembers } from '../../index.ts';
 import { AdapterFailure } from '../connection.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
-import { configurationFrom, entryFrom, entryTo, snapshotFrom } from '../translate.ts';
+import {
+  configurationFrom,
+  fromAdapterEntry,
+  toAdapterEntry,
+  fromAdapterSnapshot,
+} from '../translate.ts';
 import { adoptMembers, rollBackMembers } from './members.ts';
 import type { MirroredNode } from './mirror.ts';
 import { WrittenLog } from './written-log.ts';
@@ -24,8 +29,8 @@ export function takeWrite(node: MirroredNode, write: Write, out: Output): void {
   mirror.writesAsked += 1;
   out.hardStateChanged();
   if (write.diskOnly === true) {
-    partFromDisk(node, out);
-    if (write.taken !== undefined) keepTaken(node, snapshotFrom(write.taken), out);
+    trackDiskLogSeparately(node, out);
+    if (write.taken !== undefined) storeTakenSnapshot(node, fromAdapterSnapshot(write.taken), out);
   } else changeLog(node, write, out);
   mirror.written?.take(node, write);
 }
@@ -34,22 +39,22 @@ export function takeWrite(node: MirroredNode, write: Write, out: Output): void {
  * Applies a change of the log that is only in memory. The checks see it in `out.write`, but no disk write
  * begins.
  */
-export function takeMemory(node: MirroredNode, change: Write, out: Output): void {
+export function applyMemoryChange(node: MirroredNode, change: Write, out: Output): void {
   const { needed } = out.write;
-  partFromDisk(node, out);
+  trackDiskLogSeparately(node, out);
   changeLog(node, change, out);
   out.write.needed = needed;
 }
 
 /** Starts to track the log on disk separately from the log in memory. */
-function partFromDisk({ mirror, log, snapshot }: MirroredNode, out: Output): void {
+function trackDiskLogSeparately({ mirror, log, snapshot }: MirroredNode, out: Output): void {
   mirror.written ??= new WrittenLog(log.copy(), snapshot, out.write);
 }
 
 function changeLog(node: MirroredNode, change: Write, out: Output): void {
   const { snapshot, keepsLog = false, taken, truncate, entries, compact } = change;
-  if (snapshot !== undefined) install(node, snapshotFrom(snapshot), keepsLog, out);
-  if (taken !== undefined) keepTaken(node, snapshotFrom(taken), out);
+  if (snapshot !== undefined) install(node, fromAdapterSnapshot(snapshot), keepsLog, out);
+  if (taken !== undefined) storeTakenSnapshot(node, fromAdapterSnapshot(taken), out);
   if (truncate !== undefined) truncateFrom(node, truncate, out);
   if (entries !== undefined) takeEntries(node, entries, out);
   if (compact !== undefined) compactTo(node, compact, out);
@@ -76,9 +81,14 @@ function install(node: MirroredNode, snapshot: Snapshot, keepsLog: boolean, out:
   }
   const rest = keepsLog ? log.entriesFrom(index + 1) : [];
   if (rest.length > 0)
-    tell(node, { kind: 'rest-kept', snapshot, ownTerm: log.termAt(index) ?? 0, next: rest[0] });
+    reportLogWrite(node, {
+      kind: 'rest-kept',
+      snapshot,
+      ownTerm: log.termAt(index) ?? 0,
+      next: rest[0],
+    });
   replaceLog(node, snapshot, out);
-  for (const entry of rest) append(node, entryTo(entry), out);
+  for (const entry of rest) append(node, toAdapterEntry(entry), out);
 }
 
 function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
@@ -89,7 +99,7 @@ function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
   out.baseMoved();
   node.stableIndex = Math.min(node.stableIndex, index);
   node.commitIndex = index;
-  if (countsOnAppend(node)) {
+  if (adoptsConfigurationOnAppend(node)) {
     node.configurations = [];
     if (isNews)
       out.events.push({ kind: 'configuration-adopted', configuration, index: configurationIndex });
@@ -97,7 +107,7 @@ function replaceLog(node: MirroredNode, snapshot: Snapshot, out: Output): void {
   adoptMembers(node, configurationIndex, configuration, 'snapshot');
 }
 
-function keepTaken(node: MirroredNode, snapshot: Snapshot, out: Output): void {
+function storeTakenSnapshot(node: MirroredNode, snapshot: Snapshot, out: Output): void {
   node.mirror.notify({ kind: 'taken', snapshot });
   // A newer snapshot may have been installed while this one was being written.
   if (snapshot.index <= coveredIndex(node) || snapshot.index > node.log.lastIndex) return;
@@ -123,7 +133,7 @@ function truncateFrom(node: MirroredNode, asked: LogIndex, out: Output): void {
   node.log.truncateFrom(index);
   node.stableIndex = Math.min(node.stableIndex, index - 1);
   out.logChangedFrom(index);
-  if (countsOnAppend(node)) rollBackMembers(node, index, out);
+  if (adoptsConfigurationOnAppend(node)) rollBackMembers(node, index, out);
 }
 
 /** Appends entries to the mirror's log, replacing everything from the first entry's index on. */
@@ -146,11 +156,11 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
     previous = index;
     if (index <= log.baseIndex) noteCoveredWrite(node);
     if (index <= covered)
-      tell(node, { kind: 'covered', entry, coveredTerm: log.termAt(index) ?? term });
+      reportLogWrite(node, { kind: 'covered', entry, coveredTerm: log.termAt(index) ?? term });
     else {
       truncateFrom(node, index, out);
       if (term !== log.lastTerm)
-        tell(node, {
+        reportLogWrite(node, {
           kind: 'other-term',
           entry,
           last: { index: log.lastIndex, term: log.lastTerm },
@@ -162,7 +172,7 @@ function takeEntries(node: MirroredNode, entries: readonly AdapterEntry[], out: 
 
 function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
   const { id, log, mirror } = node;
-  const plain = entryFrom(log.lastChecksum, written, countsOnAppend(node));
+  const plain = fromAdapterEntry(log.lastChecksum, written, adoptsConfigurationOnAppend(node));
   const { members } = written;
   const entry =
     members !== undefined && plain.configuration === null
@@ -186,7 +196,7 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
     out.events.push({ kind: 'configuration-adopted', configuration, index });
   } else if (
     kind === 'configuration' &&
-    countsOnAppend(node) &&
+    adoptsConfigurationOnAppend(node) &&
     mirror.adapter.hello.protocol > 1
   ) {
     const message = `n${id} writes the configuration entry ${index} without \`members\`: add them, because \`contract.configuration\` is \`append\``;
@@ -196,7 +206,7 @@ function append(node: MirroredNode, written: AdapterEntry, out: Output): void {
 
 export function compactTo(node: MirroredNode, upTo: LogIndex, out: Output): void {
   const covered = coveredIndex(node);
-  tell(node, { kind: 'compaction', upTo, lastIndex: node.log.lastIndex, covered });
+  reportLogWrite(node, { kind: 'compaction', upTo, lastIndex: node.log.lastIndex, covered });
   const agreesAt = Math.min(upTo, node.log.lastIndex);
   if (agreesAt > covered) node.mirror.logStart = { cause: 'compaction', agreesAt };
   const index = Math.min(upTo, covered);
@@ -210,7 +220,7 @@ function noteCoveredWrite(node: MirroredNode): void {
   node.mirror.logStart = { cause: 'covered-write', agreesAt: coveredIndex(node) + 1 };
 }
 
-function tell({ mirror }: MirroredNode, write: LogWrite): void {
+function reportLogWrite({ mirror }: MirroredNode, write: LogWrite): void {
   mirror.notify({ kind: 'wrote', write });
 }
 
@@ -218,6 +228,6 @@ function coveredIndex({ snapshot }: MirroredNode): LogIndex {
   return snapshot?.index ?? 0;
 }
 
-function countsOnAppend({ mirror }: MirroredNode): boolean {
+function adoptsConfigurationOnAppend({ mirror }: MirroredNode): boolean {
   return mirror.adapter.about.membersCountOn === 'append';
 }

@@ -13,7 +13,7 @@ import {
 import type { LogWrite, Stored } from '../../index.ts';
 import { AdapterFailure } from '../connection.ts';
 import type { AdapterEntry, AdapterOutput } from '../messages.ts';
-import { entryFrom, entryTo, snapshotFrom } from '../translate.ts';
+import { fromAdapterEntry, toAdapterEntry, fromAdapterSnapshot } from '../translate.ts';
 import type { MirroredNode } from './mirror.ts';
 
 /**
@@ -57,10 +57,10 @@ export class WrittenLog {
       if (write.diskOnly === true) node.mirror.notify({ kind: 'wrote', write: what });
     };
     if (snapshot !== undefined) {
-      if (keepsLog) this.keep(snapshotFrom(snapshot));
-      else this.replaceBy(snapshotFrom(snapshot));
+      if (keepsLog) this.keep(fromAdapterSnapshot(snapshot));
+      else this.replaceBy(fromAdapterSnapshot(snapshot));
     }
-    if (taken !== undefined) this.keep(snapshotFrom(taken));
+    if (taken !== undefined) this.keep(fromAdapterSnapshot(taken));
     if (truncate !== undefined) this.truncateFrom(truncate);
     for (const entry of entries) this.append(node, entry);
     if (compact !== undefined) this.compactTo(node, compact, tell);
@@ -91,7 +91,7 @@ export class WrittenLog {
     if (rest.length > 0)
       tell?.({ kind: 'rest-kept', snapshot, ownTerm: log.termAt(index) ?? 0, next: rest[0] });
     this.continueFrom(node, snapshot);
-    for (const entry of rest) this.append(node, entryTo(entry));
+    for (const entry of rest) this.append(node, toAdapterEntry(entry));
   }
 
   /**
@@ -167,7 +167,7 @@ export class WrittenLog {
     }
     this.truncateFrom(index);
     const onAppend = node.mirror.adapter.about.membersCountOn === 'append';
-    const entry = entryFrom(log.lastChecksum, written, onAppend);
+    const entry = fromAdapterEntry(log.lastChecksum, written, onAppend);
     const own = node.log.entryAt(index);
     // Ignore the log's assertion on a decreasing term. That is reported once the node has the entry in
     // memory.

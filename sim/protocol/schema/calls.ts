@@ -1,7 +1,7 @@
 // The schemas of the calls that Whitewater sends to an adapter.
 
 import { type TProperties, Type } from '@sinclair/typebox';
-import { GOROUTINES, STORAGE_ACCESSES } from '../../index.ts';
+import { GOROUTINE_PAUSE_MODES, STORAGE_ACCESSES } from '../../index.ts';
 import { EntrySchema, MembersSchema, SnapshotSchema } from './data.ts';
 import { choice, flag, natural, nodeId, nodeOrNone, object, text } from './parts.ts';
 
@@ -19,7 +19,7 @@ const node = natural('The handle of the node, from `start`.');
 const pause = {
   place: text('One of `places` in `hello`.'),
   goroutines: Type.Union(
-    GOROUTINES.map((which) => Type.Literal(which)),
+    GOROUTINE_PAUSE_MODES.map((which) => Type.Literal(which)),
     { description: 'Which of them wait there. With `none`, those that wait go on.' },
   ),
 };

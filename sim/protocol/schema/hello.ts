@@ -6,7 +6,7 @@ import {
   EXCLUDABLE_FAULTS,
   type ExcludableFault,
   HELLO_DEFAULTS,
-  REPORTS,
+  ADAPTER_REPORTS,
 } from '../../index.ts';
 import { choice, flag, natural, object, text } from './parts.ts';
 
@@ -59,7 +59,7 @@ export const CAPABILITIES = {
 export type Capability = keyof typeof CAPABILITIES;
 
 /** The options that are sent only to an adapter that lists them in `hello`. */
-export const SENT_IF_LISTED = [
+export const OPTIONS_SENT_IF_LISTED = [
   'noOp',
   'jointConsensus',
   'batchEntriesMax',
@@ -72,16 +72,16 @@ export const SENT_IF_LISTED = [
  * The options that an adapter can list as supported. Every adapter gets the minimum election timeout and the
  * heartbeat interval.
  */
-export const ADJUSTABLE = [
+export const ADJUSTABLE_OPTIONS = [
   'electionTimeoutTicksMax',
   'preVote',
   'checkQuorum',
   'batchSizeMax',
   'inflightMax',
-  ...SENT_IF_LISTED,
+  ...OPTIONS_SENT_IF_LISTED,
 ] as const;
 
-function byDefault(value: string | boolean): string {
+function defaultValueText(value: string | boolean): string {
   return typeof value === 'string' ? `Default \`${value}\`` : `Default: ${value ? 'on' : 'off'}`;
 }
 
@@ -96,7 +96,7 @@ export const HelloAnswerSchema = object(
     name: text('The name of the library, such as `etcd raft`.'),
     version: text('Its exact version.'),
     reports: Type.Optional(
-      Type.Array(Type.Union(REPORTS.map((report) => Type.Literal(report))), {
+      Type.Array(Type.Union(ADAPTER_REPORTS.map((report) => Type.Literal(report))), {
         description: 'What the adapter reports beyond a black box. Default: all three.',
       }),
     ),
@@ -177,7 +177,7 @@ export const HelloAnswerSchema = object(
       ),
       { description: 'Its capabilities. Tests that need others are skipped.' },
     ),
-    options: Type.Array(Type.Union(ADJUSTABLE.map((option) => Type.Literal(option))), {
+    options: Type.Array(Type.Union(ADJUSTABLE_OPTIONS.map((option) => Type.Literal(option))), {
       description:
         'The options that it supports, besides `electionTimeoutTicksMin` and `heartbeatTicks`.',
     }),
@@ -198,18 +198,18 @@ export const HelloAnswerSchema = object(
     ),
     writeOrder: choice(
       ['atomic', 'entries-first', 'state-first', 'any'],
-      `The order in which a host may store the parts of one write. ${byDefault(HELLO_DEFAULTS.writeOrder)}.`,
+      `The order in which a host may store the parts of one write. ${defaultValueText(HELLO_DEFAULTS.writeOrder)}.`,
     ),
     fixed: Type.Optional(
       object(
         {
-          preVote: flag(`${byDefault(HELLO_DEFAULTS.fixed.preVote)}.`),
-          checkQuorum: flag(`${byDefault(HELLO_DEFAULTS.fixed.checkQuorum)}.`),
+          preVote: flag(`${defaultValueText(HELLO_DEFAULTS.fixed.preVote)}.`),
+          checkQuorum: flag(`${defaultValueText(HELLO_DEFAULTS.fixed.checkQuorum)}.`),
           noOp: flag(
-            `Whether a new leader appends a no-op. ${byDefault(HELLO_DEFAULTS.fixed.noOp)}. If declared \`true\`, each term of a test’s initial logs also begins with a no-op.`,
+            `Whether a new leader appends a no-op. ${defaultValueText(HELLO_DEFAULTS.fixed.noOp)}. If declared \`true\`, each term of a test’s initial logs also begins with a no-op.`,
           ),
           jointConsensus: flag(
-            `Whether even a change of one voter is joint. ${byDefault(HELLO_DEFAULTS.fixed.jointConsensus)}.`,
+            `Whether even a change of one voter is joint. ${defaultValueText(HELLO_DEFAULTS.fixed.jointConsensus)}.`,
           ),
         },
         'The values of options that cannot be changed.',
@@ -220,53 +220,53 @@ export const HelloAnswerSchema = object(
         {
           configuration: Type.Optional(
             Type.Union([Type.Literal('append'), Type.Literal('apply')], {
-              description: `When a configuration takes effect. ${byDefault(HELLO_DEFAULTS.contract.configuration)}.`,
+              description: `When a configuration takes effect. ${defaultValueText(HELLO_DEFAULTS.contract.configuration)}.`,
             }),
           ),
           applies: Type.Optional(
             Type.Union([Type.Literal('after-write'), Type.Literal('during-write')], {
-              description: `Whether a node may apply entries that it is still writing. ${byDefault(HELLO_DEFAULTS.contract.applies)}.`,
+              description: `Whether a node may apply entries that it is still writing. ${defaultValueText(HELLO_DEFAULTS.contract.applies)}.`,
             }),
           ),
           removedLeader: choice(
             ['steps-down', 'steps-down-later', 'keeps-leading'],
-            `What a leader does once its removal is committed. If it keeps leading, Whitewater stops it. ${byDefault(HELLO_DEFAULTS.contract.removedLeader)}.`,
+            `What a leader does once its removal is committed. If it keeps leading, Whitewater stops it. ${defaultValueText(HELLO_DEFAULTS.contract.removedLeader)}.`,
           ),
           removedNodes: choice(
             ['not-told', 'told'],
-            `Whether a leader replicates to a removed node until the node learns of its removal. ${byDefault(HELLO_DEFAULTS.contract.removedNodes)}.`,
+            `Whether a leader replicates to a removed node until the node learns of its removal. ${defaultValueText(HELLO_DEFAULTS.contract.removedNodes)}.`,
           ),
           ids: choice(
             ['reusable', 'never-reused'],
-            `Whether a removed node can be added again. ${byDefault(HELLO_DEFAULTS.contract.ids)}.`,
+            `Whether a removed node can be added again. ${defaultValueText(HELLO_DEFAULTS.contract.ids)}.`,
           ),
           demotions: choice(
             ['possible', 'impossible'],
-            `Whether a voter can become a learner. ${byDefault(HELLO_DEFAULTS.contract.demotions)}.`,
+            `Whether a voter can become a learner. ${defaultValueText(HELLO_DEFAULTS.contract.demotions)}.`,
           ),
           commitQuorum: choice(
             ['majority', 'half'],
-            `With \`half\`, 2 of 4 voters commit, while an election needs 3. ${byDefault(HELLO_DEFAULTS.contract.commitQuorum)}.`,
+            `With \`half\`, 2 of 4 voters commit, while an election needs 3. ${defaultValueText(HELLO_DEFAULTS.contract.commitQuorum)}.`,
           ),
           joiners: choice(
             ['first-members', 'empty'],
-            `Whether a joining node starts with the initial configuration. ${byDefault(HELLO_DEFAULTS.contract.joiners)}, or \`empty\` with a \`firstEntry\`.`,
+            `Whether a joining node starts with the initial configuration. ${defaultValueText(HELLO_DEFAULTS.contract.joiners)}, or \`empty\` with a \`firstEntry\`.`,
           ),
           firstEntry: choice(
             ['none', 'members'],
-            `With \`members\`, each initial node bootstraps by writing a \`configuration\` entry at index 1, in its first answer to \`start\`. ${byDefault(HELLO_DEFAULTS.contract.firstEntry)}.`,
+            `With \`members\`, each initial node bootstraps by writing a \`configuration\` entry at index 1, in its first answer to \`start\`. ${defaultValueText(HELLO_DEFAULTS.contract.firstEntry)}.`,
           ),
           firstLeader: choice(
             ['elected', 'founder'],
-            `With \`founder\`, the initial voter with the lowest id leads term 1 without votes when it starts with an empty disk. No other node may win that term. ${byDefault(HELLO_DEFAULTS.contract.firstLeader)}.`,
+            `With \`founder\`, the initial voter with the lowest id leads term 1 without votes when it starts with an empty disk. No other node may win that term. ${defaultValueText(HELLO_DEFAULTS.contract.firstLeader)}.`,
           ),
           snapshots: choice(
             ['host', 'library'],
-            `Who decides when to take a snapshot and to compact. ${byDefault(HELLO_DEFAULTS.contract.snapshots)}.`,
+            `Who decides when to take a snapshot and to compact. ${defaultValueText(HELLO_DEFAULTS.contract.snapshots)}.`,
           ),
           terms: choice(
             ['plain', 'mapped'],
-            `With \`mapped\`, a term of the library can have several leaders, and the adapter reports a separate term for each. ${byDefault(HELLO_DEFAULTS.contract.terms)}.`,
+            `With \`mapped\`, a term of the library can have several leaders, and the adapter reports a separate term for each. ${defaultValueText(HELLO_DEFAULTS.contract.terms)}.`,
           ),
           rpcTimeout: Type.Optional(
             Type.Integer({

@@ -31,7 +31,7 @@ function rpc(description: string, ...fields: readonly string[]) {
 
 export type RpcNames = { readonly name: string } & Readonly<Record<string, string | undefined>>;
 
-const VOTE = ['lastLogIndex', 'lastLogTerm', 'voteGranted'];
+const VOTE_RPC_FIELDS = ['lastLogIndex', 'lastLogTerm', 'voteGranted'];
 
 export const ServerSchema = object(
   {
@@ -54,8 +54,8 @@ export const ServerSchema = object(
     rpcs: Type.Optional(
       object(
         {
-          vote: rpc('RequestVote.', ...VOTE),
-          preVote: rpc('PreVote.', ...VOTE),
+          vote: rpc('RequestVote.', ...VOTE_RPC_FIELDS),
+          preVote: rpc('PreVote.', ...VOTE_RPC_FIELDS),
           append: rpc(
             'AppendEntries.',
             'prevLogIndex',
@@ -161,7 +161,7 @@ export type KitItem = Static<typeof ItemSchema>;
 export type KitRpc = Static<typeof RpcSchema>;
 
 /** An operation that the call `request` runs on a whole server, through the adapter's functions. */
-export type Operation =
+export type ServerOperation =
   | { op: 'put'; key: string; value: string; client: number; sequence: number }
   | { op: 'delete'; key: string; client: number; sequence: number }
   | { op: 'get'; key: string }

@@ -5,13 +5,13 @@ import { adapterFault } from '../connection.ts';
 import type { Capability, HelloAnswer } from '../messages.ts';
 import type { KitHello, ServerHello } from '../schema/server.ts';
 
-const CAPABILITY_OF: Partial<Record<ServerHello['functions'][number], Capability>> = {
+const CAPABILITY_BY_FUNCTION: Partial<Record<ServerHello['functions'][number], Capability>> = {
   snapshot: 'snapshots',
   change: 'changes',
   transfer: 'transfer',
 };
 
-export function serverIn(hello: HelloAnswer): ServerHello | undefined {
+export function serverDeclarationsOf(hello: HelloAnswer): ServerHello | undefined {
   return (hello as KitHello).server;
 }
 
@@ -33,7 +33,7 @@ export function derivedHello(hello: HelloAnswer, server: ServerHello): HelloAnsw
     throw adapterFault(
       'the adapter declares `inMemory`, so `save` has no files to write: remove it from `can`',
     );
-  const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_OF[name] ?? [])];
+  const can = [...hello.can, ...functions.flatMap((name) => CAPABILITY_BY_FUNCTION[name] ?? [])];
   if (reads === 'quorum' || reads === 'lease') can.push('reads');
   if (!inMemory) can.push('write-errors');
   // A server's timeouts are built in, so giving one node different options would only make its clock drift.

@@ -7,11 +7,16 @@
 import { dataChecksumOf, type Entry } from '../../../core/index.ts';
 import { StateMachine } from '../../index.ts';
 import type { AdapterEntry, AdapterSnapshot } from '../messages.ts';
-import { configurationFrom, entryFrom, snapshotFrom, snapshotTo } from '../translate.ts';
-import { Store } from './store.ts';
+import {
+  configurationFrom,
+  fromAdapterEntry,
+  fromAdapterSnapshot,
+  toAdapterSnapshot,
+} from '../translate.ts';
+import { ExpectedStore } from './store.ts';
 
 /** The adapter's declarations that decide how log entries take effect. */
-export interface Semantics {
+export interface EntrySemantics {
   readonly hasSessions: boolean;
   readonly membersCountOnAppend: boolean;
 }
@@ -20,7 +25,7 @@ export interface Semantics {
  * A log entry without its index. A command has `data`, a membership change has `voters`, which maps the old
  * voters to the new ones, and a no-op has neither.
  */
-export interface Content {
+export interface ViewedEntry {
   readonly term: number;
   readonly data?: string | undefined;
   readonly voters?: ((before: readonly number[]) => readonly number[]) | undefined;
@@ -31,11 +36,11 @@ export interface Content {
  * so nodes and messages can share a history. `checksum` covers all entries, so comparing two checksums
  * compares two whole logs.
  */
-export class History {
+export class LogHistory {
   readonly entry: AdapterEntry;
   /** Undefined at index 0, and at the snapshot from which a node has restarted. */
-  private previous: History | undefined;
-  private readonly semantics: Semantics;
+  private previous: LogHistory | undefined;
+  private readonly semantics: EntrySemantics;
   private mirrored: Entry | undefined;
   private checksum = 0;
   voters: readonly number[];
@@ -43,7 +48,7 @@ export class History {
   /** The cached result of `toSnapshot`. */
   private snapshot: AdapterSnapshot | undefined;
 
-  private constructor(entry: AdapterEntry, voters: readonly number[], semantics: Semantics) {
+  private constructor(entry: AdapterEntry, voters: readonly number[], semantics: EntrySemantics) {
     this.entry = entry;
     this.voters = voters;
     this.semantics = semantics;
@@ -51,13 +56,13 @@ export class History {
 
   static beginning(
     voters: readonly number[],
-    semantics: Semantics,
+    semantics: EntrySemantics,
     snapshot?: AdapterSnapshot,
-  ): History {
+  ): LogHistory {
     const { index = 0, term = 0 } = snapshot ?? {};
-    const history = new History({ index, term }, voters, semantics);
+    const history = new LogHistory({ index, term }, voters, semantics);
     if (snapshot === undefined) return history;
-    const { checksum, configurationIndex } = snapshotFrom(snapshot);
+    const { checksum, configurationIndex } = fromAdapterSnapshot(snapshot);
     history.checksum = checksum;
     history.votersIndex = configurationIndex;
     history.snapshot = snapshot;
@@ -73,7 +78,7 @@ export class History {
   }
 
   /** Returns this history with one entry appended. Reuses `known` if it already is that result. */
-  extended({ term, data, voters: change }: Content, known?: History): History {
+  extended({ term, data, voters: change }: ViewedEntry, known?: LogHistory): LogHistory {
     const voters = change && [...new Set(change(this.voters))].sort((a, b) => a - b);
     const text = voters?.join(' ') ?? data;
     if (known?.previous === this && known.term === term && known.entry.data === text) return known;
@@ -81,34 +86,34 @@ export class History {
     if (text === undefined) entry.kind = 'no-op';
     else entry.data = text;
     if (voters !== undefined) Object.assign(entry, { kind: 'configuration', members: { voters } });
-    const next = new History(entry, voters ?? this.voters, this.semantics);
+    const next = new LogHistory(entry, voters ?? this.voters, this.semantics);
     next.previous = this;
-    next.mirrored = entryFrom(this.checksum, entry, this.semantics.membersCountOnAppend);
+    next.mirrored = fromAdapterEntry(this.checksum, entry, this.semantics.membersCountOnAppend);
     next.checksum = next.mirrored.checksum;
     next.votersIndex = voters === undefined ? this.votersIndex : entry.index;
     return next;
   }
 
   /** The prefixes of this history that end after `index`, shortest first: one for each known entry. */
-  after(index: number): History[] {
-    const all: History[] = this.index > index ? [this] : [];
+  after(index: number): LogHistory[] {
+    const all: LogHistory[] = this.index > index ? [this] : [];
     for (let one = this.previous; one !== undefined && one.index > index; one = one.previous)
       all.push(one);
     return all.reverse();
   }
 
   /** The prefix that ends at `index`. Undefined if that is beyond the end, or before the first known entry. */
-  upTo(index: number): History | undefined {
+  upTo(index: number): LogHistory | undefined {
     const first = this.after(index - 1).at(0);
     return first?.index === index ? first : undefined;
   }
 
-  startsWith(other: History): boolean {
+  startsWith(other: LogHistory): boolean {
     return this.upTo(other.index)?.checksum === other.checksum;
   }
 
   /** The last index up to which two histories match. Entries before the start of either are assumed to match. */
-  agreedIndex(other: History): number {
+  agreedIndex(other: LogHistory): number {
     let index = Math.min(this.index, other.index);
     let own = this.upTo(index);
     let theirs = other.upTo(index);
@@ -120,20 +125,20 @@ export class History {
     return index;
   }
 
-  /** A snapshot of the state after all entries. Its `extra` field is the serialized key-value `Store`. */
+  /** A snapshot of the state after all entries. Its `extra` field is the serialized key-value `ExpectedStore`. */
   toSnapshot(): AdapterSnapshot {
     if (this.snapshot !== undefined) return this.snapshot;
     let base = this.previous;
     while (base !== undefined && base.snapshot === undefined) base = base.previous;
-    const earlier = base?.snapshot && snapshotFrom(base.snapshot);
+    const earlier = base?.snapshot && fromAdapterSnapshot(base.snapshot);
     const machine = earlier ? StateMachine.ofText(earlier.data) : new StateMachine();
-    const store = new Store(earlier?.extra);
+    const store = new ExpectedStore(earlier?.extra);
     for (const one of this.after(base?.index ?? 0)) {
       if (one.mirrored !== undefined) machine.apply(one.mirrored);
       one.applyTo(store);
     }
     const data = machine.toText();
-    this.snapshot = snapshotTo({
+    this.snapshot = toAdapterSnapshot({
       index: this.index,
       term: this.term,
       checksum: this.checksum,
@@ -147,7 +152,7 @@ export class History {
   }
 
   /** Applies this history's last entry to a store, if that entry is a command. */
-  applyTo(store: Store): void {
+  applyTo(store: ExpectedStore): void {
     const { kind, data } = this.entry;
     if (kind === undefined && data !== undefined) store.apply(data, this.semantics.hasSessions);
   }

@@ -2,39 +2,39 @@
 
 import type { AdapterMessage } from '../messages.ts';
 import type { KitOutput, ServerHello } from '../schema/server.ts';
-import type { History } from './history.ts';
-import type { Memory } from './memory.ts';
-import { type DerivedOutput, notify } from './output.ts';
-import { describeRequest, describeResponse, type Description } from './rpcs.ts';
+import type { LogHistory } from './history.ts';
+import type { ServerMemoryTracker } from './memory.ts';
+import { type DerivedOutput, addNotice } from './output.ts';
+import { describeRequest, describeResponse, type RaftMessageFields } from './rpcs.ts';
 
 type KitMessage = NonNullable<KitOutput['messages']>[number];
 
 /** Wraps a message's `body` with facts about the sender. The receiving server gets only the `body`. */
-export interface Envelope {
+export interface RpcEnvelope {
   readonly body: unknown;
   readonly from: number;
   readonly term: number;
-  readonly history?: History | undefined;
+  readonly history?: LogHistory | undefined;
   /** The term in which the sender claims to be leader, if it does. */
   readonly leads?: number | undefined;
-  readonly request?: { readonly id: string; readonly description: Description } | undefined;
+  readonly request?: { readonly id: string; readonly description: RaftMessageFields } | undefined;
 }
 
-export class Mail {
+export class RpcTranslator {
   private readonly id: number;
   private readonly server: ServerHello;
-  private readonly memory: Memory;
+  private readonly memory: ServerMemoryTracker;
   /** The Raft requests that this node has not answered yet, keyed by sender and RPC id. */
-  private readonly unanswered = new Map<string, Description>();
+  private readonly unanswered = new Map<string, RaftMessageFields>();
 
-  constructor(id: number, server: ServerHello, memory: Memory) {
+  constructor(id: number, server: ServerHello, memory: ServerMemoryTracker) {
     this.id = id;
     this.server = server;
     this.memory = memory;
   }
 
   /** Records what an incoming message shows about its sender, and returns the body to deliver. */
-  receive({ body, from, term, history, leads, request }: Envelope): unknown {
+  receive({ body, from, term, history, leads, request }: RpcEnvelope): unknown {
     this.memory.heardTerm = Math.max(this.memory.heardTerm, term);
     if (history !== undefined) this.memory.noteHistory(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
@@ -48,7 +48,11 @@ export class Mail {
    * The Raft fields of an outgoing message. Undefined if the adapter's `rpcs` do not name it, or if it is a
    * response that Raft's rules cannot use. `term` is the sender's term in its latest view.
    */
-  describe({ rpc, to }: KitMessage, term: number, out: DerivedOutput): Description | undefined {
+  describe(
+    { rpc, to }: KitMessage,
+    term: number,
+    out: DerivedOutput,
+  ): RaftMessageFields | undefined {
     if (rpc === undefined) return undefined;
     if (rpc.response !== true) return describeRequest(rpc, this.server);
     const key = `${to} ${rpc.id}`;
@@ -60,19 +64,22 @@ export class Mail {
       return response;
     // The handler filled in its reply before it adopted the request's term. The caller gets that reply
     // unchanged, and knows which request it answers. So the checks treat it as a reply in the request's term.
-    notify(out, { kind: 'exempt', name: 'vote-not-asked-for/earlier-term-in-reply' });
+    addNotice(out, { kind: 'exempt', name: 'vote-not-asked-for/earlier-term-in-reply' });
     return { ...response, term: request.term };
   }
 
   /** Wraps an outgoing message. `memory` must already be updated with the view that came with the message. */
-  send({ rpc, ...message }: KitMessage, description: Description | undefined): AdapterMessage {
+  send(
+    { rpc, ...message }: KitMessage,
+    description: RaftMessageFields | undefined,
+  ): AdapterMessage {
     const { status, log } = this.memory;
     const isLeaderRequest =
       description === undefined
         ? status?.role === 'leader' && rpc?.response !== true
         : description.kind === 'append-request' || description.kind === 'snapshot-request';
     const isNamedRequest = description !== undefined && rpc !== undefined && rpc.response !== true;
-    const body: Envelope = {
+    const body: RpcEnvelope = {
       body: message.body,
       from: this.id,
       term: (description ?? status)?.term ?? 0,

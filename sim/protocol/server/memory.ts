@@ -2,47 +2,52 @@
 
 import { NOBODY } from '../../../core/index.ts';
 import type { Call, Status } from '../messages.ts';
-import { History, type Semantics } from './history.ts';
-import { entriesBetween, installationOf, type Log, logOf } from './logs.ts';
-import { addFault, type DerivedOutput, notify } from './output.ts';
-import { Store } from './store.ts';
-import { isShifted, type View } from './views.ts';
+import { LogHistory, type EntrySemantics } from './history.ts';
+import {
+  entriesBetween,
+  snapshotInstallWrite,
+  type ReconstructedLog,
+  reconstructLog,
+} from './logs.ts';
+import { addViewViolation, type DerivedOutput, addNotice } from './output.ts';
+import { ExpectedStore } from './store.ts';
+import { areEntriesShifted, type ServerView } from './views.ts';
 
 /**
  * How many logs of peers are remembered. A node may handle a message only after a write, so an installed
  * snapshot need not come from the latest message.
  */
-const HEARD_MAX = 16;
+const PEER_HISTORIES_MAX = 16;
 
 /**
  * The in-memory Raft state of one node. `log` comes from the last view with a complete log, so the checks
  * never see a half-done compaction. `store` must be the result of applying all entries up to `applied`.
  */
-export class Memory {
+export class ServerMemoryTracker {
   /** Undefined before the first view. */
   status: Status | undefined;
-  log: Log;
+  log: ReconstructedLog;
   applied: number;
   /** The expected key-value store after the entries up to `applied`. */
-  store: Store;
+  store: ExpectedStore;
   /** The highest term in any message that the node has received. */
   heardTerm = 0;
   private readonly id: number;
-  private readonly empty: History;
+  private readonly empty: LogHistory;
   /** The view that `log` is from. */
-  private view: View | undefined;
+  private view: ServerView | undefined;
   /** The logs of the peers that may have sent this node a snapshot, newest first. */
-  private peerHistories: readonly History[] = [];
+  private peerHistories: readonly LogHistory[] = [];
   private leader = { id: NOBODY, term: 0 };
   /** The index at which the latest request from `leader` ends, or 0 if that request was no AppendEntries. */
   private offeredIndex = 0;
   /** The snapshot and compaction indexes last reported. They can lag behind `log`: see `reportSnapshot`. */
   private reported: { snapshot: number; compacted: number };
 
-  constructor({ id, members, snapshot, entries }: Call<'start'>, semantics: Semantics) {
+  constructor({ id, members, snapshot, entries }: Call<'start'>, semantics: EntrySemantics) {
     this.id = id;
-    this.empty = History.beginning(members.voters, semantics);
-    const base = History.beginning(members.voters, semantics, snapshot);
+    this.empty = LogHistory.beginning(members.voters, semantics);
+    const base = LogHistory.beginning(members.voters, semantics, snapshot);
     let last = base;
     for (const { index, term, data, members: changed } of entries) {
       if (index > base.index)
@@ -51,20 +56,20 @@ export class Memory {
     const compacted = (entries.at(0)?.index ?? base.index + 1) - 1;
     this.log = { last, snapshot: base, compacted };
     this.applied = base.index;
-    this.store = new Store(snapshot?.extra);
+    this.store = new ExpectedStore(snapshot?.extra);
     this.reported = { snapshot: base.index, compacted };
   }
 
   /** The logs to search for the entries that a snapshot covers, the node's own first. */
-  get histories(): readonly History[] {
+  get histories(): readonly LogHistory[] {
     return [this.log.last, ...this.peerHistories, this.empty];
   }
 
   /** Remembers the log of a message's sender, and forgets the logs that are prefixes of it. */
-  noteHistory(history: History): void {
+  noteHistory(history: LogHistory): void {
     if (this.peerHistories[0] === history) return;
     const others = this.peerHistories.filter((one) => !history.startsWith(one));
-    this.peerHistories = [history, ...others].slice(0, HEARD_MAX);
+    this.peerHistories = [history, ...others].slice(0, PEER_HISTORIES_MAX);
   }
 
   noteLeader(id: number, term: number, offeredIndex: number): void {
@@ -83,9 +88,10 @@ export class Memory {
    *
    * The view of step 2 is ignored, unless the node `isSending` Raft messages in the new term.
    */
-  update(view: View, isWriting: boolean, isSending: boolean, out: DerivedOutput): boolean {
+  update(view: ServerView, isWriting: boolean, isSending: boolean, out: DerivedOutput): boolean {
     if (isWriting && !isSending && this.isEnteringTerm(view)) {
-      if (view.role === 'leader') notify(out, { kind: 'exempt', name: 'two-leaders/during-write' });
+      if (view.role === 'leader')
+        addNotice(out, { kind: 'exempt', name: 'two-leaders/during-write' });
       return false;
     }
     const isComplete = this.updateLog(view, isWriting, out);
@@ -116,7 +122,7 @@ export class Memory {
   }
 
   /** Whether the node has raised its term, but seems not to have updated its role or vote yet. */
-  private isEnteringTerm({ role, term, vote }: View): boolean {
+  private isEnteringTerm({ role, term, vote }: ServerView): boolean {
     if (this.status === undefined || term <= this.status.term) return false;
     if (role === 'leader') return this.status.role === 'leader';
     // A candidate that adopts a peer's term still has its role and its own vote, and so seems to campaign.
@@ -126,13 +132,13 @@ export class Memory {
   }
 
   /** Adopts the view's log. Returns false instead during a compaction, or if its snapshot fits no known log. */
-  private updateLog(view: View, isWriting: boolean, out: DerivedOutput): boolean {
+  private updateLog(view: ServerView, isWriting: boolean, out: DerivedOutput): boolean {
     if (this.view !== undefined && hasSameLog(this.view, view)) return true;
     const before = this.log;
-    const log = logOf(view, this.histories);
+    const log = reconstructLog(view, this.histories);
     if (isWriting && (log === undefined || this.isCompacting(view, log))) return false;
     if (log === undefined) {
-      addFault(out, {
+      addViewViolation(out, {
         rule: 'snapshot-fits-no-log',
         fact: 'snapshot',
         message: `has a snapshot up to ${view.snapshotIndex}@${view.snapshotTerm ?? '?'} and a log from index ${view.logStart} on, but neither it nor a node that it has heard from had such entries before`,
@@ -142,11 +148,11 @@ export class Memory {
       return false;
     }
     const isInstalled = this.isInstalled(log);
-    const change = isInstalled ? installationOf(log) : entriesBetween(before.last, log.last);
+    const change = isInstalled ? snapshotInstallWrite(log) : entriesBetween(before.last, log.last);
     if (change !== undefined) (out.memory ??= []).push(change);
     if (isInstalled) {
       this.applied = log.snapshot.index;
-      this.store = new Store(change?.snapshot?.extra);
+      this.store = new ExpectedStore(change?.snapshot?.extra);
       this.reported = { snapshot: log.snapshot.index, compacted: log.snapshot.index };
     }
     this.log = log;
@@ -154,19 +160,21 @@ export class Memory {
     return true;
   }
 
-  /** Whether the server has done only one of a compaction's two steps: see `isShifted`. */
-  private isCompacting(view: View, log: Log): boolean {
+  /** Whether the server has done only one of a compaction's two steps: see `areEntriesShifted`. */
+  private isCompacting(view: ServerView, log: ReconstructedLog): boolean {
     if (this.view === undefined) return false;
     const hasLostApplied = log.last.agreedIndex(this.log.last) < (view.applied ?? view.commit);
     const isCut =
       view.logStart === this.view.logStart && view.items.length < this.view.items.length;
     return (
-      isShifted(this.view, view) || (isCut && hasLostApplied) || log.compacted > log.snapshot.index
+      areEntriesShifted(this.view, view) ||
+      (isCut && hasLostApplied) ||
+      log.compacted > log.snapshot.index
     );
   }
 
   /** Whether a new snapshot was installed, rather than taken from entries that the node had or just received. */
-  private isInstalled({ snapshot }: Log): boolean {
+  private isInstalled({ snapshot }: ReconstructedLog): boolean {
     const { last, snapshot: earlier } = this.log;
     if (snapshot.index === 0 || snapshot.index === earlier.index) return false;
     if (snapshot.index < earlier.index) return true;
@@ -175,7 +183,7 @@ export class Memory {
     return !canAppend || snapshot.index > this.offeredIndex;
   }
 
-  private apply({ applied, commit }: View, out: DerivedOutput): void {
+  private apply({ applied, commit }: ServerView, out: DerivedOutput): void {
     const { last, snapshot } = this.log;
     const index = Math.max(snapshot.index, Math.min(applied ?? commit, last.index));
     if (index <= this.applied) return;
@@ -187,7 +195,7 @@ export class Memory {
   }
 }
 
-function hasSameLog(one: View, other: View): boolean {
+function hasSameLog(one: ServerView, other: ServerView): boolean {
   return (
     one.items === other.items &&
     one.logStart === other.logStart &&

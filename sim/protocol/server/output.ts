@@ -8,10 +8,10 @@ export interface DerivedOutput extends AdapterOutput {
   served?: ServerAnswer[];
 }
 
-export function notify(out: DerivedOutput, notice: Notice): void {
+export function addNotice(out: DerivedOutput, notice: Notice): void {
   (out.notices ??= []).push(notice);
 }
 
-export function addFault(out: DerivedOutput, fault: ViewFault): void {
-  notify(out, { kind: 'view-fault', fault });
+export function addViewViolation(out: DerivedOutput, fault: ViewFault): void {
+  addNotice(out, { kind: 'view-fault', fault });
 }

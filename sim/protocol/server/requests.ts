@@ -1,30 +1,33 @@
 // Translates client and operator requests into calls of the adapter's functions, and their answers back.
 
-import { harmless } from '../../index.ts';
+import { sanitizedLine } from '../../index.ts';
 import type { Call } from '../messages.ts';
-import type { KitOutput, Operation } from '../schema/server.ts';
-import { readRequest } from '../translate.ts';
-import type { Memory } from './memory.ts';
+import type { KitOutput, ServerOperation } from '../schema/server.ts';
+import { parseRequestId } from '../translate.ts';
+import type { ServerMemoryTracker } from './memory.ts';
 import type { DerivedOutput } from './output.ts';
-import { operationOf, PLAIN_KEY, scenarioValue } from './values.ts';
+import { keyValueOperationOf, KEYLESS_COMMAND_PREFIX, decodeStoredValue } from './values.ts';
 
 export type RequestCall = Call<'propose' | 'read' | 'change' | 'transfer' | 'snapshot'>;
 export type KitAnswer = NonNullable<KitOutput['answers']>[number];
 
-export interface OpenRequest {
+export interface PendingServerRequest {
   readonly call: RequestCall;
-  readonly operation: Operation;
+  readonly operation: ServerOperation;
   /** The node's commit index when the request arrived. */
   readonly commit: number;
 }
 
 /** The server operation that carries out a call, or a string with the reason to reject the call. */
-export function operationFor(call: RequestCall, memory: Memory): Operation | string {
+export function serverOperationFor(
+  call: RequestCall,
+  memory: ServerMemoryTracker,
+): ServerOperation | string {
   switch (call.call) {
     case 'propose':
-      return operationOf(call.data);
+      return keyValueOperationOf(call.data);
     case 'read':
-      return { op: 'get', key: PLAIN_KEY };
+      return { op: 'get', key: KEYLESS_COMMAND_PREFIX };
     case 'snapshot':
       return { op: 'snapshot' };
     case 'transfer':
@@ -42,13 +45,13 @@ export function operationFor(call: RequestCall, memory: Memory): Operation | str
 }
 
 /** Adds the server's answer to a read or a proposal to `out`. Answers to other requests are ignored. */
-export function addAnswer(
-  { call, operation, commit: earlierCommit }: OpenRequest,
+export function addServerAnswer(
+  { call, operation, commit: earlierCommit }: PendingServerRequest,
   answer: KitAnswer,
-  { log, status, applied }: Memory,
+  { log, status, applied }: ServerMemoryTracker,
   out: DerivedOutput,
 ): void {
-  const error = answer.error === undefined ? undefined : harmless(answer.error, 300);
+  const error = answer.error === undefined ? undefined : sanitizedLine(answer.error, 300);
   if (call.call === 'read') {
     if (error === undefined) (out.reads ??= []).push({ request: call.request, index: applied });
     else (out.failed ??= []).push({ call: 'read', request: call.request, why: error });
@@ -56,7 +59,7 @@ export function addAnswer(
   if (call.call !== 'propose') return;
   const own = log.last.after(earlierCommit).find(({ entry }) => entry.data === call.data);
   const { index, term } = own ?? log.last.upTo(Math.max(status?.commit ?? 0, applied)) ?? log.last;
-  const value = operation.op === 'get' ? scenarioValue(operation.key, answer.value ?? '') : '';
-  (out.served ??= []).push({ request: readRequest(call.data), error, value, index, term });
+  const value = operation.op === 'get' ? decodeStoredValue(operation.key, answer.value ?? '') : '';
+  (out.served ??= []).push({ request: parseRequestId(call.data), error, value, index, term });
   if (operation.op === 'put' && error === undefined) (out.confirmed ??= []).push(call.data);
 }

@@ -1,26 +1,26 @@
 // Reads Raft's message fields from a server's RPCs, using the names that the adapter declares in `rpcs`.
 
-import { harmless } from '../../index.ts';
+import { sanitizedLine } from '../../index.ts';
 import { type AdapterFailure, adapterFault } from '../connection.ts';
 import type { AdapterMessage } from '../messages.ts';
 import type { KitRpc, RpcNames, ServerHello } from '../schema/server.ts';
-import { shiftOf } from './views.ts';
+import { logIndexOffsetOf } from './views.ts';
 
-export type Description = Omit<AdapterMessage, 'to' | 'body'>;
+export type RaftMessageFields = Omit<AdapterMessage, 'to' | 'body'>;
 type RpcKind = keyof NonNullable<ServerHello['rpcs']>;
 
 /** The order in which RPC names are matched, by suffix. `preVote` precedes `vote`, as "PreVote" ends in "Vote". */
-const KINDS: readonly RpcKind[] = ['append', 'preVote', 'vote', 'snapshot', 'timeoutNow'];
+const RPC_MATCH_ORDER: readonly RpcKind[] = ['append', 'preVote', 'vote', 'snapshot', 'timeoutNow'];
 
 /**
  * The Raft fields of a request, or undefined if the adapter's `rpcs` do not name it.
  * Errors: throws an `AdapterFailure` if a field is missing or has the wrong type.
  */
-export function describeRequest(rpc: KitRpc, server: ServerHello): Description | undefined {
-  const fields = fieldsOf(rpc, server);
+export function describeRequest(rpc: KitRpc, server: ServerHello): RaftMessageFields | undefined {
+  const fields = rpcFieldReaderOf(rpc, server);
   if (fields === undefined) return undefined;
   const term = fields.number('term');
-  const index = (name: string): number => fields.number(name) + shiftOf(server);
+  const index = (name: string): number => fields.number(name) + logIndexOffsetOf(server);
   // For the position before the first entry, servers send 0 or -1 as index and term. No entry has such a term,
   // so lastLogIndex 0 with that term means an empty log, even if the server counts entries from 0.
   const position = (prefix: string) => {
@@ -52,11 +52,11 @@ export function describeRequest(rpc: KitRpc, server: ServerHello): Description |
 /** Like `describeRequest`, for a response. An omitted optional term defaults to the sender's, `ownTerm`. */
 export function describeResponse(
   rpc: KitRpc,
-  request: Description,
+  request: RaftMessageFields,
   ownTerm: number,
   server: ServerHello,
-): Description | undefined {
-  const fields = fieldsOf(rpc, server);
+): RaftMessageFields | undefined {
+  const fields = rpcFieldReaderOf(rpc, server);
   if (fields === undefined || fields.kind === 'timeoutNow') return undefined;
   if (rpc.failed === true && !fields.has('replyTerm')) return undefined;
   const term = fields.number('replyTerm', ownTerm);
@@ -75,12 +75,15 @@ export function describeResponse(
   }
 }
 
-export function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | undefined {
+export function rpcFieldReaderOf(
+  rpc: KitRpc,
+  { rpcs = {} }: ServerHello,
+): RpcFieldReader | undefined {
   const name = rpc.name.toLowerCase();
-  for (const kind of KINDS) {
+  for (const kind of RPC_MATCH_ORDER) {
     const names = rpcs[kind];
     if (names !== undefined && name.endsWith(names.name.toLowerCase()))
-      return new Fields(rpc, kind, names);
+      return new RpcFieldReader(rpc, kind, names);
   }
   return undefined;
 }
@@ -89,10 +92,10 @@ export function fieldsOf(rpc: KitRpc, { rpcs = {} }: ServerHello): Fields | unde
  * The syntax of a field name in `rpcs`. `args.logLength-1?` has a path, an offset to add, and `?` for
  * optional.
  */
-const NAME = /^(.*?)([+-]\d+)?(\?)?$/;
+const FIELD_NAME_SYNTAX = /^(.*?)([+-]\d+)?(\?)?$/;
 
 /** Reads the fields of an RPC's JSON by their names in the Raft paper. */
-export class Fields {
+export class RpcFieldReader {
   readonly kind: RpcKind;
   private readonly rpc: KitRpc;
   private readonly names: RpcNames;
@@ -138,8 +141,8 @@ export class Fields {
   }
 
   private find(field: string): { value: unknown; offset: number; isOptional: boolean } {
-    const [, path = '', offset = '0', mark] = NAME.exec(this.nameOf(field)) ?? [];
-    const value = path.split('.').reduce(memberOf, this.content);
+    const [, path = '', offset = '0', mark] = FIELD_NAME_SYNTAX.exec(this.nameOf(field)) ?? [];
+    const value = path.split('.').reduce(propertyByLooseName, this.content);
     return { value, offset: Number(offset), isOptional: mark === '?' };
   }
 
@@ -152,13 +155,13 @@ export class Fields {
   private fault(field: string, problem: string): AdapterFailure {
     const { name, response, fields } = this.rpc;
     return adapterFault(
-      `a ${response === true ? 'response' : 'request'} of ${harmless(name, 80)} ${problem}, but is ${harmless(fields, 300)}: in the adapter’s \`rpcs.${this.kind}\`, write \`${field}: "NAME"\` with the server’s name for it, or "NAME?" if the server omits it when it is zero`,
+      `a ${response === true ? 'response' : 'request'} of ${sanitizedLine(name, 80)} ${problem}, but is ${sanitizedLine(fields, 300)}: in the adapter’s \`rpcs.${this.kind}\`, write \`${field}: "NAME"\` with the server’s name for it, or "NAME?" if the server omits it when it is zero`,
     );
   }
 }
 
 /** Looks up a property, ignoring case, `_` and `-`: `prevLogIndex` also finds `prev_log_index`. */
-function memberOf(owner: unknown, name: string): unknown {
+function propertyByLooseName(owner: unknown, name: string): unknown {
   if (typeof owner !== 'object' || owner === null) return undefined;
   if (Object.hasOwn(owner, name)) return Reflect.get(owner, name);
   const plain = (text: string): string => text.replaceAll(/[_-]/g, '').toLowerCase();

@@ -1,24 +1,24 @@
 // Compares the key-value store in a node's views with the entries that the node has applied.
 
-import { harmless } from '../../index.ts';
-import type { Memory } from './memory.ts';
-import { addFault, type DerivedOutput } from './output.ts';
-import { Store } from './store.ts';
-import { PLAIN_KEY, scenarioValue, unescaped } from './values.ts';
-import type { View } from './views.ts';
+import { sanitizedLine } from '../../index.ts';
+import type { ServerMemoryTracker } from './memory.ts';
+import { addViewViolation, type DerivedOutput } from './output.ts';
+import { ExpectedStore } from './store.ts';
+import { KEYLESS_COMMAND_PREFIX, decodeStoredValue, unescapeFromServer } from './values.ts';
+import type { ServerView } from './views.ts';
 
-export class StoreWatch {
-  private readonly memory: Memory;
+export class KeyValueStoreChecker {
+  private readonly memory: ServerMemoryTracker;
   private readonly electionTicks: number;
   /** The log's last index at the node's start. A durable store may already reflect the entries up to here. */
   private readonly lastIndexAtStart: number;
   /** The last view that had a correct store. */
-  private lastCorrectView: View | undefined;
+  private lastCorrectView: ServerView | undefined;
   private mismatch:
     { readonly key: string; readonly value: string; readonly since: number } | undefined;
   private hasFailed = false;
 
-  constructor(memory: Memory, electionTicks: number) {
+  constructor(memory: ServerMemoryTracker, electionTicks: number) {
     this.memory = memory;
     this.electionTicks = electionTicks;
     this.lastIndexAtStart = memory.log.last.index;
@@ -28,7 +28,7 @@ export class StoreWatch {
    * Reports a violation if a key keeps the same wrong value for some time. A brief mismatch is legal, because
    * another thread may apply entries a little later than the view says.
    */
-  check(view: View, tick: number, out: DerivedOutput): void {
+  check(view: ServerView, tick: number, out: DerivedOutput): void {
     const { store } = view;
     if (store === undefined || view === this.lastCorrectView || this.hasFailed) return;
     const valueOf = (key: string): string => (Object.hasOwn(store, key) ? store[key] : '');
@@ -48,25 +48,25 @@ export class StoreWatch {
     if (tick - this.mismatch.since < graceTicks) return;
     this.hasFailed = true;
     const shown = (stored: string): string =>
-      harmless(scenarioValue(key, stored), 100) || 'missing';
+      sanitizedLine(decodeStoredValue(key, stored), 100) || 'missing';
     const applied = shown(expected);
     const stored = shown(value);
-    const difference = key.startsWith(PLAIN_KEY)
+    const difference = key.startsWith(KEYLESS_COMMAND_PREFIX)
       ? `including ${applied === 'converged' ? 'the final check’s write' : `the command ${applied}`}, but in its store that value is ${stored}`
-      : `after which ${unescaped(key)} is ${applied}, but in its store that is ${stored}`;
-    addFault(out, {
+      : `after which ${unescapeFromServer(key)} is ${applied}, but in its store that is ${stored}`;
+    addViewViolation(out, {
       rule: 'store-differs',
       fact: value === '' ? 'missing' : 'other-value',
       message: `has applied its log up to index ${this.memory.applied}, ${difference}`,
-      expected: `${JSON.stringify(harmless(expected, 100))} under the key "${key}"`,
-      observed: JSON.stringify(harmless(value, 100)),
+      expected: `${JSON.stringify(sanitizedLine(expected, 100))} under the key "${key}"`,
+      observed: JSON.stringify(sanitizedLine(value, 100)),
     });
   }
 
   /** Whether the store is merely ahead: a committed or recovered entry after the applied index writes `value`. */
-  private isAhead({ commit }: View, key: string, value: string): boolean {
+  private isAhead({ commit }: ServerView, key: string, value: string): boolean {
     const { log, applied } = this.memory;
-    const later = new Store();
+    const later = new ExpectedStore();
     return log.last.after(applied).some((history) => {
       if (history.index > Math.max(commit, this.lastIndexAtStart)) return false;
       history.applyTo(later);

@@ -1,9 +1,9 @@
 // What a server's key-value store must hold after some entries. It differs from the simulator's state
 // machine in that a server without sessions applies every copy of a request.
 
-import { operationOf } from './values.ts';
+import { keyValueOperationOf } from './values.ts';
 
-export class Store {
+export class ExpectedStore {
   /** The legal values of each key. The empty string means that the key is absent. */
   readonly values: Map<string, readonly string[]>;
   /** Each client's highest applied sequence number. Empty if the server has no sessions. */
@@ -25,7 +25,7 @@ export class Store {
    * drops that put, but a server that remembers every number may apply it.
    */
   apply(data: string, hasSessions: boolean): void {
-    const operation = operationOf(data);
+    const operation = keyValueOperationOf(data);
     if (operation.op === 'get') return;
     const { key, client, sequence } = operation;
     const value = operation.op === 'put' ? operation.value : '';

@@ -7,50 +7,55 @@
 
 import { NO_REQUEST } from '../../../core/index.ts';
 import { decodeCommand, encodeCommand, isReadCommand, readCommand } from '../../index.ts';
-import type { Operation } from '../schema/server.ts';
-import { commandData, readRequest } from '../translate.ts';
+import type { ServerOperation } from '../schema/server.ts';
+import { commandData, parseRequestId } from '../translate.ts';
 
 /**
  * The key prefix for commands without a key, such as `client foo`. No escaped key has this prefix. A number
  * follows it: with a single key, each command would overwrite the evidence that the previous one was lost.
  */
-export const PLAIN_KEY = 'no-key';
-const PLAIN_KEYS = 16;
+export const KEYLESS_COMMAND_PREFIX = 'no-key';
+const KEYS_FOR_KEYLESS_COMMANDS = 16;
 
-const VALUE = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(-?\d+)r(\d+)_/;
+const ENCODED_VALUE_PATTERN = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(-?\d+)r(\d+)_/;
 
-export type ClientOperation = Extract<Operation, { op: 'put' | 'get' | 'delete' }>;
+export type ClientOperation = Extract<ServerOperation, { op: 'put' | 'get' | 'delete' }>;
 
 /** Translates the `data` of a proposal or a log entry into a put, a get or a delete. */
-export function operationOf(data: string): ClientOperation {
-  const { client, sequence } = readRequest(data);
+export function keyValueOperationOf(data: string): ClientOperation {
+  const { client, sequence } = parseRequestId(data);
   const text = data.slice(data.indexOf(' ') + 1);
-  if (isReadCommand(text)) return { op: 'get', key: escaped(text.slice(readCommand('').length)) };
+  if (isReadCommand(text))
+    return { op: 'get', key: escapeForServer(text.slice(readCommand('').length)) };
   const command = decodeCommand(text);
   if (command.kind === 'delete')
-    return { op: 'delete', key: escaped(command.key), client, sequence };
+    return { op: 'delete', key: escapeForServer(command.key), client, sequence };
   const key =
     command.kind === 'write'
-      ? escaped(command.key)
-      : `${PLAIN_KEY}${Math.abs(5 * client + sequence) % PLAIN_KEYS}`;
-  const value = escaped(command.kind === 'write' ? command.value : text);
+      ? escapeForServer(command.key)
+      : `${KEYLESS_COMMAND_PREFIX}${Math.abs(5 * client + sequence) % KEYS_FOR_KEYLESS_COMMANDS}`;
+  const value = escapeForServer(command.kind === 'write' ? command.value : text);
   return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
 }
 
 /** Finds an encoded value anywhere in `text`, and returns the entry `data` of the put that wrote it. */
-export function putIn(text: string): string | undefined {
-  const found = VALUE.exec(text);
+export function findPutData(text: string): string | undefined {
+  const found = ENCODED_VALUE_PATTERN.exec(text);
   if (found === null) return undefined;
   const [, value, key, client, sequence] = found;
-  const command = key.startsWith(PLAIN_KEY)
-    ? unescaped(value)
-    : encodeCommand({ kind: 'write', key: unescaped(key), value: unescaped(value) });
+  const command = key.startsWith(KEYLESS_COMMAND_PREFIX)
+    ? unescapeFromServer(value)
+    : encodeCommand({
+        kind: 'write',
+        key: unescapeFromServer(key),
+        value: unescapeFromServer(value),
+      });
   return commandData({ client: Number(client), sequence: Number(sequence) }, command);
 }
 
 /** The entry `data` for deleting a key. It has no request id, because only values carry one. */
-export function deleteOf(key: string): string {
-  const command = encodeCommand({ kind: 'delete', key: unescaped(key) });
+export function deleteEntryData(key: string): string {
+  const command = encodeCommand({ kind: 'delete', key: unescapeFromServer(key) });
   return commandData(NO_REQUEST, command);
 }
 
@@ -58,19 +63,19 @@ export function deleteOf(key: string): string {
  * Decodes a stored value into the value that the scenario wrote. A malformed value, or one of another key,
  * gets a remark in parentheses, so that it equals no value of the scenario.
  */
-export function scenarioValue(key: string, stored: string): string {
+export function decodeStoredValue(key: string, stored: string): string {
   if (stored === '') return '';
-  const found = VALUE.exec(stored);
+  const found = ENCODED_VALUE_PATTERN.exec(stored);
   if (found?.[0] !== stored) return `${stored.slice(0, 200)} (never written)`;
-  const value = unescaped(found[1]);
-  return found[2] === key ? value : `${value} (a value of ${unescaped(found[2])})`;
+  const value = unescapeFromServer(found[1]);
+  return found[2] === key ? value : `${value} (a value of ${unescapeFromServer(found[2])})`;
 }
 
-function escaped(text: string): string {
+function escapeForServer(text: string): string {
   return text.replaceAll(/[^A-Za-z\d]/g, (one) => `-${one.charCodeAt(0).toString(16)}-`);
 }
 
-export function unescaped(text: string): string {
+export function unescapeFromServer(text: string): string {
   return text.replaceAll(/-([\da-f]+)-/g, (_, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   );

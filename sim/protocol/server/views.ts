@@ -1,15 +1,15 @@
 // Normalizes the views that a server's adapter reports, so that log indexes count from 1 and node ids from 0.
 
 import { NOBODY } from '../../../core/index.ts';
-import { harmless } from '../../index.ts';
+import { sanitizedLine } from '../../index.ts';
 import { adapterFault } from '../connection.ts';
 import type { Status } from '../messages.ts';
 import type { KitItem, KitView, ServerHello } from '../schema/server.ts';
-import type { Content } from './history.ts';
-import { deleteOf, putIn } from './values.ts';
+import type { ViewedEntry } from './history.ts';
+import { deleteEntryData, findPutData } from './values.ts';
 
 /** A node's Raft state at one moment. It may be inconsistent, if the server was in the middle of an update. */
-export interface View {
+export interface ServerView {
   readonly role: Status['role'];
   readonly term: number;
   readonly vote: number;
@@ -21,15 +21,15 @@ export interface View {
   /** The index of `items[0]`, which may be a sentinel, or an entry that the snapshot covers. */
   readonly logStart: number;
   /** The log entries. An unchanged log keeps the array of the previous view, so `===` detects that. */
-  readonly items: readonly Content[];
+  readonly items: readonly ViewedEntry[];
   readonly store: Readonly<Record<string, string>> | undefined;
 }
 
 /** Values of votedFor that mean "no vote", unless a node has that value as its id. */
-const NO_VOTE = new Set(['', '-1', '0', 'none', 'null', 'nil']);
+const NO_VOTE_SPELLINGS = new Set(['', '-1', '0', 'none', 'null', 'nil']);
 
 /** The offset that turns a server's log index into one that counts from 1. */
-export function shiftOf({ firstIndex = 1 }: ServerHello): number {
+export function logIndexOffsetOf({ firstIndex = 1 }: ServerHello): number {
   return 1 - firstIndex;
 }
 
@@ -37,21 +37,25 @@ export function shiftOf({ firstIndex = 1 }: ServerHello): number {
  * Normalizes a reported view, whose log continues the first `kept` entries of the `previous` view.
  * Errors: throws an `AdapterFailure` if a role or a node id is unknown.
  */
-export function readView(given: KitView, previous: View | undefined, server: ServerHello): View {
-  const shift = shiftOf(server);
+export function readView(
+  given: KitView,
+  previous: ServerView | undefined,
+  server: ServerHello,
+): ServerView {
+  const shift = logIndexOffsetOf(server);
   const shifted = (index: number): number => Math.max(0, index + shift);
   const { term, vote, applied, snapshotTerm, kept, log } = given;
   // No entry has term 0, so index 0 with that term means "no snapshot", even if entries count from 0.
   const isInitial = snapshotTerm !== undefined && snapshotTerm <= 0 && given.snapshotIndex === 0;
   const snapshotIndex = isInitial ? 0 : shifted(given.snapshotIndex ?? -1);
   const earlier = previous?.items ?? [];
-  const added = log.map((item) => contentOf(item, server));
+  const added = log.map((item) => viewedEntryOf(item, server));
   const hasNoVote =
-    NO_VOTE.has(vote.toLowerCase()) && !server.ids.some((ids) => ids.includes(vote));
+    NO_VOTE_SPELLINGS.has(vote.toLowerCase()) && !server.ids.some((ids) => ids.includes(vote));
   return {
-    role: roleOf(given.role),
+    role: parseServerRole(given.role),
     term,
-    vote: hasNoVote || term === 0 ? NOBODY : nodeOf(vote, 'vote', server),
+    vote: hasNoVote || term === 0 ? NOBODY : parseServerNodeId(vote, 'vote', server),
     commit: shifted(given.commit),
     applied: applied === undefined ? undefined : shifted(applied),
     snapshotIndex,
@@ -69,45 +73,46 @@ export function readView(given: KitView, previous: View | undefined, server: Ser
  * Whether the same entries now appear at other indexes. A compaction has two steps: the server shortens its
  * array of entries, and moves the array's start index. This detects that only the index has moved.
  */
-export function isShifted(before: View, now: View): boolean {
+export function areEntriesShifted(before: ServerView, now: ServerView): boolean {
   if (now.logStart === before.logStart || now.items.length < before.items.length) return false;
-  const isSame = ({ term, data }: Content, offset: number): boolean =>
+  const isSame = ({ term, data }: ViewedEntry, offset: number): boolean =>
     term === now.items[offset].term && data === now.items[offset].data;
   return now.logStart + before.items.length - 1 > now.snapshotIndex && before.items.every(isSame);
 }
 
-function roleOf(given: string): Status['role'] {
+function parseServerRole(given: string): Status['role'] {
   const text = given.toLowerCase();
   if (text.includes('candidate')) return text.includes('pre') ? 'pre-candidate' : 'candidate';
   if (text.includes('leader')) return 'leader';
   if (text.includes('follower')) return 'follower';
   throw adapterFault(
-    `\`role\` in the adapter’s view is "${harmless(given, 60)}": translate it to "follower", "candidate" or "leader"`,
+    `\`role\` in the adapter’s view is "${sanitizedLine(given, 60)}": translate it to "follower", "candidate" or "leader"`,
   );
 }
 
-function nodeOf(text: string, field: string, { ids }: ServerHello): number {
+function parseServerNodeId(text: string, field: string, { ids }: ServerHello): number {
   const bare = text.replace(/^https?:\/\/|\/$/g, '');
   const id = ids.findIndex((names) => names.includes(text) || names.includes(bare));
   if (id >= 0) return id;
   const first = (ids.at(0) ?? []).map((name) => `"${name}"`).join(' or ');
   throw adapterFault(
-    `\`${field}\` in the adapter’s view is "${harmless(text, 60)}", which names no node, as the first node is ${first}: declare the function \`id\`, which returns the server’s name for node 0, 1, 2 and so on`,
+    `\`${field}\` in the adapter’s view is "${sanitizedLine(text, 60)}", which names no node, as the first node is ${first}: declare the function \`id\`, which returns the server’s name for node 0, 1, 2 and so on`,
   );
 }
 
-function contentOf(
+function viewedEntryOf(
   { term, value, deletes, members, adds, removes }: KitItem,
   server: ServerHello,
-): Content {
+): ViewedEntry {
   if (members !== undefined && members.length > 0) {
-    const voters = members.map((member) => nodeOf(member, 'members', server));
+    const voters = members.map((member) => parseServerNodeId(member, 'members', server));
     return { term, voters: () => voters };
   }
-  if (adds) return { term, voters: (before) => [...before, nodeOf(adds, 'adds', server)] };
+  if (adds)
+    return { term, voters: (before) => [...before, parseServerNodeId(adds, 'adds', server)] };
   if (removes) {
-    const removed = nodeOf(removes, 'removes', server);
+    const removed = parseServerNodeId(removes, 'removes', server);
     return { term, voters: (before) => before.filter((id) => id !== removed) };
   }
-  return { term, data: deletes ? deleteOf(deletes) : putIn(value ?? '') };
+  return { term, data: deletes ? deleteEntryData(deletes) : findPutData(value ?? '') };
 }

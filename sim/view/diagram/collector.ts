@@ -6,7 +6,7 @@ import type { Diagram, DiagramItem } from './model.ts';
 import { DiagramReader, type ReaderOptions } from './reader.ts';
 
 /** Returned instead of a diagram that has too many rows. */
-export interface TooLong {
+export interface DiagramTooLong {
   readonly rows: number;
   /** A window that ends at this tick would fit. */
   readonly fitsTo: number;
@@ -32,7 +32,7 @@ export class DiagramCollector {
   }
 
   /** Returns the diagram of a trace that ends in this tick. */
-  finish(title: string, lanes: readonly Endpoint[], tick: number): Diagram | TooLong {
+  finish(title: string, lanes: readonly Endpoint[], tick: number): Diagram | DiagramTooLong {
     const leftOut = this.reader.finish(tick);
     if (this.rows > this.itemsMax) return { rows: this.rows, fitsTo: this.fitsTo };
     const { window } = this.options;

@@ -5,13 +5,13 @@ import type { Configuration } from '../../../core/index.ts';
 import type { Endpoint, TraceEvent } from '../../index.ts';
 
 /** Whether a node runs. */
-export type Mode = 'up' | 'paused' | 'down';
+export type NodeRunState = 'up' | 'paused' | 'down';
 
 /** A change of the lanes, which is drawn as bars, badges and bands. */
 export type LaneChange =
   | { readonly kind: 'role'; readonly role: string; readonly term: number }
   | { readonly kind: 'term'; readonly term: number }
-  | { readonly kind: 'mode'; readonly mode: Mode }
+  | { readonly kind: 'mode'; readonly mode: NodeRunState }
   /** The node adopts this configuration. */
   | { readonly kind: 'configure'; readonly configuration: Configuration }
   /** A partition into groups. Nodes in none of them form another group. */
@@ -21,7 +21,7 @@ export type LaneChange =
   | { readonly kind: 'heal'; readonly endpoints: readonly Endpoint[] | null };
 
 /** The kind of a fact, which decides how it is drawn. */
-export type FactSort =
+export type NoteFactKind =
   | 'role'
   | 'term'
   | 'vote'
@@ -43,8 +43,8 @@ export type FactSort =
   | 'violation';
 
 /** A trace event other than a message, as one line of a note in a diagram. */
-export interface Fact {
-  readonly sort: FactSort;
+export interface NoteFact {
+  readonly sort: NoteFactKind;
   /** The text of the event, without its node. */
   readonly text: string;
   readonly change: LaneChange | null;
@@ -52,16 +52,16 @@ export interface Fact {
 }
 
 /** The fact of an event. Null for messages, which are drawn as arrows, and for a library's own text. */
-export function factOf(event: TraceEvent): Fact | null {
+export function noteFactOf(event: TraceEvent): NoteFact | null {
   const drawn = event.said === undefined ? drawingOf(event) : null;
   return drawn && { ...drawn, event };
 }
 
-type Drawing = Omit<Fact, 'event'>;
+type Drawing = Omit<NoteFact, 'event'>;
 
 function drawingOf(event: TraceEvent): Drawing | null {
   const { kind, text, change } = event;
-  if (change?.kind === 'start' && change.unreported !== undefined) return faultOf(event);
+  if (change?.kind === 'start' && change.unreported !== undefined) return faultDrawingOf(event);
   const nodeEvent = change?.kind === 'core' ? change.event : undefined;
   if (
     nodeEvent?.kind === 'configuration-adopted' ||
@@ -92,24 +92,26 @@ function drawingOf(event: TraceEvent): Drawing | null {
       return { sort: kind, text, change: isTerm ? { kind: 'term', term: change.to } : null };
     }
     case 'fault':
-      return faultOf(event);
+      return faultDrawingOf(event);
     case 'refuse': {
       const isOut = change?.kind === 'stop';
-      return isOut ? { sort: 'down', text, change: DOWN } : { sort: kind, text, change: null };
+      return isOut
+        ? { sort: 'down', text, change: LANE_GOES_DOWN }
+        : { sort: kind, text, change: null };
     }
     default:
       return { sort: kind, text, change: null };
   }
 }
 
-const DOWN: LaneChange = { kind: 'mode', mode: 'down' };
-const UP: LaneChange = { kind: 'mode', mode: 'up' };
+const LANE_GOES_DOWN: LaneChange = { kind: 'mode', mode: 'down' };
+const LANE_COMES_UP: LaneChange = { kind: 'mode', mode: 'up' };
 
 /**
  * How to draw a fault or a node's start. The first word of a fault's code is its verb, and the rest its
  * arguments.
  */
-function faultOf({ text, change }: TraceEvent): Drawing {
+function faultDrawingOf({ text, change }: TraceEvent): Drawing {
   if (change?.kind === 'start') {
     const isUnknown = change.unreported?.includes('status') === true;
     const role = isUnknown
@@ -122,17 +124,17 @@ function faultOf({ text, change }: TraceEvent): Drawing {
   const object = rest.join(' ');
   switch (verb) {
     case 'crash':
-      return { sort: 'down', text, change: DOWN };
+      return { sort: 'down', text, change: LANE_GOES_DOWN };
     case 'pause':
       return { sort: 'paused', text, change: { kind: 'mode', mode: 'paused' } };
     case 'resume':
-      return { sort: 'up', text, change: UP };
+      return { sort: 'up', text, change: LANE_COMES_UP };
     case 'restart':
       // The lane stays down for now: a restart may take some ticks, and the actual start has its own event.
       return { sort: 'up', text, change: null };
     case 'start':
     case 'renew':
-      return { sort: 'up', text, change: UP };
+      return { sort: 'up', text, change: LANE_COMES_UP };
     case 'heal-to':
     case 'partition': {
       const groups = object.split(' | ').map(nodesIn);

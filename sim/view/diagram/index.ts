@@ -3,9 +3,9 @@
 // for formats that need the whole diagram.
 
 export { DiagramCollector } from './collector.ts';
-export { MERMAID_TEXT_MAX, mermaidText, renderMermaid } from './mermaid.ts';
-export type { Diagram, DiagramItem, DiagramWindow, LeftOut } from './model.ts';
-export { plantumlText, renderPlantuml } from './plantuml.ts';
+export { MERMAID_TEXT_MAX, escapeForMermaid, renderMermaid } from './mermaid.ts';
+export type { Diagram, DiagramItem, DiagramWindow, RowsOutsideWindow } from './model.ts';
+export { escapeForPlantuml, renderPlantuml } from './plantuml.ts';
 export { DiagramReader, type ReaderOptions } from './reader.ts';
 export { ShivizLog } from './shiviz.ts';
 export { DiagramSurvey } from './survey.ts';

@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../../../core/index.ts';
 import { type Endpoint, isClient } from '../../index.ts';
-import type { LaneChange, Mode } from './facts.ts';
+import type { LaneChange, NodeRunState } from './facts.ts';
 import type { DiagramItem } from './model.ts';
 
 /** The role, term and running state of the node that a lane (a column of the diagram) shows. */
@@ -11,22 +11,22 @@ export interface LaneState {
   readonly role: string;
   /** -1 while the term is unknown. */
   readonly term: number;
-  readonly mode: Mode;
+  readonly mode: NodeRunState;
 }
 
 /** How many nodes a cluster starts with. The learners have the higher numbers. */
-export interface FirstNodes {
+export interface InitialNodeCounts {
   readonly voters: number;
   readonly learners: number;
 }
 
-const UNKNOWN: LaneState = { role: 'follower', term: -1, mode: 'up' };
+const INITIAL_LANE_STATE: LaneState = { role: 'follower', term: -1, mode: 'up' };
 
 /**
  * The groups of a partition. Nodes with the same number reach each other. Nodes that are not listed
  * have number 0.
  */
-export type Division = ReadonlyMap<Endpoint, number>;
+export type PartitionGroups = ReadonlyMap<Endpoint, number>;
 
 /** The state of all lanes, updated item by item. */
 export class LaneStates {
@@ -36,20 +36,20 @@ export class LaneStates {
   /** The nodes that have seen themselves in a configuration, or were there from the start. */
   private informed: Set<Endpoint>;
 
-  constructor({ voters, learners }: FirstNodes = { voters: 0, learners: 0 }) {
+  constructor({ voters, learners }: InitialNodeCounts = { voters: 0, learners: 0 }) {
     const ids = Array.from({ length: voters + learners }, (_, id) => id);
     this.informed = new Set(ids);
     this.learners = new Set(ids.slice(voters));
   }
 
   of(endpoint: Endpoint): LaneState {
-    const state = this.states.get(endpoint) ?? UNKNOWN;
+    const state = this.states.get(endpoint) ?? INITIAL_LANE_STATE;
     if (state.role !== 'follower' && state.role !== 'learner') return state;
     return { ...state, role: this.learners.has(endpoint) ? 'learner' : 'follower' };
   }
 
   /** The groups of the current partition, including isolated nodes. Empty if there is none. */
-  get division(): Division {
+  get division(): PartitionGroups {
     return this.groups;
   }
 
@@ -99,10 +99,10 @@ export class LaneStates {
         }
         return;
       case 'isolate':
-        this.groups = new Map(this.groups).set(node, ISOLATED + node);
+        this.groups = new Map(this.groups).set(node, ISOLATED_GROUP_BASE + node);
         return;
       case 'heal':
-        this.groups = healed(this.groups, change.endpoints);
+        this.groups = groupsAfterHeal(this.groups, change.endpoints);
     }
   }
 
@@ -130,9 +130,12 @@ export class LaneStates {
 }
 
 /** The base for the group numbers of isolated nodes. Each gets its own group, this base plus its id. */
-const ISOLATED = 10_000;
+const ISOLATED_GROUP_BASE = 10_000;
 
-function healed(groups: Division, endpoints: readonly Endpoint[] | null): Map<Endpoint, number> {
+function groupsAfterHeal(
+  groups: PartitionGroups,
+  endpoints: readonly Endpoint[] | null,
+): Map<Endpoint, number> {
   if (endpoints === null) return new Map<Endpoint, number>();
   return new Map([...groups].filter(([id]) => !endpoints.includes(id)));
 }

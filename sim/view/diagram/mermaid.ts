@@ -9,11 +9,14 @@ import { printable } from '../text/printable.ts';
 export const MERMAID_TEXT_MAX = 50_000;
 
 /** Everything but the characters that are never special in Mermaid. */
-const SPECIAL = /[^\p{L}\p{N} .,()@=+_/·→-]/gu;
+const MERMAID_SPECIAL_CHARACTERS = /[^\p{L}\p{N} .,()@=+_/·→-]/gu;
 
 /** Escapes all special characters by their codes: `;` becomes `#59;`. */
-export function mermaidText(text: string): string {
-  return printable(text).replace(SPECIAL, (character) => `#${character.codePointAt(0) ?? 0};`);
+export function escapeForMermaid(text: string): string {
+  return printable(text).replace(
+    MERMAID_SPECIAL_CHARACTERS,
+    (character) => `#${character.codePointAt(0) ?? 0};`,
+  );
 }
 
 /** The text of a Mermaid diagram. */
@@ -24,28 +27,28 @@ export function renderMermaid(diagram: Diagram): string {
 const MERMAID: SequenceSyntax = {
   head: (title, lanes) => [
     'sequenceDiagram',
-    ...(title === '' ? [] : [`  title ${mermaidText(title)}`]),
+    ...(title === '' ? [] : [`  title ${escapeForMermaid(title)}`]),
     ...lanes.map((lane) => `  ${isClient(lane) ? 'actor' : 'participant'} ${endpointName(lane)}`),
   ],
   arrow: (arrow) =>
-    `  ${endpointName(arrow.from)}${lineOf(arrow)}${endpointName(arrow.to)}: ${mermaidText(arrow.text)}`,
+    `  ${endpointName(arrow.from)}${mermaidArrowOf(arrow)}${endpointName(arrow.to)}: ${escapeForMermaid(arrow.text)}`,
   note: (lane, texts) => [`  Note over ${endpointName(lane)}: ${joined(texts)}`],
-  broad: (lanes, texts) => [`  Note over ${span(lanes)}: ${joined(texts)}`],
+  broad: (lanes, texts) => [`  Note over ${laneRangeText(lanes)}: ${joined(texts)}`],
   leads: (lane, doesLead) => `  ${doesLead ? 'activate' : 'deactivate'} ${endpointName(lane)}`,
   foot: [],
 };
 
-function lineOf({ fate, isResponse }: SequenceArrow): string {
+function mermaidArrowOf({ fate, isResponse }: SequenceArrow): string {
   const line = isResponse ? '--' : '-';
   if (fate === 'arrives') return `${line}>>`;
   return fate === 'lost' ? `${line}x` : `${line})`;
 }
 
 function joined(texts: readonly string[]): string {
-  return texts.map(mermaidText).join('<br/>');
+  return texts.map(escapeForMermaid).join('<br/>');
 }
 
-function span(lanes: readonly Endpoint[]): string {
+function laneRangeText(lanes: readonly Endpoint[]): string {
   const ends = [lanes[0], lanes.at(-1)].map((lane) => endpointName(lane ?? -1));
   return [...new Set(ends)].join(',');
 }

@@ -3,7 +3,7 @@
 // for a long trace.
 
 import type { Endpoint, Packet } from '../../index.ts';
-import type { Fact } from './facts.ts';
+import type { NoteFact } from './facts.ts';
 import type { LaneStates } from './lane-states.ts';
 
 /** The ticks to show, including both ends. */
@@ -14,7 +14,7 @@ export interface DiagramWindow {
 }
 
 /** What happened to a message. `open`: it had not arrived when the window closed. */
-export type Fate = 'arrives' | 'lost' | 'held' | 'open';
+export type ArrowOutcome = 'arrives' | 'lost' | 'held' | 'open';
 
 /** A message, at the moment when its fate is known. */
 export interface MessageItem {
@@ -32,7 +32,7 @@ export interface MessageItem {
   readonly sentAfter: number;
   /** The `id` of the earlier item in which this message was held back. -1 if it was never held. */
   readonly heldAt: number;
-  readonly fate: Fate;
+  readonly fate: ArrowOutcome;
   /** Why the message was lost, is held or is still open. Empty if it arrived. */
   readonly why: string;
   /** 1, or 2 for the second copy of a duplicated message. */
@@ -48,7 +48,7 @@ export interface NoteItem {
   /** The line of the statement that ran. 0 for none. */
   readonly line: number;
   readonly node: Endpoint;
-  readonly facts: readonly Fact[];
+  readonly facts: readonly NoteFact[];
 }
 
 /** Heartbeats, their responses, and repeated losses, folded into one item. */
@@ -70,7 +70,7 @@ export interface FoldItem {
 export type DiagramItem = MessageItem | NoteItem | FoldItem;
 
 /** How many rows of the diagram fall before and after the shown window of ticks. */
-export interface LeftOut {
+export interface RowsOutsideWindow {
   readonly before: number;
   readonly after: number;
   /** The last tick of the trace. */
@@ -88,5 +88,5 @@ export interface Diagram {
   /** The state of the lanes when the window opens. */
   readonly start: LaneStates;
   readonly items: readonly DiagramItem[];
-  readonly leftOut: LeftOut;
+  readonly leftOut: RowsOutsideWindow;
 }

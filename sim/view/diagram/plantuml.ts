@@ -8,11 +8,12 @@ import { type SequenceArrow, sequenceText, type SequenceSyntax } from './sequenc
 /**
  * Characters that can be special in PlantUML, in its preprocessor or its markup, alone or doubled.
  */
-const SPECIAL = /[^\p{L}\p{N} .,()@+·→=_/-]|([=_/-])(?=\1)|(?<=([=_/-]))\2|^[=_/-]/gu;
+const PLANTUML_SPECIAL_CHARACTERS =
+  /[^\p{L}\p{N} .,()@+·→=_/-]|([=_/-])(?=\1)|(?<=([=_/-]))\2|^[=_/-]/gu;
 
 /** Escapes all special characters by their codes: `%` becomes `<U+0025>`. */
-export function plantumlText(text: string): string {
-  return printable(text).replace(SPECIAL, (character) => {
+export function escapeForPlantuml(text: string): string {
+  return printable(text).replace(PLANTUML_SPECIAL_CHARACTERS, (character) => {
     const code = character.codePointAt(0) ?? 0;
     return `<U+${code.toString(16).toUpperCase().padStart(4, '0')}>`;
   });
@@ -28,27 +29,27 @@ const PLANTUML: SequenceSyntax = {
     '@startuml',
     'hide footbox',
     'skinparam responseMessageBelowArrow true',
-    ...(title === '' ? [] : [`title ${plantumlText(title)}`]),
+    ...(title === '' ? [] : [`title ${escapeForPlantuml(title)}`]),
     ...lanes.map((lane) => `${isClient(lane) ? 'actor' : 'participant'} ${endpointName(lane)}`),
   ],
   arrow: (arrow) =>
-    `${endpointName(arrow.from)} ${lineOf(arrow)} ${endpointName(arrow.to)} : ${plantumlText(arrow.text)}`,
+    `${endpointName(arrow.from)} ${plantumlArrowOf(arrow)} ${endpointName(arrow.to)} : ${escapeForPlantuml(arrow.text)}`,
   note: (lane, texts, isBad) => {
     const colour = isBad ? ' #FFD5D5' : '';
-    return [`note over ${endpointName(lane)}${colour}`, ...texts.map(line), 'end note'];
+    return [`note over ${endpointName(lane)}${colour}`, ...texts.map(escapedNoteLine), 'end note'];
   },
-  broad: (_, texts) => ['hnote across #EEEEEE', ...texts.map(line), 'end hnote'],
+  broad: (_, texts) => ['hnote across #EEEEEE', ...texts.map(escapedNoteLine), 'end hnote'],
   leads: (lane, doesLead) =>
     doesLead ? `activate ${endpointName(lane)} #7BC47F` : `deactivate ${endpointName(lane)}`,
   foot: ['@enduml'],
 };
 
 /** A line of a note. Escapes a leading `end`, which could end the note. */
-function line(text: string): string {
-  return plantumlText(text).replace(/^(\s*)e(?=nd)/i, '$1<U+0065>');
+function escapedNoteLine(text: string): string {
+  return escapeForPlantuml(text).replace(/^(\s*)e(?=nd)/i, '$1<U+0065>');
 }
 
-function lineOf({ fate, isResponse }: SequenceArrow): string {
+function plantumlArrowOf({ fate, isResponse }: SequenceArrow): string {
   const dash = isResponse ? '--' : '-';
   if (fate === 'arrives') return `${dash}>`;
   return fate === 'lost' ? `${dash}>x` : `${dash}>o`;

@@ -1,16 +1,16 @@
 // Turns the events of a trace into the items of a diagram. It remembers only messages that have not
 // arrived, so a trace can have any length.
 
-import { type Endpoint, fateOf, isHeartbeat, type TraceEvent, WORLD } from '../../index.ts';
-import { type Fact, factOf } from './facts.ts';
+import { type Endpoint, fateTextsOf, isHeartbeat, type TraceEvent, WORLD } from '../../index.ts';
+import { type NoteFact, noteFactOf } from './facts.ts';
 import { dropFirst, HeartbeatFilter } from '../text/heartbeats.ts';
-import { type FirstNodes, LaneStates } from './lane-states.ts';
+import { type InitialNodeCounts, LaneStates } from './lane-states.ts';
 import type {
   DiagramItem,
   DiagramWindow,
-  Fate,
+  ArrowOutcome,
   FoldItem,
-  LeftOut,
+  RowsOutsideWindow,
   MessageItem,
   NoteItem,
 } from './model.ts';
@@ -20,7 +20,7 @@ import { RepeatedLosses } from './repeated-losses.ts';
  * The most in-flight messages that are remembered. The limit is needed because a fault can remove one without
  * an event.
  */
-const UNDER_WAY_MAX = 50_000;
+const IN_FLIGHT_ARROWS_MAX = 50_000;
 
 /** What the diagram shows. */
 export interface ReaderOptions {
@@ -32,11 +32,11 @@ export interface ReaderOptions {
   /** The nodes that first start during the trace. Their lanes begin as down. */
   readonly latecomers: readonly Endpoint[];
   /** The initial numbers of voters and learners, which no trace event has. Default: no learners. */
-  readonly first?: FirstNodes;
+  readonly first?: InitialNodeCounts;
 }
 
 /** A message that has not arrived. */
-interface UnderWay {
+interface InFlightArrow {
   readonly sent: TraceEvent;
   readonly sentAfter: number;
   /** How many copies of the message are still in flight. `copy` counts those that have arrived or were lost. */
@@ -49,10 +49,10 @@ interface UnderWay {
  * The counter of a fold that a message adds to: heartbeats (`count`), their responses, or repeated losses
  * (`again`).
  */
-type Folded = 'count' | 'responses' | 'again';
+type FoldCounter = 'count' | 'responses' | 'again';
 
 /** A run of heartbeats and repeated losses that is being collapsed into one row. */
-interface Fold {
+interface OpenHeartbeatFold {
   readonly id: number;
   readonly firstTick: number;
   lastTick: number;
@@ -63,7 +63,7 @@ interface Fold {
   /** The last folded message, as it would be drawn separately. */
   last: {
     readonly i: number;
-    readonly folded: Folded;
+    readonly folded: FoldCounter;
     readonly item: MessageItem;
     /** The tick of the previous folded message, which is restored if the last one is unfolded. */
     readonly before: number;
@@ -79,11 +79,11 @@ export class DiagramReader {
   private readonly options: ReaderOptions;
   private readonly sink: (item: DiagramItem) => void;
   private readonly states: LaneStates;
-  private readonly underWay = new Map<number, UnderWay>();
+  private readonly underWay = new Map<number, InFlightArrow>();
   /** Recognizes the heartbeats to fold. Null if each heartbeat is drawn. */
   private readonly filter: HeartbeatFilter | null;
   private readonly losses = new RepeatedLosses();
-  private pending: Mutable<NoteItem> | Fold | null = null;
+  private pending: Mutable<NoteItem> | OpenHeartbeatFold | null = null;
   private lastId = -1;
   private delivered: { readonly i: number; readonly kind: string } = { i: -1, kind: '' };
   private before = 0;
@@ -110,7 +110,7 @@ export class DiagramReader {
   }
 
   /** Ends the trace in this tick. Returns what was left out. */
-  finish(tick: number): LeftOut {
+  finish(tick: number): RowsOutsideWindow {
     this.lastTick = tick;
     if (!this.isOpen) this.open();
     if (!this.isClosed) this.close(Math.min(tick, this.options.window.to));
@@ -164,11 +164,11 @@ export class DiagramReader {
     if (event.message !== null) this.states.learnTerm(event.message);
     const travelling = { sent: event, sentAfter: this.lastId, copies: 1, copy: 0, heldAt: -1 };
     this.underWay.set(event.i, travelling);
-    if (this.underWay.size > UNDER_WAY_MAX) dropFirst(this.underWay);
+    if (this.underWay.size > IN_FLIGHT_ARROWS_MAX) dropFirst(this.underWay);
   }
 
   /** Emits or folds the item for a message that has arrived, was lost or is held. */
-  private conclude(event: TraceEvent, fate: Fate): void {
+  private conclude(event: TraceEvent, fate: ArrowOutcome): void {
     const unheard = { sent: event, sentAfter: -1, copies: 1, copy: 0, heldAt: -1 };
     const travelling = this.underWay.get(event.cause) ?? unheard;
     if (fate !== 'held') {
@@ -196,9 +196,9 @@ export class DiagramReader {
   }
 
   private message(
-    { sent, sentAfter, copy, heldAt }: UnderWay,
+    { sent, sentAfter, copy, heldAt }: InFlightArrow,
     event: TraceEvent,
-    fate: Fate,
+    fate: ArrowOutcome,
     tick: number,
   ): MessageItem {
     const packet = event.message;
@@ -214,13 +214,13 @@ export class DiagramReader {
       sentAfter: isWithin ? sentAfter : -1,
       heldAt,
       fate,
-      why: fate === 'arrives' ? '' : fate === 'open' ? 'has not arrived' : fateOf(event).why,
+      why: fate === 'arrives' ? '' : fate === 'open' ? 'has not arrived' : fateTextsOf(event).why,
       copy,
       packet,
     };
   }
 
-  private fold(event: TraceEvent, folded: Folded, item: MessageItem): void {
+  private fold(event: TraceEvent, folded: FoldCounter, item: MessageItem): void {
     const last = { i: event.i, folded, item, before: event.tick };
     const begun = this.pending !== null && 'count' in this.pending ? this.pending : null;
     if (begun === null) this.flush();
@@ -247,7 +247,7 @@ export class DiagramReader {
     this.unfold(event);
     const note = this.pending;
     const isNote = note !== null && 'facts' in note && note.node === event.node;
-    if (isNote && note.tick === event.tick && areOne(note.facts, fact, event.node)) {
+    if (isNote && note.tick === event.tick && belongsInSameNote(note.facts, fact, event.node)) {
       note.facts = [...note.facts, fact];
       if (fact.change !== null) this.states.change(event.node, fact.change);
       return;
@@ -263,14 +263,14 @@ export class DiagramReader {
    * The note for an event. Null if the arrow of the causing message already shows it, or if storage events are
    * hidden.
    */
-  private factOf(event: TraceEvent): Fact | null {
+  private factOf(event: TraceEvent): NoteFact | null {
     const { kind, cause, change } = event;
     const message = cause === this.delivered.i ? this.delivered.kind : '';
     const carries = message === 'append-request' || message === 'fetch-response';
     if (kind === 'append' && carries) return null;
     if (message === 'client-response' && change?.kind === 'ended' && change.status === 'ok')
       return null;
-    const fact = factOf(event);
+    const fact = noteFactOf(event);
     return fact?.sort === 'storage' && this.options.storage !== true ? null : fact;
   }
 
@@ -309,7 +309,11 @@ export class DiagramReader {
 /**
  * Whether a fact joins the previous ones in a note. Violations and crashes get a note of their own.
  */
-function areOne(facts: readonly Fact[], { sort }: Fact, node: Endpoint): boolean {
+function belongsInSameNote(
+  facts: readonly NoteFact[],
+  { sort }: NoteFact,
+  node: Endpoint,
+): boolean {
   if (node === WORLD || sort === 'violation' || sort === 'down') return false;
   return facts.every((other) => other.sort !== 'violation' && other.sort !== 'down');
 }
@@ -322,6 +326,6 @@ function foldItem({
   responses,
   again,
   lost,
-}: Fold): FoldItem {
+}: OpenHeartbeatFold): FoldItem {
   return { kind: 'fold', id, tick, firstTick, count, responses, again, lost };
 }

@@ -4,14 +4,14 @@
 
 import { type Endpoint, isClient, WORLD } from '../../index.ts';
 import type { LaneStates } from './lane-states.ts';
-import type { Diagram, DiagramItem, Fate, MessageItem, NoteItem } from './model.ts';
+import type { Diagram, DiagramItem, ArrowOutcome, MessageItem, NoteItem } from './model.ts';
 import {
   fateText,
   foldText,
   leftOutText,
   noteLines,
   shortMessage,
-  standingText,
+  laneStateText,
   ticksText,
 } from './words.ts';
 
@@ -19,7 +19,7 @@ import {
 export interface SequenceArrow {
   readonly from: Endpoint;
   readonly to: Endpoint;
-  readonly fate: Fate;
+  readonly fate: ArrowOutcome;
   readonly isResponse: boolean;
   /** The arrow's label, not yet escaped. */
   readonly text: string;
@@ -41,10 +41,10 @@ export interface SequenceSyntax {
 
 /** Renders a diagram in the given sequence-diagram language. */
 export function sequenceText(diagram: Diagram, syntax: SequenceSyntax): string {
-  return `${new Sequence(diagram, syntax).lines().join('\n')}\n`;
+  return `${new SequenceDiagramWriter(diagram, syntax).lines().join('\n')}\n`;
 }
 
-class Sequence {
+class SequenceDiagramWriter {
   private readonly diagram: Diagram;
   private readonly syntax: SequenceSyntax;
   private readonly states: LaneStates;
@@ -79,7 +79,7 @@ class Sequence {
     if (window.from === 0) return [];
     return lanes.flatMap((lane) => {
       if (isClient(lane)) return [];
-      return this.syntax.note(lane, [standingText(this.states.of(lane))], false);
+      return this.syntax.note(lane, [laneStateText(this.states.of(lane))], false);
     });
   }
 
@@ -96,7 +96,7 @@ class Sequence {
     const lines = noteLines(item);
     const texts = [`${tick}${lines[0] ?? ''}`, ...lines.slice(1)];
     if (item.node === WORLD || !lanes.includes(item.node)) return syntax.broad(lanes, texts);
-    return syntax.note(item.node, texts, isBad(item));
+    return syntax.note(item.node, texts, showsViolationOrCrash(item));
   }
 
   /** The tick, if it differs from that of the previous line. */
@@ -129,6 +129,6 @@ function arrowOf(item: MessageItem, tick: string): SequenceArrow {
   return { from, to, fate, isResponse: packet.kind.endsWith('-response'), text };
 }
 
-function isBad({ facts }: NoteItem): boolean {
+function showsViolationOrCrash({ facts }: NoteItem): boolean {
   return facts.some(({ sort }) => sort === 'violation' || sort === 'down');
 }

@@ -4,22 +4,22 @@
 // https://bestchai.bitbucket.io/shiviz/
 
 import { endpointName, type TraceEvent, WORLD } from '../../index.ts';
-import { factOf } from './facts.ts';
+import { noteFactOf } from './facts.ts';
 import { dropFirst, HeartbeatFilter } from '../text/heartbeats.ts';
 import type { DiagramWindow } from './model.ts';
 import { printable } from '../text/printable.ts';
 import { messageText } from './words.ts';
 
 /** The most messages whose clocks are remembered. */
-const UNDER_WAY_MAX = 50_000;
+const IN_FLIGHT_CLOCKS_MAX = 50_000;
 
 /** The ShiViz host to which cluster-wide events and lost or held messages are assigned. */
-const NETWORK = 'network';
+const NETWORK_HOST = 'network';
 
-type Clock = ReadonlyMap<string, number>;
+type VectorClock = ReadonlyMap<string, number>;
 
-interface UnderWay {
-  readonly clock: Clock;
+interface InFlightClock {
+  readonly clock: VectorClock;
   copies: number;
 }
 
@@ -35,8 +35,8 @@ export class ShivizLog {
   leftOut = 0;
   private readonly window: DiagramWindow;
   private readonly filter: HeartbeatFilter | null;
-  private readonly clocks = new Map<string, Clock>();
-  private readonly underWay = new Map<number, UnderWay>();
+  private readonly clocks = new Map<string, VectorClock>();
+  private readonly underWay = new Map<number, InFlightClock>();
 
   constructor({ window, heartbeats }: ShivizOptions) {
     this.window = window;
@@ -73,7 +73,7 @@ export class ShivizLog {
         const what = `sends to ${endpointName(message.to)}: ${text}`;
         const lines = isFolded ? [] : [this.line(from, event, what)];
         this.underWay.set(event.i, { clock: this.clockOf(from), copies: 1 });
-        if (this.underWay.size > UNDER_WAY_MAX) dropFirst(this.underWay);
+        if (this.underWay.size > IN_FLIGHT_CLOCKS_MAX) dropFirst(this.underWay);
         return lines;
       }
       case 'duplicate': {
@@ -94,21 +94,21 @@ export class ShivizLog {
           if (kind === 'lose') this.forget(event.cause);
           return [];
         }
-        this.receive(NETWORK, event.cause, kind === 'hold');
-        return [this.line(NETWORK, event, printable(event.text))];
+        this.receive(NETWORK_HOST, event.cause, kind === 'hold');
+        return [this.line(NETWORK_HOST, event, printable(event.text))];
       default:
         return [];
     }
   }
 
   private other(event: TraceEvent): string[] {
-    const fact = factOf(event);
+    const fact = noteFactOf(event);
     if (fact === null || fact.sort === 'storage') return [];
-    const host = event.node === WORLD ? NETWORK : endpointName(event.node);
+    const host = event.node === WORLD ? NETWORK_HOST : endpointName(event.node);
     return [this.line(host, event, printable(fact.text))];
   }
 
-  private clockOf(host: string): Clock {
+  private clockOf(host: string): VectorClock {
     return this.clocks.get(host) ?? new Map<string, number>();
   }
 

@@ -4,14 +4,14 @@
 import { clientName, clientNumber, type Endpoint, isClient, type TraceEvent } from '../../index.ts';
 import type { DiagramWindow } from './model.ts';
 
-interface Presence {
+interface ActiveTickRange {
   first: number;
   last: number;
 }
 
 /** Finds the endpoints in a trace, event by event. */
 export class DiagramSurvey {
-  private readonly seen = new Map<Endpoint, Presence>();
+  private readonly seen = new Map<Endpoint, ActiveTickRange>();
   private readonly late = new Set<Endpoint>();
 
   add(event: TraceEvent): void {
@@ -38,7 +38,7 @@ export class DiagramSurvey {
       else if (last >= from && first <= to) clients.push(endpoint);
     }
     const ids = Array.from({ length: nodes }, (_, id) => id);
-    return [...clients, ...ids].sort(byPlace);
+    return [...clients, ...ids].sort(compareLanes);
   }
 
   private note(endpoint: Endpoint, tick: number): void {
@@ -49,7 +49,7 @@ export class DiagramSurvey {
 }
 
 /** Compares lanes from left to right: operators and probes, then other clients, then nodes. */
-export function byPlace(one: Endpoint, other: Endpoint): number {
+export function compareLanes(one: Endpoint, other: Endpoint): number {
   const rank = (endpoint: Endpoint): number => {
     if (!isClient(endpoint)) return 2;
     return clientName(clientNumber(endpoint)).startsWith('c') ? 1 : 0;

@@ -2,12 +2,18 @@
 
 import { endpointName, type PacketKind } from '../../index.ts';
 import type { MessageItem } from './model.ts';
-import { isLostAtOnce, labelCentre, type Placed, SIZE, STEEP } from './svg-layout.ts';
-import { cross, dot, labels, line, px, tip, withTooltip, xmlText } from './svg-shapes.ts';
+import {
+  isLostAtOnce,
+  labelCentre,
+  type PlacedItem,
+  SVG_SIZES,
+  LABEL_SLOPE_MAX,
+} from './svg-layout.ts';
+import { cross, dot, labels, line, px, arrowTip, withTooltip, escapeForXml } from './svg-shapes.ts';
 import { fateText, messageText, ticksText } from './words.ts';
 
 /** The x coordinates of an arrow's two lanes, and the distance between neighbouring lanes. */
-interface Way {
+interface ArrowLanes {
   readonly fromX: number;
   readonly toX: number;
   readonly gap: number;
@@ -19,17 +25,17 @@ interface Point {
 }
 
 /** The distance from the lane at which the arrow of a lost, held or open message ends. */
-const SHORT = 17;
+const UNDELIVERED_ARROW_GAP = 17;
 
 /** Draws an arrow from one lane to another. */
-export function arrowElement(placed: Placed, item: MessageItem, way: Way): string {
+export function arrowElement(placed: PlacedItem, item: MessageItem, way: ArrowLanes): string {
   const { foot, lines, begin, alike } = placed;
   const { fromX, toX, gap } = way;
   const side = toX > fromX ? 1 : -1;
-  const start: Point = { x: startOf(item, way, side), y: begin };
-  const end: Point = { x: endOf(item, way, side), y: foot };
+  const start: Point = { x: arrowStartX(item, way, side), y: begin };
+  const end: Point = { x: arrowEndX(item, way, side), y: foot };
   const isStub = isLostAtOnce(item);
-  const family = familyOf(item.packet.kind);
+  const family = colourGroupOf(item.packet.kind);
   const kinds = [`arrow ${family}`];
   if (item.packet.kind.endsWith('-response')) kinds.push('response');
   if (item.fate === 'lost') kinds.push('lost');
@@ -38,22 +44,35 @@ export function arrowElement(placed: Placed, item: MessageItem, way: Way): strin
   const before = labelCentre(lines, gap, slope) + (item.fate === 'arrives' ? 0 : 0.05);
   const at = isStub ? fromX + side * gap * 0.5 : toX - side * gap * before;
   const kind = `mid label${item.fate === 'lost' ? ' lost-label' : ''}`;
-  const words = wordsOn(kind, lines, { x: at, y: foot + (at - end.x) * slope }, slope, foot);
-  const full = [item, ...alike].map(fullText).join('\n');
-  return withTooltip(full, shaft + headOf(item, family, start, end) + words);
+  const words = arrowLabelElement(
+    kind,
+    lines,
+    { x: at, y: foot + (at - end.x) * slope },
+    slope,
+    foot,
+  );
+  const full = [item, ...alike].map(messageTooltipText).join('\n');
+  return withTooltip(full, shaft + arrowHeadElement(item, family, start, end) + words);
 }
 
 /** The x coordinate at which an arrow starts. A released message continues from where it was held. */
-function startOf({ heldAt }: MessageItem, { fromX, toX }: Way, side: number): number {
-  return heldAt >= 0 ? toX - side * SHORT : fromX + (side * SIZE.bar) / 2;
+function arrowStartX({ heldAt }: MessageItem, { fromX, toX }: ArrowLanes, side: number): number {
+  return heldAt >= 0 ? toX - side * UNDELIVERED_ARROW_GAP : fromX + (side * SVG_SIZES.bar) / 2;
 }
 
-function endOf(item: MessageItem, { fromX, toX, gap }: Way, side: number): number {
+function arrowEndX(item: MessageItem, { fromX, toX, gap }: ArrowLanes, side: number): number {
   if (isLostAtOnce(item)) return fromX + side * gap * 0.62;
-  return item.fate === 'arrives' ? toX - (side * SIZE.bar) / 2 : toX - side * SHORT;
+  return item.fate === 'arrives'
+    ? toX - (side * SVG_SIZES.bar) / 2
+    : toX - side * UNDELIVERED_ARROW_GAP;
 }
 
-function headOf({ fate }: MessageItem, family: string, start: Point, { x, y }: Point): string {
+function arrowHeadElement(
+  { fate }: MessageItem,
+  family: string,
+  start: Point,
+  { x, y }: Point,
+): string {
   if (fate === 'lost') return cross(x, y);
   if (fate === 'held') {
     const bar = (at: number): string => line(`arrow ${family}`, at, y - 6, at, y + 6);
@@ -63,44 +82,44 @@ function headOf({ fate }: MessageItem, family: string, start: Point, { x, y }: P
   const dx = x - start.x;
   const dy = y - start.y;
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
-  return tip(`${family}-tip`, x, y, dx / length, dy / length);
+  return arrowTip(`${family}-tip`, x, y, dx / length, dy / length);
 }
 
 /**
  * The text on a sloping line. If the line is too steep to read it, the text is horizontal, next to
  * the tip.
  */
-function wordsOn(
+function arrowLabelElement(
   kind: string,
   lines: readonly string[],
   { x, y }: Point,
   slope: number,
   foot: number,
 ): string {
-  if (Math.abs(slope) > STEEP) return labels(kind, x, foot - 4, lines);
+  if (Math.abs(slope) > LABEL_SLOPE_MAX) return labels(kind, x, foot - 4, lines);
   const length = Math.sqrt(1 + slope * slope);
   const cos = 1 / length;
   const sin = slope / length;
   const turned = lines.map((text, at) => {
     const up = -4 - (lines.length - 1 - at) * 11;
-    return `<text class="${kind}" y="${up}">${xmlText(text)}</text>`;
+    return `<text class="${kind}" y="${up}">${escapeForXml(text)}</text>`;
   });
   const matrix = [cos, sin, -sin, cos].map((each) => Math.round(each * 1000) / 1000);
   return `<g transform="matrix(${matrix.join(' ')} ${px(x)} ${px(y)})">${turned.join('')}</g>`;
 }
 
 /** The groups of messages with a colour of their own. */
-export type Family = 'vote' | 'append' | 'client' | 'other';
+export type MessageColourGroup = 'vote' | 'append' | 'client' | 'other';
 
 /** The colour group of a message. */
-export function familyOf(kind: PacketKind): Family {
+export function colourGroupOf(kind: PacketKind): MessageColourGroup {
   if (kind.includes('vote')) return 'vote';
   if (kind.startsWith('append')) return 'append';
   return kind.startsWith('client') ? 'client' : 'other';
 }
 
 /** Everything that is known about a message, for its tooltip. */
-function fullText(item: MessageItem): string {
+function messageTooltipText(item: MessageItem): string {
   const { packet, sentTick, tick } = item;
   const fared = fateText(item);
   return [

@@ -5,11 +5,11 @@
 
 import { type Endpoint, endpointName, WORLD } from '../../index.ts';
 import type { Diagram, DiagramItem, MessageItem, NoteItem } from './model.ts';
-import { brokenAt, cellsOf } from '../text/printable.ts';
+import { hardWrapped, cellsOf } from '../text/printable.ts';
 import { fateText, foldText, shortMessage, shortNoteLines, ticksText } from './words.ts';
 
 /** Sizes, in pixels. */
-export const SIZE = {
+export const SVG_SIZES = {
   left: 58,
   right: 16,
   line: 13,
@@ -21,7 +21,7 @@ export const SIZE = {
 const LINES_MAX = 8;
 
 /** A diagram item with its vertical position, from `top` down to `foot`. An arrow ends at `foot`. */
-export interface Placed {
+export interface PlacedItem {
   readonly item: DiagramItem;
   /**
    * Further messages that share this arrow: they have the same sender, tick and text, and were also lost at
@@ -42,14 +42,14 @@ export interface SvgLayout {
   readonly width: number;
   /** The y coordinate below the lowest item. */
   readonly bottom: number;
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PlacedItem[];
   /** The drawn ticks in order, each with the y coordinate at which it begins. */
   readonly ticks: readonly { readonly tick: number; readonly top: number }[];
 }
 
 /** The x coordinate of the centre of the lane at index `place`. */
 export function laneX(place: number, gap: number): number {
-  return SIZE.left + gap * (place + 0.5);
+  return SVG_SIZES.left + gap * (place + 0.5);
 }
 
 /** Computes the layout of a diagram, starting at `top`. */
@@ -58,19 +58,19 @@ export function layOut(diagram: Diagram, top: number): SvgLayout {
 }
 
 /** The steepest slope at which text is written along an arrow. */
-export const STEEP = 0.42;
+export const LABEL_SLOPE_MAX = 0.42;
 
 /** The space between two lanes is divided into this many vertical strips, to detect overlapping labels. */
-const STRIPS = 4;
+const STRIPS_PER_LANE = 4;
 
 /** The distance between a note and the arrows that leave below it. */
-const LEAVE = 17;
+const NOTE_TO_ARROW_GAP = 17;
 
 /** The smallest vertical distance that an arrow covers. */
-const FALL = 20;
+const ARROW_DROP_MIN = 20;
 
 /** The lowest point of a lane after an item was placed in it. */
-interface Foot {
+interface LaneItemBottom {
   readonly id: number;
   readonly foot: number;
   /** The gap below `foot` before the next arrow may leave the lane. */
@@ -78,28 +78,28 @@ interface Foot {
 }
 
 /** An occupied part of one of the strips between two lanes. */
-interface Taken {
+interface OccupiedStrip {
   readonly slot: number;
   readonly top: number;
   readonly foot: number;
 }
 
 /** The vertical extent of a tick in which something is drawn. */
-interface TickLines {
+interface TickBand {
   readonly tick: number;
   readonly top: number;
   bottom: number;
 }
 
 /** The height at which a new statement starts within a tick. Its arrows must not begin above that. */
-interface Wall {
+interface StatementBoundary {
   /** The `id` of the previous statement's last item. */
   readonly after: number;
   readonly top: number;
 }
 
 /** Items that are drawn as one. */
-interface Group {
+interface MergedItems {
   readonly item: DiagramItem;
   readonly alike: MessageItem[];
 }
@@ -110,13 +110,13 @@ class Layouter {
   private readonly lanes: readonly Endpoint[];
   /** By lane: the y coordinate below its last item. The next item goes below that, to keep the lane in order. */
   private readonly free: number[];
-  private readonly feet: Foot[][];
-  private readonly ticks: TickLines[] = [];
+  private readonly feet: LaneItemBottom[][];
+  private readonly ticks: TickBand[] = [];
   /** The occupied parts of the strips. */
-  private taken: Taken[] = [];
+  private taken: OccupiedStrip[] = [];
   private deepest: number;
   private readonly top: number;
-  private readonly walls: Wall[] = [];
+  private readonly walls: StatementBoundary[] = [];
   /**
    * The last statement that was drawn, and whether one of its messages arrived in the tick in which
    * it was sent.
@@ -126,7 +126,7 @@ class Layouter {
   constructor(diagram: Diagram, top: number) {
     this.diagram = diagram;
     this.lanes = diagram.lanes;
-    this.gap = gapFor(this.lanes.length);
+    this.gap = laneSpacingFor(this.lanes.length);
     this.free = this.lanes.map(() => top);
     this.feet = this.lanes.map(() => []);
     this.top = top;
@@ -144,12 +144,12 @@ class Layouter {
     const placed = laid.map((each) =>
       each.item.kind === 'message' ? { ...each, begin: this.beginOf(each.item, each.foot) } : each,
     );
-    const width = SIZE.left + this.gap * Math.max(1, this.lanes.length) + SIZE.right;
+    const width = SVG_SIZES.left + this.gap * Math.max(1, this.lanes.length) + SVG_SIZES.right;
     return { gap: this.gap, width, bottom: this.deepest, placed, ticks: this.ticks };
   }
 
-  private groups(): readonly Group[] {
-    const groups: Group[] = [];
+  private groups(): readonly MergedItems[] {
+    const groups: MergedItems[] = [];
     for (const item of this.diagram.items) {
       const last = groups.at(-1);
       const joins = last?.item.kind === 'message' && item.kind === 'message';
@@ -203,81 +203,85 @@ class Layouter {
     if (last !== undefined) last.bottom = Math.max(last.top, this.deepest);
   }
 
-  private place(item: DiagramItem, alike: readonly MessageItem[]): Placed {
+  private place(item: DiagramItem, alike: readonly MessageItem[]): PlacedItem {
     if (item.kind === 'message') return this.placeMessage(item, alike);
     if (item.kind === 'fold') {
       const text = `… ${foldText(item)}, ${ticksText(item.firstTick, item.tick)} …`;
       return this.putBroad(item, [text], 18);
     }
     const { node } = item;
-    const isBroad = !isOwnNote(item, this.lanes);
+    const isBroad = !isSingleLaneNote(item, this.lanes);
     const room = isBroad ? this.gap * this.lanes.length - 40 : this.gap - 24;
     const texts = shortNoteLines(item);
     // A violation is drawn across all lanes, so its text names the node.
     const isPlaced = isBroad && node !== WORLD;
     const named = isPlaced ? texts.map((text) => `${endpointName(node)}: ${text}`) : texts;
-    const lines = cut(named.flatMap((text) => brokenAt(text, cellsIn(room))));
-    const height = lines.length * SIZE.line + 8;
+    const lines = truncateLines(
+      named.flatMap((text) => hardWrapped(text, charactersFittingIn(room))),
+    );
+    const height = lines.length * SVG_SIZES.line + 8;
     return isBroad ? this.putBroad(item, lines, height) : this.putNote(item, lines, height);
   }
 
   /** Places an item across all lanes, below everything else. */
-  private putBroad(item: DiagramItem, lines: readonly string[], height: number): Placed {
+  private putBroad(item: DiagramItem, lines: readonly string[], height: number): PlacedItem {
     const top = Math.max(this.deepest, ...this.free) + 4;
     const foot = top + height;
     for (const lane of this.lanes.keys()) this.standOn(lane, item.id, foot);
-    for (let slot = 0; slot < STRIPS * (this.lanes.length + 1); slot += 1) {
+    for (let slot = 0; slot < STRIPS_PER_LANE * (this.lanes.length + 1); slot += 1) {
       this.taken.push({ slot, top, foot });
     }
     return { item, alike: [], lines, top, foot, begin: foot };
   }
 
-  private putNote(item: NoteItem, lines: readonly string[], height: number): Placed {
+  private putNote(item: NoteItem, lines: readonly string[], height: number): PlacedItem {
     const lane = this.lanes.indexOf(item.node);
-    const right = STRIPS * (lane + 1);
+    const right = STRIPS_PER_LANE * (lane + 1);
     const sides = [right - 2, right - 1, right, right + 1];
     const foot = this.firstFit((this.free[lane] ?? 0) + 6 + height, (at) =>
       sides.map((slot) => ({ slot, top: at - height - 3, foot: at + 2 })),
     );
-    this.standOn(lane, item.id, foot, LEAVE);
+    this.standOn(lane, item.id, foot, NOTE_TO_ARROW_GAP);
     return { item, alike: [], lines, top: foot - height, foot, begin: foot };
   }
 
-  private placeMessage(item: MessageItem, alike: readonly MessageItem[]): Placed {
-    const lines = cut(inPieces(piecesOf(item, alike), cellsIn(this.gap - 26)));
+  private placeMessage(item: MessageItem, alike: readonly MessageItem[]): PlacedItem {
+    const lines = truncateLines(
+      wrapLabelPieces(arrowLabelPieces(item, alike), charactersFittingIn(this.gap - 26)),
+    );
     const from = this.lanes.indexOf(item.packet.from);
     const to = this.lanes.indexOf(item.packet.to);
     const right = to > from;
-    const height = lines.length * (SIZE.line - 2) + 4;
+    const height = lines.length * (SVG_SIZES.line - 2) + 4;
     const isStub = isLostAtOnce(item);
     const lane = isStub ? from : to;
     const span = Math.max(1, Math.abs(to - from)) * this.gap;
-    const half = halfOf(lines) / this.gap;
+    const half = halfLabelWidth(lines) / this.gap;
     // Strips are counted from the lane where the arrow ends, or begins if the message is lost at
     // once.
     const isLeft = isStub ? !right : right;
     const slotAt = (strip: number): number =>
-      isLeft ? STRIPS * (lane + 1) - 1 - strip : STRIPS * (lane + 1) + strip;
+      isLeft ? STRIPS_PER_LANE * (lane + 1) - 1 - strip : STRIPS_PER_LANE * (lane + 1) + strip;
     const lowest = (this.free[lane] ?? 0) + (isStub ? height : 9);
-    const first = isStub ? lowest : Math.max(lowest, this.beginOf(item, Infinity) + FALL);
+    const first = isStub ? lowest : Math.max(lowest, this.beginOf(item, Infinity) + ARROW_DROP_MIN);
     const foot = this.firstFit(first, (at) => {
       const slope = isStub ? 0 : (at - this.beginOf(item, at)) / span;
-      const rise = slope > STEEP ? 0 : slope * this.gap;
+      const rise = slope > LABEL_SLOPE_MAX ? 0 : slope * this.gap;
       const centre = labelCentre(lines, this.gap, slope);
       return [0, 1, 2, 3].flatMap((strip) => {
-        const distance = (strip + 0.5) / STRIPS;
-        if (Math.abs(distance - centre) - 0.5 / STRIPS > half) return [];
+        const distance = (strip + 0.5) / STRIPS_PER_LANE;
+        if (Math.abs(distance - centre) - 0.5 / STRIPS_PER_LANE > half) return [];
         const line = at - rise * distance;
-        const more = (rise * 0.5) / STRIPS;
+        const more = (rise * 0.5) / STRIPS_PER_LANE;
         return [{ slot: slotAt(strip), top: line - height - more, foot: line + more }];
       });
     });
-    this.standOn(lane, item.id, foot, isStub ? 0 : LEAVE - 5);
+    this.standOn(lane, item.id, foot, isStub ? 0 : NOTE_TO_ARROW_GAP - 5);
     return { item, alike, lines, top: foot - height, foot, begin: foot };
   }
 
   /** Finds the first free position from `from` on, and occupies it. */
-  private firstFit(from: number, needed: (foot: number) => readonly Taken[]): number {
+  private firstFit(from: number, needed: (foot: number) => readonly OccupiedStrip[]): number {
     let foot = from;
     for (let tries = 0; tries < 200; tries += 1) {
       const wanted = needed(foot);
@@ -330,8 +334,8 @@ class Layouter {
 }
 
 /** Half the width of a label. */
-function halfOf(lines: readonly string[]): number {
-  return (Math.max(...lines.map(cellsOf)) * SIZE.character) / 2;
+function halfLabelWidth(lines: readonly string[]): number {
+  return (Math.max(...lines.map(cellsOf)) * SVG_SIZES.character) / 2;
 }
 
 /**
@@ -339,10 +343,12 @@ function halfOf(lines: readonly string[]): number {
  * lanes. Half of it if the label is on its arrow, less if it is next to the tip.
  */
 export function labelCentre(lines: readonly string[], gap: number, slope: number): number {
-  return Math.abs(slope) > STEEP ? Math.min(0.5, (halfOf(lines) + 34) / gap) : 0.5;
+  return Math.abs(slope) > LABEL_SLOPE_MAX
+    ? Math.min(0.5, (halfLabelWidth(lines) + 34) / gap)
+    : 0.5;
 }
 
-function gapFor(lanes: number): number {
+function laneSpacingFor(lanes: number): number {
   if (lanes <= 4) return 210;
   return lanes <= 7 ? 196 : 180;
 }
@@ -353,7 +359,7 @@ export function isLostAtOnce({ fate, sentTick, tick }: MessageItem): boolean {
 }
 
 /** The text of an arrow. If the arrow does not reach its lane, the text names the receiver. */
-function piecesOf(item: MessageItem, alike: readonly MessageItem[]): readonly string[] {
+function arrowLabelPieces(item: MessageItem, alike: readonly MessageItem[]): readonly string[] {
   // The arrow of an open message ends in a dot, which needs no words.
   const fared = item.fate === 'open' ? '' : fateText(item);
   const pieces = [...shortMessage(item.packet), ...(fared === '' ? [] : [fared])];
@@ -363,7 +369,7 @@ function piecesOf(item: MessageItem, alike: readonly MessageItem[]): readonly st
 }
 
 /** Joins pieces with dots into lines. A piece is broken only if it is too long for a line. */
-function inPieces(pieces: readonly string[], cells: number): readonly string[] {
+function wrapLabelPieces(pieces: readonly string[], cells: number): readonly string[] {
   const lines: string[] = [];
   let line = '';
   for (const piece of pieces) {
@@ -373,24 +379,24 @@ function inPieces(pieces: readonly string[], cells: number): readonly string[] {
       continue;
     }
     if (line !== '') lines.push(line);
-    const parts = brokenAt(piece, cells);
+    const parts = hardWrapped(piece, cells);
     lines.push(...parts.slice(0, -1));
     line = parts.at(-1) ?? '';
   }
   return [...lines, line];
 }
 
-function cellsIn(room: number): number {
-  return Math.floor(room / SIZE.character);
+function charactersFittingIn(room: number): number {
+  return Math.floor(room / SVG_SIZES.character);
 }
 
-function cut(lines: readonly string[]): readonly string[] {
+function truncateLines(lines: readonly string[]): readonly string[] {
   if (lines.length <= LINES_MAX) return lines;
   return [...lines.slice(0, LINES_MAX - 1), `${lines[LINES_MAX - 1] ?? ''}…`];
 }
 
 /** Whether an item is a note over one lane, and not across all. */
-export function isOwnNote(item: DiagramItem, lanes: readonly Endpoint[]): item is NoteItem {
+export function isSingleLaneNote(item: DiagramItem, lanes: readonly Endpoint[]): item is NoteItem {
   if (item.kind !== 'note' || item.node === WORLD || !lanes.includes(item.node)) return false;
   return item.facts.every(({ sort }) => sort !== 'violation');
 }

@@ -2,11 +2,11 @@
 
 import { isClient } from '../../index.ts';
 import type { Diagram } from './model.ts';
-import { SIZE } from './svg-layout.ts';
-import { cross, dot, label, line, rect, tip } from './svg-shapes.ts';
-import { type Family, familyOf } from './svg-arrow.ts';
+import { SVG_SIZES } from './svg-layout.ts';
+import { cross, dot, label, line, rect, arrowTip } from './svg-shapes.ts';
+import { type MessageColourGroup, colourGroupOf } from './svg-arrow.ts';
 
-interface Entry {
+interface LegendEntry {
   readonly text: string;
   readonly draw: (x: number, y: number) => string;
 }
@@ -20,8 +20,8 @@ export function legendElements(
   const elements: string[] = [];
   let x = 14;
   let y = top;
-  for (const { text, draw } of entriesOf(diagram)) {
-    const needed = 34 + text.length * SIZE.character + 16;
+  for (const { text, draw } of legendEntriesOf(diagram)) {
+    const needed = 34 + text.length * SVG_SIZES.character + 16;
     if (x > 14 && x + needed > width) {
       x = 14;
       y += 18;
@@ -32,12 +32,12 @@ export function legendElements(
   return { elements, bottom: y + 12 };
 }
 
-function entriesOf(diagram: Diagram): readonly Entry[] {
+function legendEntriesOf(diagram: Diagram): readonly LegendEntry[] {
   const { items, lanes } = diagram;
   const states = diagram.start.copy();
   const looks = new Set<string>();
   const fates = new Set<string>();
-  const families = new Set<Family>();
+  const families = new Set<MessageColourGroup>();
   let hasResponses = false;
   let isDivided = false;
   const look = (): void => {
@@ -52,24 +52,24 @@ function entriesOf(diagram: Diagram): readonly Entry[] {
     states.take(item);
     if (item.kind === 'message') {
       fates.add(item.fate);
-      families.add(familyOf(item.packet.kind));
+      families.add(colourGroupOf(item.packet.kind));
       hasResponses ||= item.packet.kind.endsWith('-response');
     }
     if (item.kind === 'note' && item.facts.some(({ change }) => change !== null)) look();
   }
   return [
-    ...BARS.filter((name) => looks.has(name)).map(barEntry),
-    ...(looks.has('down') ? [{ text: 'down', draw: gone }] : []),
-    ...ARROWS.filter(([family]) => families.has(family)).map(arrowEntry),
-    ...(hasResponses ? [{ text: 'responses', draw: dashed }] : []),
-    ...(fates.has('lost') ? [{ text: 'lost', draw: lost }] : []),
-    ...(fates.has('held') ? [{ text: 'held back', draw: held }] : []),
-    ...(fates.has('open') ? [{ text: 'still under way', draw: open }] : []),
-    ...(isDivided ? [{ text: 'sides of a partition', draw: sides }] : []),
+    ...LEGEND_BAR_STATES.filter((name) => looks.has(name)).map(barEntry),
+    ...(looks.has('down') ? [{ text: 'down', draw: drawDownSample }] : []),
+    ...LEGEND_ARROWS.filter(([family]) => families.has(family)).map(arrowEntry),
+    ...(hasResponses ? [{ text: 'responses', draw: drawResponseSample }] : []),
+    ...(fates.has('lost') ? [{ text: 'lost', draw: drawLostSample }] : []),
+    ...(fates.has('held') ? [{ text: 'held back', draw: drawHeldSample }] : []),
+    ...(fates.has('open') ? [{ text: 'still under way', draw: drawInFlightSample }] : []),
+    ...(isDivided ? [{ text: 'sides of a partition', draw: drawPartitionSample }] : []),
   ];
 }
 
-const BARS = [
+const LEGEND_BAR_STATES = [
   'leader',
   'candidate',
   'pre-candidate',
@@ -79,47 +79,47 @@ const BARS = [
   'paused',
 ] as const;
 
-function barEntry(name: string): Entry {
-  return { text: name, draw: (x, y) => rect(name, x + 10, y - 7, SIZE.bar, 14, 2) };
+function barEntry(name: string): LegendEntry {
+  return { text: name, draw: (x, y) => rect(name, x + 10, y - 7, SVG_SIZES.bar, 14, 2) };
 }
 
-const ARROWS: readonly (readonly [Family, string])[] = [
+const LEGEND_ARROWS: readonly (readonly [MessageColourGroup, string])[] = [
   ['vote', 'votes'],
   ['append', 'entries'],
   ['client', 'clients'],
   ['other', 'other messages'],
 ];
 
-function arrowEntry([family, text]: readonly [Family, string]): Entry {
+function arrowEntry([family, text]: readonly [MessageColourGroup, string]): LegendEntry {
   return {
     text,
     draw: (x, y) =>
-      line(`arrow ${family}`, x, y, x + 20, y) + tip(`${family}-tip`, x + 24, y, 1, 0),
+      line(`arrow ${family}`, x, y, x + 20, y) + arrowTip(`${family}-tip`, x + 24, y, 1, 0),
   };
 }
 
-function dashed(x: number, y: number): string {
+function drawResponseSample(x: number, y: number): string {
   return line('arrow other response', x, y, x + 24, y);
 }
 
-function open(x: number, y: number): string {
+function drawInFlightSample(x: number, y: number): string {
   return line('arrow other', x, y, x + 20, y) + dot('other', x + 22, y);
 }
 
-function gone(x: number, y: number): string {
+function drawDownSample(x: number, y: number): string {
   return line('gone', x + 14, y - 8, x + 14, y + 8);
 }
 
-function lost(x: number, y: number): string {
+function drawLostSample(x: number, y: number): string {
   return line('arrow other', x, y, x + 20, y) + cross(x + 20, y);
 }
 
-function held(x: number, y: number): string {
+function drawHeldSample(x: number, y: number): string {
   const bar = (at: number): string => line('arrow other', at, y - 5, at, y + 5);
   return line('arrow other', x, y, x + 18, y) + bar(x + 18) + bar(x + 22);
 }
 
-function sides(x: number, y: number): string {
+function drawPartitionSample(x: number, y: number): string {
   const walls = line('wall', x + 12, y - 7, x + 12, y + 7);
   return rect('side-0', x, y - 7, 12, 14) + rect('side-1', x + 12, y - 7, 12, 14) + walls;
 }

@@ -1,9 +1,9 @@
-// The elements of an SVG as text. Every text from a scenario must go through `xmlText`.
+// The elements of an SVG as text. Every text from a scenario must go through `escapeForXml`.
 
 import { printable } from '../text/printable.ts';
 
 /** Escapes a text for XML, as content or in an attribute. */
-export function xmlText(text: string): string {
+export function escapeForXml(text: string): string {
   return printable(text)
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
@@ -34,7 +34,7 @@ export function line(kind: string, x1: number, y1: number, x2: number, y2: numbe
 }
 
 export function label(kind: string, x: number, y: number, text: string): string {
-  return `<text class="${kind}" x="${px(x)}" y="${px(y)}">${xmlText(text)}</text>`;
+  return `<text class="${kind}" x="${px(x)}" y="${px(y)}">${escapeForXml(text)}</text>`;
 }
 
 /** Lines of text, the last one at `y`. */
@@ -43,7 +43,7 @@ export function labels(kind: string, x: number, y: number, texts: readonly strin
 }
 
 /** The tip of an arrow that arrives at a point. The direction has length 1. */
-export function tip(kind: string, x: number, y: number, dx: number, dy: number): string {
+export function arrowTip(kind: string, x: number, y: number, dx: number, dy: number): string {
   const length = 8;
   const half = 3.6;
   const backX = x - dx * length;
@@ -70,5 +70,5 @@ export function cross(x: number, y: number): string {
 
 /** Adds a tooltip to some elements. */
 export function withTooltip(text: string, elements: string): string {
-  return `<g><title>${xmlText(text)}</title>${elements}</g>`;
+  return `<g><title>${escapeForXml(text)}</title>${elements}</g>`;
 }

@@ -2,9 +2,9 @@
 // not every program that draws SVG supports them.
 
 /** A CSS rule: its selector, its properties, and their overrides for dark mode. */
-type Rule = readonly [selector: string, light: string, dark?: string];
+type CssRule = readonly [selector: string, light: string, dark?: string];
 
-const RULES: readonly Rule[] = [
+const CSS_RULES: readonly CssRule[] = [
   ['text', 'font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",monospace'],
   ['text', 'font-size:10px;fill:#1f2328', 'fill:#e6edf3'],
   ['.page', 'fill:#ffffff', 'fill:#0d1117'],
@@ -64,8 +64,8 @@ const RULES: readonly Rule[] = [
 
 /** The style sheet of every SVG. */
 export function svgStyle(): string {
-  const rules = (pick: (rule: Rule) => string | undefined): string =>
-    RULES.flatMap((rule) => {
+  const rules = (pick: (rule: CssRule) => string | undefined): string =>
+    CSS_RULES.flatMap((rule) => {
       const body = pick(rule);
       return body === undefined ? [] : [`${rule[0]}{${body}}`];
     }).join('\n');

@@ -2,24 +2,31 @@
 // elsewhere.
 
 import { type Endpoint, endpointName, isClient } from '../../index.ts';
-import type { FactSort } from './facts.ts';
+import type { NoteFactKind } from './facts.ts';
 import type { LaneState, LaneStates } from './lane-states.ts';
 import type { Diagram, NoteItem } from './model.ts';
 import { arrowElement } from './svg-arrow.ts';
-import { isOwnNote, laneX, layOut, type Placed, SIZE, type SvgLayout } from './svg-layout.ts';
+import {
+  isSingleLaneNote,
+  laneX,
+  layOut,
+  type PlacedItem,
+  SVG_SIZES,
+  type SvgLayout,
+} from './svg-layout.ts';
 import { legendElements } from './svg-legend.ts';
-import { label, line, px, rect, withTooltip, xmlText } from './svg-shapes.ts';
+import { label, line, px, rect, withTooltip, escapeForXml } from './svg-shapes.ts';
 import { svgStyle } from './svg-style.ts';
 import { leftOutText, noteLines } from './words.ts';
-import { brokenAt, cellsOf } from '../text/printable.ts';
+import { hardWrapped, cellsOf } from '../text/printable.ts';
 
-const HEAD = 24;
+const LANE_HEADER_HEIGHT = 24;
 
 export function renderSvg(diagram: Diagram): string {
-  return new Picture(diagram).render();
+  return new SvgRenderer(diagram).render();
 }
 
-class Picture {
+class SvgRenderer {
   private readonly diagram: Diagram;
   private readonly layout: SvgLayout;
   private readonly titles: readonly string[];
@@ -29,22 +36,25 @@ class Picture {
   constructor(diagram: Diagram) {
     this.diagram = diagram;
     const wide = 210 * Math.max(2, Math.min(4, diagram.lanes.length));
-    this.titles = diagram.title === '' ? [] : brokenAt(diagram.title, Math.floor(wide / 8.5));
+    this.titles = diagram.title === '' ? [] : hardWrapped(diagram.title, Math.floor(wide / 8.5));
     const left = leftOutText(diagram.leftOut, diagram.window);
-    this.remarks = left === '' ? [] : brokenAt(left, Math.floor(wide / SIZE.character));
+    this.remarks = left === '' ? [] : hardWrapped(left, Math.floor(wide / SVG_SIZES.character));
     this.headTop = 12 + this.titles.length * 18 + this.remarks.length * 14;
-    this.layout = layOut(diagram, this.headTop + HEAD + (diagram.window.from > 0 ? 18 : 4));
+    this.layout = layOut(
+      diagram,
+      this.headTop + LANE_HEADER_HEIGHT + (diagram.window.from > 0 ? 18 : 4),
+    );
   }
 
   render(): string {
     const { diagram, layout } = this;
     const { bottom, width } = layout;
     const foot = bottom + 14;
-    const legend = legendElements(diagram, width, foot + HEAD + 18);
+    const legend = legendElements(diagram, width, foot + LANE_HEADER_HEIGHT + 18);
     const height = legend.bottom + 8;
     const parts = [
       `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${px(width)} ${px(height)}" width="${px(width)}" height="${px(height)}" role="img">`,
-      `<title>${xmlText(diagram.title === '' ? 'diagram' : diagram.title)}</title>`,
+      `<title>${escapeForXml(diagram.title === '' ? 'diagram' : diagram.title)}</title>`,
       svgStyle(),
       rect('page', 0, 0, width, height),
       ...this.headline(),
@@ -87,7 +97,14 @@ class Picture {
       const more = isLater && !isClient(lane) ? `${state}${term < 0 ? '' : ` t${term}`}` : '';
       const name = endpointName(lane);
       const half = more === '' ? 34 : 62;
-      const box = rect('head', x - half, top, half * 2, HEAD, isClient(lane) ? 12 : 4);
+      const box = rect(
+        'head',
+        x - half,
+        top,
+        half * 2,
+        LANE_HEADER_HEIGHT,
+        isClient(lane) ? 12 : 4,
+      );
       if (more === '') return box + label('name', x, top + 16, name);
       return (
         box + label('name', x - 36, top + 16, name) + label('faint mid', x + 16, top + 16, more)
@@ -98,8 +115,8 @@ class Picture {
   private ruler(): string[] {
     const { ticks, width } = this.layout;
     return ticks.flatMap(({ tick, top }) => [
-      line('rule', SIZE.left - 12, top, width - SIZE.right, top),
-      label('faint end', SIZE.left - 16, top + 4, String(tick)),
+      line('rule', SVG_SIZES.left - 12, top, width - SVG_SIZES.right, top),
+      label('faint end', SVG_SIZES.left - 16, top + 4, String(tick)),
     ]);
   }
 
@@ -108,8 +125,8 @@ class Picture {
     const { diagram, layout } = this;
     const { lanes } = diagram;
     const states = diagram.start.copy();
-    let since = this.headTop + HEAD;
-    let groups = lanes.map((lane) => sideOf(lane, states));
+    let since = this.headTop + LANE_HEADER_HEIGHT;
+    let groups = lanes.map((lane) => partitionSideOf(lane, states));
     const elements: string[] = [];
     const close = (until: number): void => {
       if (new Set(groups.filter((side) => side >= 0)).size < 2 || until <= since) return;
@@ -118,7 +135,7 @@ class Picture {
     for (const { item, top, foot: below } of layout.placed) {
       states.take(item);
       if (item.kind !== 'note') continue;
-      const next = lanes.map((lane) => sideOf(lane, states));
+      const next = lanes.map((lane) => partitionSideOf(lane, states));
       if (next.every((side, at) => side === groups[at])) continue;
       const at = (top + below) / 2;
       close(at);
@@ -135,22 +152,27 @@ class Picture {
     const states = diagram.start.copy();
     const elements: string[] = [];
     for (const lane of diagram.lanes)
-      elements.push(line('gone', this.x(lane), this.headTop + HEAD, this.x(lane), foot));
+      elements.push(
+        line('gone', this.x(lane), this.headTop + LANE_HEADER_HEIGHT, this.x(lane), foot),
+      );
     const begun = new Map(
-      diagram.lanes.map((lane) => [lane, { state: states.of(lane), since: this.headTop + HEAD }]),
+      diagram.lanes.map((lane) => [
+        lane,
+        { state: states.of(lane), since: this.headTop + LANE_HEADER_HEIGHT },
+      ]),
     );
     const end = (lane: Endpoint, until: number): void => {
       const life = begun.get(lane);
       if (life === undefined) return;
-      elements.push(lifeElement(lane, life.state, this.x(lane), life.since, until));
+      elements.push(lifelineElement(lane, life.state, this.x(lane), life.since, until));
     };
     for (const { item, top, foot: below } of layout.placed) {
       states.take(item);
-      if (!isOwnNote(item, diagram.lanes)) continue;
+      if (!isSingleLaneNote(item, diagram.lanes)) continue;
       // A configuration can also change the role of another node.
       for (const [lane, life] of begun) {
         const state = states.of(lane);
-        if (looksAs(life.state) === looksAs(state)) continue;
+        if (laneCssClass(life.state) === laneCssClass(state)) continue;
         const at = (top + below) / 2;
         end(lane, at);
         begun.set(lane, { state, since: at });
@@ -170,18 +192,18 @@ class Picture {
     });
   }
 
-  private noteElement(placed: Placed): string {
+  private noteElement(placed: PlacedItem): string {
     const { item, lines, top, foot } = placed;
     const { gap, width } = this.layout;
     if (item.kind === 'message') return '';
-    const middle = (SIZE.left + width - SIZE.right) / 2;
+    const middle = (SVG_SIZES.left + width - SVG_SIZES.right) / 2;
     if (item.kind === 'fold') return foldElement(middle, foot, lines.join(' '));
-    const kind = noteKind(item);
+    const kind = noteCssClass(item);
     const isLoud = kind === 'is-violation';
     const text = isLoud ? 'on-bad mid' : 'mid';
-    const isOwn = isOwnNote(item, this.diagram.lanes);
+    const isOwn = isSingleLaneNote(item, this.diagram.lanes);
     const x = isOwn ? this.x(item.node) : middle;
-    const half = isOwn ? (gap - 14) / 2 : (width - SIZE.left - SIZE.right) / 2 - 6;
+    const half = isOwn ? (gap - 14) / 2 : (width - SVG_SIZES.left - SVG_SIZES.right) / 2 - 6;
     const box = rect(
       `${isOwn ? 'note' : 'broad'} ${kind}`.trim(),
       x - half,
@@ -190,7 +212,7 @@ class Picture {
       foot - top,
       4,
     );
-    const texts = lines.map((each, at) => label(text, x, top + 13 + at * SIZE.line, each));
+    const texts = lines.map((each, at) => label(text, x, top + 13 + at * SVG_SIZES.line, each));
     const badge = isOwn ? badgeElement(item, x - half, top) : '';
     const full = [`tick ${item.tick}`, ...noteLines(item)].join('\n');
     return withTooltip(full, box + texts.join('') + badge);
@@ -199,7 +221,7 @@ class Picture {
 
 /** Draws a row of folded heartbeats, as text on a background that hides the lifelines. */
 function foldElement(x: number, foot: number, text: string): string {
-  const width = cellsOf(text) * SIZE.character + 12;
+  const width = cellsOf(text) * SVG_SIZES.character + 12;
   const plate = rect('fold', x - width / 2, foot - 16, width, 15, 7);
   return plate + label('faint mid', x, foot - 5, text);
 }
@@ -218,7 +240,7 @@ function badgeElement({ facts }: NoteItem, x: number, top: number): string {
 }
 
 /** The CSS class of a note for each kind of fact. The first match wins. */
-const KINDS: readonly (readonly [FactSort, string])[] = [
+const NOTE_CSS_CLASSES: readonly (readonly [NoteFactKind, string])[] = [
   ['violation', 'is-violation'],
   ['down', 'is-bad'],
   ['cut', 'is-cut'],
@@ -228,9 +250,9 @@ const KINDS: readonly (readonly [FactSort, string])[] = [
   ['commit', 'is-commit'],
 ];
 
-function noteKind({ facts }: NoteItem): string {
-  const sorts = new Set<FactSort>(facts.map(({ sort }) => sort));
-  const strong = KINDS.find(([sort]) => sorts.has(sort));
+function noteCssClass({ facts }: NoteItem): string {
+  const sorts = new Set<NoteFactKind>(facts.map(({ sort }) => sort));
+  const strong = NOTE_CSS_CLASSES.find(([sort]) => sorts.has(sort));
   for (const { change } of facts) {
     if (strong?.[0] === 'violation' || strong?.[0] === 'down') break;
     if (change?.kind !== 'role') continue;
@@ -241,7 +263,7 @@ function noteKind({ facts }: NoteItem): string {
 }
 
 /** The group of a lane in a partition. -1 for clients, which reach all nodes. */
-function sideOf(lane: Endpoint, states: LaneStates): number {
+function partitionSideOf(lane: Endpoint, states: LaneStates): number {
   return isClient(lane) ? -1 : (states.division.get(lane) ?? 0);
 }
 
@@ -250,21 +272,21 @@ function sideElements(groups: readonly number[], top: number, foot: number, gap:
   const columns = groups.map((side, place) => {
     if (side < 0) return '';
     const kind = `side-${kinds.indexOf(side) % 4}`;
-    return rect(kind, SIZE.left + gap * place, top, gap, foot - top);
+    return rect(kind, SVG_SIZES.left + gap * place, top, gap, foot - top);
   });
   const walls = groups.map((side, place) => {
     const other = groups[place - 1] ?? -1;
-    const x = SIZE.left + gap * place;
+    const x = SVG_SIZES.left + gap * place;
     return side < 0 || other < 0 || side === other ? '' : line('wall', x, top, x, foot);
   });
   return [...columns, ...walls].filter((element) => element !== '');
 }
 
-function looksAs({ role, mode }: LaneState): string {
+function laneCssClass({ role, mode }: LaneState): string {
   return mode === 'up' ? role : mode;
 }
 
-function lifeElement(
+function lifelineElement(
   lane: Endpoint,
   state: LaneState,
   x: number,
@@ -273,5 +295,5 @@ function lifeElement(
 ): string {
   if (state.mode === 'down') return '';
   if (isClient(lane)) return line('life', x, since, x, until);
-  return rect(looksAs(state), x - SIZE.bar / 2, since, SIZE.bar, until - since, 2);
+  return rect(laneCssClass(state), x - SVG_SIZES.bar / 2, since, SVG_SIZES.bar, until - since, 2);
 }

@@ -3,29 +3,29 @@
 
 import { type Endpoint, endpointName, isClient, WORLD } from '../../index.ts';
 import { PLAIN, type Style } from '../text/style.ts';
-import { hanging } from '../text/words.ts';
-import type { FactSort } from './facts.ts';
+import { wrappedWithHangingIndent } from '../text/words.ts';
+import type { NoteFactKind } from './facts.ts';
 import type { LaneState, LaneStates } from './lane-states.ts';
 import type { DiagramItem, MessageItem, NoteItem } from './model.ts';
-import { brokenAt, cellsOf } from '../text/printable.ts';
-import { byPlace } from './survey.ts';
-import { fateText, foldText, messageText, noteLines, standingText, ticksText } from './words.ts';
+import { hardWrapped, cellsOf } from '../text/printable.ts';
+import { compareLanes } from './survey.ts';
+import { fateText, foldText, messageText, noteLines, laneStateText, ticksText } from './words.ts';
 
 /** The width and the colours of a text diagram. */
-export interface TextLook {
+export interface TextDiagramOptions {
   /** The width of a line, in cells. */
   readonly width: number;
   readonly style?: Style;
 }
 
 /** The minimum width of the column of tick numbers. */
-const TICK_CELLS = 4;
+const TICK_COLUMN_WIDTH = 4;
 
 /** The minimum width of the event text beside the lanes. */
-const WORDS_MIN = 24;
+const EVENT_TEXT_WIDTH_MIN = 24;
 
 /** The possible distances between lanes, from the widest. */
-const GAPS = [9, 7, 6, 5, 4] as const;
+const LANE_SPACINGS = [9, 7, 6, 5, 4] as const;
 
 /** The layout of a line. */
 interface Layout {
@@ -51,7 +51,11 @@ export class TextDiagram {
    * A node or client that appears later gets a lane if there is room. Otherwise only the event text mentions
    * it.
    */
-  constructor(lanes: readonly Endpoint[], start: LaneStates, { width, style = PLAIN }: TextLook) {
+  constructor(
+    lanes: readonly Endpoint[],
+    start: LaneStates,
+    { width, style = PLAIN }: TextDiagramOptions,
+  ) {
     this.lanes = lanes;
     this.states = start.copy();
     this.width = width;
@@ -62,8 +66,8 @@ export class TextDiagram {
   /** The state of the nodes when the window opens, as a sentence. */
   standing(width: number): string[] {
     const nodes = this.lanes.filter((lane) => !isClient(lane));
-    const all = nodes.map((lane) => `${endpointName(lane)} ${standingText(this.states.of(lane))}`);
-    return brokenAt(`Before: ${all.join(', ')}.`, width);
+    const all = nodes.map((lane) => `${endpointName(lane)} ${laneStateText(this.states.of(lane))}`);
+    return hardWrapped(`Before: ${all.join(', ')}.`, width);
   }
 
   /** The names of the lanes. */
@@ -72,7 +76,7 @@ export class TextDiagram {
     const { gap } = this.layout;
     if (gap === 0) return [];
     const names = this.lanes.map((lane) => this.centred(endpointName(lane)));
-    return [this.style.strong(`${'tick'.padStart(TICK_CELLS)} ${names.join('')}`.trimEnd())];
+    return [this.style.strong(`${'tick'.padStart(TICK_COLUMN_WIDTH)} ${names.join('')}`.trimEnd())];
   }
 
   /**
@@ -87,9 +91,9 @@ export class TextDiagram {
 
   private join(endpoint: Endpoint): void {
     if (this.lanes.includes(endpoint)) return;
-    const lanes = [...this.lanes, endpoint].sort(byPlace);
+    const lanes = [...this.lanes, endpoint].sort(compareLanes);
     const layout = layoutOf(lanes, this.width);
-    const wordsMin = isClient(endpoint) ? 2 * WORDS_MIN : 0;
+    const wordsMin = isClient(endpoint) ? 2 * EVENT_TEXT_WIDTH_MIN : 0;
     const isWorse = layout.gap === 0 || (layout.isBelow && !this.layout.isBelow);
     if (isWorse || layout.words < wordsMin) return;
     this.lanes = lanes;
@@ -125,7 +129,7 @@ export class TextDiagram {
       return this.lines(tick, bars, texts, this.markOf(item));
     }
     const bars = this.lanes.map((lane) =>
-      lane === item.node ? this.centred(signOf(item)) : this.lifeline(lane),
+      lane === item.node ? this.centred(noteSymbolOf(item)) : this.lifeline(lane),
     );
     const [first = '', ...rest] = texts;
     const own = `${endpointName(item.node)} ${first}`;
@@ -135,10 +139,12 @@ export class TextDiagram {
   }
 
   private markOf({ facts }: NoteItem): (text: string) => string {
-    const sorts = new Set<FactSort>(facts.map(({ sort }) => sort));
+    const sorts = new Set<NoteFactKind>(facts.map(({ sort }) => sort));
     const { style } = this;
     if (sorts.has('violation')) return style.bad;
-    if (['down', 'cut', 'paused', 'fault', 'refuse'].some((sort) => sorts.has(sort as FactSort))) {
+    if (
+      ['down', 'cut', 'paused', 'fault', 'refuse'].some((sort) => sorts.has(sort as NoteFactKind))
+    ) {
       return style.remark;
     }
     return sorts.has('role') || sorts.has('commit') || sorts.has('phase') ? style.strong : same;
@@ -148,7 +154,7 @@ export class TextDiagram {
   private tickOf(tick: number): string {
     const shown = tick === this.lastTick ? '' : String(tick);
     this.lastTick = tick;
-    return shown.padStart(TICK_CELLS);
+    return shown.padStart(TICK_COLUMN_WIDTH);
   }
 
   private lines(
@@ -158,7 +164,7 @@ export class TextDiagram {
     mark: (text: string) => string,
   ): string[] {
     const { gap, words, isBelow } = this.layout;
-    const broken = texts.flatMap((text) => hanging(text, words));
+    const broken = texts.flatMap((text) => wrappedWithHangingIndent(text, words));
     const { faint } = this.style;
     const place = `${faint(tick)} `;
     if (gap === 0) {
@@ -178,7 +184,7 @@ export class TextDiagram {
   }
 
   private lifeline(lane: Endpoint): string {
-    return this.centred(lifeSign(lane, this.states.of(lane)));
+    return this.centred(lifelineCharacter(lane, this.states.of(lane)));
   }
 
   private centred(text: string): string {
@@ -216,24 +222,24 @@ const FATE_SIGNS = { lost: '✗', held: '‖', open: '…' } as const;
 const same = (text: string): string => text;
 
 function layoutOf(lanes: readonly Endpoint[], width: number): Layout {
-  const place = TICK_CELLS + 1;
+  const place = TICK_COLUMN_WIDTH + 1;
   const longest = Math.max(0, ...lanes.map((lane) => endpointName(lane).length)) + 1;
-  for (const gap of GAPS) {
+  for (const gap of LANE_SPACINGS) {
     const words = width - place - gap * lanes.length - 1;
-    if (gap >= Math.min(longest, 6) && words >= WORDS_MIN * 3 - 8)
+    if (gap >= Math.min(longest, 6) && words >= EVENT_TEXT_WIDTH_MIN * 3 - 8)
       return { gap, words, isBelow: false };
   }
-  for (const gap of GAPS) {
+  for (const gap of LANE_SPACINGS) {
     const words = width - place - gap * lanes.length - 1;
-    if (gap >= longest && words >= WORDS_MIN) return { gap, words, isBelow: false };
+    if (gap >= longest && words >= EVENT_TEXT_WIDTH_MIN) return { gap, words, isBelow: false };
   }
-  for (const gap of GAPS) {
+  for (const gap of LANE_SPACINGS) {
     if (place + gap * lanes.length <= width) return { gap, words: width - 2, isBelow: true };
   }
   return { gap: 0, words: Math.max(8, width - place), isBelow: false };
 }
 
-function lifeSign(lane: Endpoint, { role, mode }: LaneState): string {
+function lifelineCharacter(lane: Endpoint, { role, mode }: LaneState): string {
   if (mode === 'down') return '·';
   if (mode === 'paused') return '╎';
   if (isClient(lane)) return '┆';
@@ -242,8 +248,8 @@ function lifeSign(lane: Endpoint, { role, mode }: LaneState): string {
   return role.endsWith('candidate') ? '┃' : '│';
 }
 
-function signOf({ facts }: NoteItem): string {
-  const sorts = new Set<FactSort>(facts.map(({ sort }) => sort));
+function noteSymbolOf({ facts }: NoteItem): string {
+  const sorts = new Set<NoteFactKind>(facts.map(({ sort }) => sort));
   if (sorts.has('violation')) return '!!';
   if (sorts.has('down')) return '✗';
   if (sorts.has('up')) return '○';
@@ -254,5 +260,5 @@ function signOf({ facts }: NoteItem): string {
 export function textLegend(width: number): string[] {
   const signs =
     '█ leader, ┃ candidate, │ follower, ¦ learner, ╎ paused, · down, ┆ client; ✗ lost, ‖ held';
-  return brokenAt(signs, width);
+  return hardWrapped(signs, width);
 }

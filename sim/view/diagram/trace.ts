@@ -3,9 +3,9 @@
 import type { TraceEvent } from '../../index.ts';
 import { LaneStates } from './lane-states.ts';
 import { DiagramReader } from './reader.ts';
-import { TextDiagram, type TextLook } from './text.ts';
+import { TextDiagram, type TextDiagramOptions } from './text.ts';
 
-const EVERYTHING = {
+const SHOW_EVERYTHING = {
   window: { from: 0, to: Infinity },
   heartbeats: true,
   storage: true,
@@ -22,14 +22,16 @@ export class TraceDiagram {
    * `nodes` is the initial number of nodes, of which the last `learners` are learners. Later nodes and clients
    * get a lane when they appear.
    */
-  constructor(nodes: number, look: TextLook, learners = 0) {
+  constructor(nodes: number, look: TextDiagramOptions, learners = 0) {
     const lanes = Array.from({ length: nodes }, (_, id) => id);
     const diagram = new TextDiagram(
       lanes,
       new LaneStates({ voters: nodes - learners, learners }),
       look,
     );
-    this.reader = new DiagramReader(EVERYTHING, (item) => this.lines.push(...diagram.row(item)));
+    this.reader = new DiagramReader(SHOW_EVERYTHING, (item) =>
+      this.lines.push(...diagram.row(item)),
+    );
   }
 
   /** Takes the next events. Returns the lines that are complete. */

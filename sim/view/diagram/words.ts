@@ -3,7 +3,7 @@
 import {
   endpointName,
   entriesText,
-  isForeign,
+  isLibraryPacket,
   isHeartbeat,
   isOpaque,
   kindText,
@@ -14,9 +14,9 @@ import {
   type TraceEvent,
 } from '../../index.ts';
 import { counted } from '../text/words.ts';
-import type { Fact, FactSort } from './facts.ts';
+import type { NoteFact, NoteFactKind } from './facts.ts';
 import type { LaneState } from './lane-states.ts';
-import type { FoldItem, LeftOut, MessageItem, NoteItem, DiagramWindow } from './model.ts';
+import type { FoldItem, RowsOutsideWindow, MessageItem, NoteItem, DiagramWindow } from './model.ts';
 import { printable } from '../text/printable.ts';
 
 /** A message in full, without its endpoints: `vote-request term 3, log ends at 4@2`. */
@@ -40,7 +40,7 @@ export function shortMessage(packet: Packet): readonly string[] {
     case 'append-request':
       return shortAppend(packet);
     case 'append-response':
-      if (isForeign(packet) && packet.matchIndex === 0)
+      if (isLibraryPacket(packet) && packet.matchIndex === 0)
         return [`${packetDetails(packet)} t${packet.term}`];
       return packet.success
         ? [`ack t${packet.term}`, `up to ${packet.matchIndex}`]
@@ -78,8 +78,8 @@ export function fateText(item: MessageItem): string {
 }
 
 /** The facts of a note, without those that another one implies. */
-function shownFacts({ facts }: NoteItem): readonly Fact[] {
-  const has = (wanted: FactSort): boolean => facts.some(({ sort }) => sort === wanted);
+function shownFacts({ facts }: NoteItem): readonly NoteFact[] {
+  const has = (wanted: NoteFactKind): boolean => facts.some(({ sort }) => sort === wanted);
   return facts.filter(({ sort, event: { change } }) => {
     if (sort === 'term') return !has('vote') && !has('role');
     return !(change?.kind === 'core' && change.event.kind === 'campaign-started' && has('role'));
@@ -128,7 +128,7 @@ export function foldText({ count, responses, again, lost }: FoldItem): string {
 }
 
 /** The state of a node when the window opens: `leader in term 3`, `down`. */
-export function standingText({ role, term, mode }: LaneState): string {
+export function laneStateText({ role, term, mode }: LaneState): string {
   if (role === '') return mode;
   const what = mode === 'paused' ? `paused ${role}` : mode === 'down' ? mode : role;
   return term < 0 ? what : `${what} in term ${term}`;
@@ -141,7 +141,7 @@ export function ticksText(from: number, to: number): string {
 
 /** What is outside the window, as a sentence. Empty if the window shows everything. */
 export function leftOutText(
-  { before, after, lastTick }: LeftOut,
+  { before, after, lastTick }: RowsOutsideWindow,
   { from, to }: DiagramWindow,
 ): string {
   const parts: string[] = [];

@@ -17,7 +17,7 @@ export function commandName(): string {
 }
 
 /** Sets how suggested commands start Whitewater. `typed` must already be quoted for the shell. */
-export function nameCommand(typed: string): void {
+export function setCommandName(typed: string): void {
   name = typed;
 }
 
@@ -26,6 +26,6 @@ export function commandShell(): Shell {
   return shell;
 }
 
-export function quoteFor(chosen: Shell): void {
+export function setCommandShell(chosen: Shell): void {
   shell = chosen;
 }

@@ -16,7 +16,7 @@ import { type Column, renderTable } from './table.ts';
 import { counted, grouped, shortCount, shortened, wrapped } from './words.ts';
 
 /** How coverage is shown. */
-export interface CoverageLook {
+export interface CoverageRenderOptions {
   /** The width of the terminal, in cells. */
   readonly width: number;
   readonly style?: Style;
@@ -26,7 +26,7 @@ export interface CoverageLook {
 const SENTENCE_WIDTH_MIN = 32;
 
 /** The whole report: a summary, the coverage points by family, and the table of messages. */
-export function renderCoverage(data: CoverageData, look: CoverageLook): string[] {
+export function renderCoverage(data: CoverageData, look: CoverageRenderOptions): string[] {
   const reached = SITUATIONS.filter(({ id }) => (data.situations[id] ?? 0) > 0).length;
   const summary = `${counted(data.runs, 'run')}: ${reached} of ${SITUATIONS.length} coverage points reached`;
   const catalogue = FAMILIES.flatMap((family) => ['', ...familyLines(family, data, look)]);
@@ -42,7 +42,7 @@ interface SituationRow {
 function familyLines(
   family: Situation['family'],
   data: CoverageData,
-  { width, style = PLAIN }: CoverageLook,
+  { width, style = PLAIN }: CoverageRenderOptions,
 ): string[] {
   const rows = SITUATIONS.filter((situation) => situation.family === family).map((situation) => ({
     situation,
@@ -112,7 +112,10 @@ export function rateText(count: number, runs: number): string {
   return `${Math.trunc(thousandths / 10)}.${thousandths % 10} %`;
 }
 
-function messageLines(data: CoverageData, { width, style = PLAIN }: CoverageLook): string[] {
+function messageLines(
+  data: CoverageData,
+  { width, style = PLAIN }: CoverageRenderOptions,
+): string[] {
   const title = style.strong('messages delivered, by receiver');
   for (const text of [grouped, shortCount]) {
     const columns = messageColumns(data, text);
@@ -121,7 +124,10 @@ function messageLines(data: CoverageData, { width, style = PLAIN }: CoverageLook
       return [title, ...renderTable(columns, PACKET_KINDS, style)];
     }
   }
-  return [...wrapped(title, width), ...RECEIVERS.flatMap((name) => listOf(name, data))];
+  return [
+    ...wrapped(title, width),
+    ...RECEIVERS.flatMap((name) => receiverMessageList(name, data)),
+  ];
 }
 
 function messageColumns(
@@ -142,7 +148,7 @@ function messageColumns(
 }
 
 /** For terminals that are narrower than the table: a list for each receiver. */
-function listOf(receiver: Receiver, data: CoverageData): string[] {
+function receiverMessageList(receiver: Receiver, data: CoverageData): string[] {
   const kinds = data.messages[receiver] ?? {};
   const taken = PACKET_KINDS.filter((kind) => (kinds[kind] ?? 0) > 0);
   if (taken.length === 0) return [`${receiver}: nothing`];

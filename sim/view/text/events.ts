@@ -9,7 +9,7 @@ import {
   eventWidths,
   type TraceEvent,
 } from '../../index.ts';
-import { brokenAt, printable } from './printable.ts';
+import { hardWrapped, printable } from './printable.ts';
 import { PLAIN, type Style } from './style.ts';
 
 /**
@@ -59,11 +59,11 @@ function renderLine(event: TraceEvent, layout: Layout, namesCause: boolean): str
   const place = eventPlace(event, widths);
   const cause = namesCause ? style.faint(`  <- #${event.cause}`) : '';
   const indent = widths.number + place.length + 4;
-  if (width - indent < ROOM_MIN) return narrowLines(event, layout, namesCause);
-  const room = Math.max(ROOM_MIN, width - indent - (namesCause ? widths.number + 5 : 0));
-  const mark = markOf(event, style);
+  if (width - indent < EVENT_WIDTH_MIN) return narrowLines(event, layout, namesCause);
+  const room = Math.max(EVENT_WIDTH_MIN, width - indent - (namesCause ? widths.number + 5 : 0));
+  const mark = eventHighlighter(event, style);
   const text = printable(eventText(event));
-  const [first = '', ...rest] = brokenAt(text, room, width - indent - 2);
+  const [first = '', ...rest] = hardWrapped(text, room, width - indent - 2);
   const more = rest.map((part) => `${' '.repeat(indent + 2)}${mark(part)}`);
   return [`${number}  ${place}  ${mark(first)}${cause}`, ...more];
 }
@@ -71,23 +71,23 @@ function renderLine(event: TraceEvent, layout: Layout, namesCause: boolean): str
 /**
  * The minimum width for an event's text beside its number, tick and node. With less room, the text goes below.
  */
-const ROOM_MIN = 24;
+const EVENT_WIDTH_MIN = 24;
 
 /** For narrow terminals: an event's number, tick and node on one line, and its text below. */
 function narrowLines(event: TraceEvent, { width, style }: Layout, namesCause: boolean): string[] {
   const cause = namesCause ? ` <- #${event.cause}` : '';
   const place = `#${event.i} tick ${event.tick} ${endpointName(event.node)}${cause}`;
-  const text = brokenAt(printable(eventText(event)), width - 2);
-  const mark = markOf(event, style);
+  const text = hardWrapped(printable(eventText(event)), width - 2);
+  const mark = eventHighlighter(event, style);
   return [
-    ...brokenAt(place, width, width - 2).map((line, at) =>
+    ...hardWrapped(place, width, width - 2).map((line, at) =>
       style.faint(at === 0 ? line : `  ${line}`),
     ),
     ...text.map((line) => `  ${mark(line)}`),
   ];
 }
 
-function markOf(event: TraceEvent, style: Style): (text: string) => string {
+function eventHighlighter(event: TraceEvent, style: Style): (text: string) => string {
   if (event.said !== undefined) return style.faint;
   switch (event.kind) {
     case 'violation':

@@ -1,21 +1,21 @@
 // Renders the labelled lines of a report, such as `expected` and `observed`.
 
-import { brokenAt, printable } from './printable.ts';
+import { hardWrapped, printable } from './printable.ts';
 import { PLAIN, type Style } from './style.ts';
-import { visible, wrapped } from './words.ts';
+import { withoutControlCharacters, wrapped } from './words.ts';
 
 /** A labelled line of a report, such as `['expected', 'one leader']`. */
-export type Fact = readonly [label: string, text: string];
+export type LabelledFact = readonly [label: string, text: string];
 
 /** The smallest width for a fact beside its label. If there is less, the fact goes below. */
-const ROOM_MIN = 20;
+const FACT_WIDTH_MIN = 20;
 
 /**
  * One line per fact, after its label, wrapped at `columns`. If `width` is given, longer words are
  * broken, so that no line has more cells.
  */
 export function renderFacts(
-  facts: readonly Fact[],
+  facts: readonly LabelledFact[],
   columns: number,
   style: Style = PLAIN,
   width = Infinity,
@@ -27,16 +27,19 @@ export function renderFacts(
     const shown = name === label ? '' : name;
     label = name;
     // Only the observed fact can have several lines, such as the requests of a history.
-    const texts = name === 'observed' ? visible(text).split('\n') : [printable(text)];
-    if (width < ROOM_MIN + indent + 2) {
-      if (shown !== '') lines.push(...brokenAt(shown, width).map(style.faint));
-      const below = texts.flatMap((line) => brokenAt(line, width - 2, width - 4));
+    const texts =
+      name === 'observed' ? withoutControlCharacters(text).split('\n') : [printable(text)];
+    if (width < FACT_WIDTH_MIN + indent + 2) {
+      if (shown !== '') lines.push(...hardWrapped(shown, width).map(style.faint));
+      const below = texts.flatMap((line) => hardWrapped(line, width - 2, width - 4));
       lines.push(...below.map((line, at) => (at === 0 ? `  ${line}` : `    ${line}`)));
       continue;
     }
-    const room = Math.max(ROOM_MIN, columns - indent - 4);
+    const room = Math.max(FACT_WIDTH_MIN, columns - indent - 4);
     const [first = '', ...rest] = texts.flatMap((line) =>
-      width === Infinity ? wrapped(line, room) : brokenAt(line, Math.min(room, width - indent - 2)),
+      width === Infinity
+        ? wrapped(line, room)
+        : hardWrapped(line, Math.min(room, width - indent - 2)),
     );
     lines.push(`${style.faint(shown.padEnd(indent))}${first}`);
     lines.push(...rest.map((line) => `${' '.repeat(indent + 2)}${line}`));

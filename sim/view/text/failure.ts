@@ -12,21 +12,21 @@ import {
   type StateRow,
   type Step,
   stepsTo,
-  type ToldClause,
+  type RenderedClause,
   type Tolerated,
 } from '../../index.ts';
-import { inFieldTerms, withFinalRequests } from './field-terms.ts';
-import { type Fact, renderFacts } from './facts.ts';
+import { inStandardRaftTerms, withFinalCheckRequestsNamed } from './field-terms.ts';
+import { type LabelledFact, renderFacts } from './facts.ts';
 import { stackLines, stacksOf } from './frames.ts';
-import { allLogs, briefLogs, lastWords, logsBeside, logText } from './library-lines.ts';
+import { allLogs, briefLogs, lastLogsAndViews, logLinesPerStep, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
 import { quotedStack, withoutStack } from './stack.ts';
 import { renderState } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
-import { hanging, indented } from './words.ts';
+import { wrappedWithHangingIndent, indented } from './words.ts';
 
 /** How a failure is shown. */
-export interface FailureLook {
+export interface FailureRenderOptions {
   readonly style?: Style;
   /** The width at which sentences are wrapped. */
   readonly columns: number;
@@ -62,7 +62,7 @@ export interface ShownFailure extends Ending {
   readonly after?: readonly Tolerated[];
   readonly symptom?: string;
   readonly unexpected?: string;
-  readonly reasons?: readonly (readonly ToldClause[])[];
+  readonly reasons?: readonly (readonly RenderedClause[])[];
   readonly difference?: readonly string[];
   readonly refusal?: string;
   readonly panic?: Panic;
@@ -79,7 +79,7 @@ export interface ShownFailure extends Ending {
         readonly edits?: readonly Edit[];
         readonly otherEdits?: readonly Edit[];
         readonly reference?: { readonly text?: string } | null;
-        readonly facts: readonly Fact[];
+        readonly facts: readonly LabelledFact[];
         readonly steps: readonly Step[];
       };
 }
@@ -95,9 +95,9 @@ const REASONS_MAX = 2;
  * The codes of clauses about client requests. They are never cut, since no other part of a report has that
  * information.
  */
-const OF_REQUESTS = ['waiting', 'queued', 'ended', 'transfer-began', 'transfer-given-up'];
+const REQUEST_CLAUSE_CODES = ['waiting', 'queued', 'ended', 'transfer-began', 'transfer-given-up'];
 
-export const LEVELS: Readonly<Record<Level, string>> = {
+export const SEVERITY_NAMES: Readonly<Record<Level, string>> = {
   harm: 'user-visible failure',
   rule: 'invariant violation',
   expectation: 'unmet expectation',
@@ -107,7 +107,7 @@ export const LEVELS: Readonly<Record<Level, string>> = {
 export function headlineOf({ file, span, message, symptom, refusal, cause }: ShownFailure): string {
   const place = (refusal === undefined ? cause?.lines[0] : undefined) ?? { file, line: span.line };
   const sentence = printable(
-    withFinalRequests(cause?.sentence ?? symptom ?? withoutStack(message)),
+    withFinalCheckRequestsNamed(cause?.sentence ?? symptom ?? withoutStack(message)),
   );
   return file === '' ? sentence : `${printable(place.file)}:${place.line}: ${sentence}`;
 }
@@ -116,20 +116,20 @@ export function headlineOf({ file, span, message, symptom, refusal, cause }: Sho
  * What went wrong, in one sentence. For a failed condition, it prefers what was observed to the generic
  * `message`.
  */
-export function symptomOf({
+export function symptomSentenceOf({
   message,
   symptom,
   observed,
   refusal,
   unexpected = observed,
 }: ShownFailure): string {
-  if (refusal !== undefined && symptom === undefined) return inFieldTerms(message);
-  if (symptom === undefined) return withFinalRequests(withoutStack(message));
+  if (refusal !== undefined && symptom === undefined) return inStandardRaftTerms(message);
+  if (symptom === undefined) return withFinalCheckRequestsNamed(withoutStack(message));
   return unexpected === '' || unexpected.includes('\n') ? symptom : unexpected;
 }
 
 /** The timeline of a failure for a report, in at most five steps. */
-export function stepsOf(failure: ShownFailure): readonly Step[] {
+export function reportTimelineOf(failure: ShownFailure): readonly Step[] {
   const steps = failure.cause?.steps ?? stepsTo(failure);
   const { events } = failure;
   return steps.map((step) => {
@@ -138,7 +138,7 @@ export function stepsOf(failure: ShownFailure): readonly Step[] {
     const text = isProbe(client)
       ? step.text.replace(/(@\d+) converged\b/, '$1, the final check’s write')
       : step.text;
-    return { ...step, text: inFieldTerms(text) };
+    return { ...step, text: inStandardRaftTerms(text) };
   });
 }
 
@@ -148,17 +148,19 @@ export function stepsOf(failure: ShownFailure): readonly Step[] {
  */
 export function failureSections(
   failure: ShownFailure,
-  look: FailureLook,
-  facts = factsOf(failure),
+  look: FailureRenderOptions,
+  facts = reportFactsOf(failure),
 ): string[][] {
   const { style = PLAIN, columns, width = Infinity, detail } = look;
   if (failure.difference !== undefined) {
     const lines = failure.difference.flatMap((line) => {
       const mark = line.startsWith('-') ? style.bad : line.startsWith('+') ? style.good : String;
-      return hanging(printable(line), width - 2).map((part) => mark(part));
+      return wrappedWithHangingIndent(printable(line), width - 2).map((part) => mark(part));
     });
-    const title = hanging('- expected output, + what `show` prints now:', width);
-    const advice = failure.why.flatMap((sentence) => hanging(printable(sentence), width));
+    const title = wrappedWithHangingIndent('- expected output, + what `show` prints now:', width);
+    const advice = failure.why.flatMap((sentence) =>
+      wrappedWithHangingIndent(printable(sentence), width),
+    );
     const place = renderFacts(
       facts.filter(([label]) => label === 'where'),
       columns,
@@ -167,24 +169,24 @@ export function failureSections(
     );
     return [[...place, ...title, ...indented(lines), ...advice]];
   }
-  const way = stepsOf(failure);
-  const logs = logsBeside(way, detail === undefined ? failure.events : []);
+  const way = reportTimelineOf(failure);
+  const logs = logLinesPerStep(way, detail === undefined ? failure.events : []);
   const steps = way.flatMap(({ tick, text }, at) =>
-    [text, ...logs[at].map(logText)].map((line): Fact => [`tick ${tick}`, line]),
+    [text, ...logs[at].map(logText)].map((line): LabelledFact => [`tick ${tick}`, line]),
   );
   const frames = stacksOf(failure).flatMap(stackLines);
   const stackText = frames.length > 0 ? frames : quotedStack(failure.message);
-  const stacks = stackText.map((line): Fact => ['stack', line]);
+  const stacks = stackText.map((line): LabelledFact => ['stack', line]);
   const { state, request, property, statement } = failure;
   const topic = property === undefined ? { statement } : { property: property.name };
   // Omit the node states for a wrong answer to a client. It is found at the end of the run, when they have long
   // changed.
   const showsState = state.length > 0 && request === undefined;
-  const libraryFacts = (): readonly Fact[] => {
+  const libraryFacts = (): readonly LabelledFact[] => {
     if (detail === 'all') return allLogs(failure.events);
     const until = request === undefined ? undefined : way.at(-1)?.tick;
     if (detail === 'brief') return briefLogs(failure.events, until ?? Infinity);
-    return showsState ? lastWords(failure.events, logs.flat()) : [];
+    return showsState ? lastLogsAndViews(failure.events, logs.flat()) : [];
   };
   const sections = [
     renderFacts(facts, columns, style, width),
@@ -197,7 +199,10 @@ export function failureSections(
 }
 
 /** The labelled lines of a failure's report, without what the `headline` already says. */
-export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): readonly Fact[] {
+export function reportFactsOf(
+  failure: ShownFailure,
+  headline = headlineOf(failure),
+): readonly LabelledFact[] {
   const { statement, span, property, expected, observed, cause } = failure;
   // A failure after the last statement is attributed to `cluster of`, whose line number would only mislead.
   const place = /^(cluster of|$)/i.test(statement) ? '' : `, at line ${span.line}`;
@@ -207,18 +212,21 @@ export function factsOf(failure: ShownFailure, headline = headlineOf(failure)): 
     property === undefined
       ? statement.includes(expected)
       : expected === property.statement || failure.request !== undefined || isSaid(expected);
-  const facts: readonly Fact[] = [
+  const facts: readonly LabelledFact[] = [
     property === undefined
       ? [`line ${span.line}`, statement]
       : ['violates', `${violatedText(property, failure.finding?.rule)}${place}`],
-    ['level', failure.level === undefined ? '' : LEVELS[failure.level]],
-    ...(failure.after ?? []).map(({ tick, message }): Fact => [
+    ['level', failure.level === undefined ? '' : SEVERITY_NAMES[failure.level]],
+    ...(failure.after ?? []).map(({ tick, message }): LabelledFact => [
       'after',
       `a known finding in tick ${tick}: ${message}`,
     ]),
     ['expected', isPlain ? '' : expected],
     ['observed', isSaid(observed) ? '' : observed],
-    ...reasonsOf(failure).map((reason): Fact => ['why', reason.map(({ text }) => text).join('; ')]),
+    ...reasonsOf(failure).map((reason): LabelledFact => [
+      'why',
+      reason.map(({ text }) => text).join('; '),
+    ]),
     ...(cause?.facts ?? []),
   ];
   return facts.filter(([, text]) => text !== '');
@@ -243,7 +251,7 @@ export function reasonsOf({
   reasons,
   cause,
   refusal,
-}: ShownFailure): readonly (readonly ToldClause[])[] {
+}: ShownFailure): readonly (readonly RenderedClause[])[] {
   const all = why.map((text, at) => reasons?.[at] ?? [{ code: 'remark', nodes: [], text }]);
   if (cause === undefined) return all;
   const untold = all.map((reason) =>
@@ -251,7 +259,9 @@ export function reasonsOf({
   );
   const shapes = untold.map((reason) =>
     reason
-      .map(({ code, text }) => (code === 'remark' || OF_REQUESTS.includes(code) ? text : code))
+      .map(({ code, text }) =>
+        code === 'remark' || REQUEST_CLAUSE_CODES.includes(code) ? text : code,
+      )
       .join(),
   );
   return untold
@@ -260,7 +270,7 @@ export function reasonsOf({
       ([{ code, text }], at) =>
         at < REASONS_MAX ||
         refusal !== undefined ||
-        OF_REQUESTS.includes(code) ||
+        REQUEST_CLAUSE_CODES.includes(code) ||
         isAdapterHint(text),
     );
 }

@@ -3,7 +3,7 @@
 
 import { probeRequestOf } from '../../index.ts';
 
-const TERMS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
+const REPORT_REWORDINGS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
   [/\brefuses (entries|a snapshot) of (?=n\d)/g, 'rejects $1 from '],
   [/\brefuses (n\d+) its ((?:pre-)?vote)\b/g, 'rejects $1’s $2 request'],
   [/(?<=: |\bis )refused\b/g, 'rejected'],
@@ -15,15 +15,15 @@ const TERMS: readonly (readonly [inTrace: RegExp, inReports: string])[] = [
 ];
 
 /** Rewrites an event's text in the usual Raft terms, such as `truncates its log` for `cuts its log off`. */
-export function inFieldTerms(text: string): string {
-  return TERMS.reduce(
+export function inStandardRaftTerms(text: string): string {
+  return REPORT_REWORDINGS.reduce(
     (said, [inTrace, inReports]) => said.replace(inTrace, inReports),
-    withFinalRequests(text),
+    withFinalCheckRequestsNamed(text),
   );
 }
 
 /** Replaces request names such as `probe.1` or `operator1986.1` by "the final check’s write" or "… read". */
-export function withFinalRequests(text: string): string {
+export function withFinalCheckRequestsNamed(text: string): string {
   const named = text.replace(
     /\b(?:the read )?(probe|operator\d+)\.\d+\b/g,
     (request, name: string) => {

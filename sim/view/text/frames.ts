@@ -13,7 +13,12 @@ export interface ShownStack {
   readonly frames: readonly string[];
 }
 
-const DEEDS = { send: 'sends', store: 'stores', apply: 'applies', panic: 'panics' } as const;
+const STACK_OCCASION_VERBS = {
+  send: 'sends',
+  store: 'stores',
+  apply: 'applies',
+  panic: 'panics',
+} as const;
 
 export function stacksOf({
   stacks = [],
@@ -36,7 +41,7 @@ export function stacksOf({
   return all
     .filter(({ frames }) => frames.length > 0)
     .map(({ node, at, tick, frames }) => ({
-      title: `${endpointName(node)} ${DEEDS[at]}`,
+      title: `${endpointName(node)} ${STACK_OCCASION_VERBS[at]}`,
       tick,
       frames: frames.map(frameText),
     }));

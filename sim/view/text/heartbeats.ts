@@ -4,7 +4,7 @@
 import { isHeartbeat, type TraceEvent } from '../../index.ts';
 
 /** The most heartbeats that are remembered for matching their responses. The oldest are dropped first. */
-const UNANSWERED_MAX = 50_000;
+const REMEMBERED_HEARTBEATS_MAX = 50_000;
 
 /** Recognizes heartbeats and their responses while a trace is read. */
 export class HeartbeatFilter {
@@ -15,17 +15,17 @@ export class HeartbeatFilter {
     const { message } = event;
     if (message === null) return false;
     if (isHeartbeat(message)) {
-      this.unanswered.add(exchangeOf(event));
-      if (this.unanswered.size > UNANSWERED_MAX) dropFirst(this.unanswered);
+      this.unanswered.add(rpcKeyOf(event));
+      if (this.unanswered.size > REMEMBERED_HEARTBEATS_MAX) dropFirst(this.unanswered);
       return true;
     }
     const isSuccess = message.kind === 'append-response' && message.success;
-    return isSuccess && this.unanswered.has(exchangeOf(event));
+    return isSuccess && this.unanswered.has(rpcKeyOf(event));
   }
 }
 
 /** A key that a request and its response share: the requester, the responder and the message id. */
-function exchangeOf({ message }: TraceEvent): string {
+function rpcKeyOf({ message }: TraceEvent): string {
   if (message === null) return '';
   const { from, to, id, kind } = message;
   return kind.endsWith('-response') ? `${to} ${from} ${id}` : `${from} ${to} ${id}`;

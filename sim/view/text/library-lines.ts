@@ -1,7 +1,7 @@
 // Selects a library's own output for a failure report: log lines, state descriptions (views), and `own` values.
 
 import { endpointName, faultVerb, type Step, type TraceEvent } from '../../index.ts';
-import type { Fact } from './facts.ts';
+import type { LabelledFact } from './facts.ts';
 import { counted } from './words.ts';
 
 /** The most log lines shown beside one step, or at the end of a report. The trace has the others. */
@@ -14,7 +14,7 @@ const BRIEF_LINES_MAX = 5;
  * For each timeline step: the nearest log lines of the same node and tick. A second step of that node and tick
  * gets none.
  */
-export function logsBeside(
+export function logLinesPerStep(
   steps: readonly Step[],
   events: readonly TraceEvent[],
 ): readonly (readonly TraceEvent[])[] {
@@ -35,14 +35,14 @@ export function logText({ node, text }: TraceEvent): string {
 }
 
 /** The last log lines that are not `shown` yet, and the last view of each node that runs. */
-export function lastWords(
+export function lastLogsAndViews(
   events: readonly TraceEvent[],
   shown: readonly TraceEvent[],
-): readonly Fact[] {
+): readonly LabelledFact[] {
   const views = new Map<number, TraceEvent>();
   for (const event of events) {
     if (event.said === 'view') views.set(event.node, event);
-    else if (isEnd(event)) views.delete(event.node);
+    else if (isCrashOrStop(event)) views.delete(event.node);
   }
   const logs = events.filter(({ said }) => said === 'log').slice(-LINES_MAX);
   const viewed = [...views.values()].sort((one, other) => one.node - other.node);
@@ -53,20 +53,20 @@ export function lastWords(
   ];
 }
 
-function isEnd(event: TraceEvent): boolean {
+function isCrashOrStop(event: TraceEvent): boolean {
   return faultVerb(event) === 'crash' || event.change?.kind === 'stop';
 }
 
-function factOf(label: string): (event: TraceEvent) => Fact {
+function factOf(label: string): (event: TraceEvent) => LabelledFact {
   return ({ node, tick, text }) => [label, `${endpointName(node)}, tick ${tick}: ${text}`];
 }
 
 /** The latest library-specific (`own`) values of each running node. */
-function ownValues(events: readonly TraceEvent[]): readonly Fact[] {
+function ownValues(events: readonly TraceEvent[]): readonly LabelledFact[] {
   const nodes = new Map<number, Map<string, string>>();
   for (const event of events) {
     const { node, said, text } = event;
-    if (isEnd(event)) nodes.delete(node);
+    if (isCrashOrStop(event)) nodes.delete(node);
     if (said !== 'own') continue;
     const values = nodes.get(node) ?? new Map<string, string>();
     nodes.set(node, values.set(text.split(' ', 1)[0], text));
@@ -78,13 +78,13 @@ function ownValues(events: readonly TraceEvent[]): readonly Fact[] {
 }
 
 /** Every log line, and the last view of each node that runs. */
-export function allLogs(events: readonly TraceEvent[]): readonly Fact[] {
+export function allLogs(events: readonly TraceEvent[]): readonly LabelledFact[] {
   const logs = events.filter(({ said }) => said === 'log');
-  return [...logs.map(factOf('log')), ...lastWords(events, logs)];
+  return [...logs.map(factOf('log')), ...lastLogsAndViews(events, logs)];
 }
 
 /** Each node's last line about an exception that nothing handled. It often explains a stall. */
-function lastUnhandled(logs: readonly TraceEvent[]): readonly TraceEvent[] {
+function lastUncaughtExceptions(logs: readonly TraceEvent[]): readonly TraceEvent[] {
   const lines = logs.filter(({ text }) => /\b(?:unhandled|uncaught)/i.test(text));
   return [...new Map(lines.map((line) => [line.node, line])).values()];
 }
@@ -93,9 +93,9 @@ function lastUnhandled(logs: readonly TraceEvent[]): readonly TraceEvent[] {
  * A library's output for a brief report: the last log lines and uncaught exceptions up to the tick `until`, the
  * number of omitted lines, and the `own` values.
  */
-export function briefLogs(events: readonly TraceEvent[], until: number): readonly Fact[] {
+export function briefLogs(events: readonly TraceEvent[], until: number): readonly LabelledFact[] {
   const logs = events.filter(({ said, tick }) => said === 'log' && tick <= until);
-  const chosen = new Set([...lastUnhandled(logs), ...logs.slice(-BRIEF_LINES_MAX)]);
+  const chosen = new Set([...lastUncaughtExceptions(logs), ...logs.slice(-BRIEF_LINES_MAX)]);
   const shown = logs.filter((line) => chosen.has(line));
   const own = ownValues(events);
   const more = allLogs(events).length - own.length - shown.length;

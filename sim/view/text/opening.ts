@@ -1,48 +1,59 @@
 // The start of a failure's report: what happened, where, and what rerunning variations of the test has shown.
 
-import { harmless } from '../../index.ts';
-import type { Fact } from './facts.ts';
-import { factsOf, type FailureLook, type ShownFailure, symptomOf } from './failure.ts';
+import { sanitizedLine } from '../../index.ts';
+import type { LabelledFact } from './facts.ts';
+import {
+  reportFactsOf,
+  type FailureRenderOptions,
+  type ShownFailure,
+  symptomSentenceOf,
+} from './failure.ts';
 import { printable } from './printable.ts';
 import { shortFormOf, titleOf } from './short-form.ts';
-import { stackLine } from './stack.ts';
+import { crashOutputSummary } from './stack.ts';
 
-export interface Opening {
+export interface ReportOpening {
   readonly title: string;
   /** What happened, in full. Absent if the title has all of it. */
   readonly sentence?: string;
-  readonly facts: readonly Fact[];
+  readonly facts: readonly LabelledFact[];
 }
 
-export function openingOf(failure: ShownFailure, { detail }: FailureLook): Opening {
+export function reportOpeningOf(
+  failure: ShownFailure,
+  { detail }: FailureRenderOptions,
+): ReportOpening {
   const { cause, story, finding, property, observed, message } = failure;
   const isBrief = detail === 'brief';
   const short = shortFormOf(failure);
   const title = titleOf(short);
-  const symptom = printable(story ?? symptomOf(failure));
-  const obstacle = cause?.covered?.map((text): Fact => ['why', text]) ?? [];
+  const symptom = printable(story ?? symptomSentenceOf(failure));
+  const obstacle = cause?.covered?.map((text): LabelledFact => ['why', text]) ?? [];
   const hasOutput = finding?.rule === 'crash' || (property ?? failure.level) === undefined;
-  const facts = factsOf(failure, `${title} ${symptom}`).flatMap(([label, text]): Fact[] => {
-    if (label === 'compare' && text === short.comparison) return [];
-    if (label === `line ${failure.span.line}` || (isBrief && ['level', 'random'].includes(label)))
-      return [];
-    if (label === 'violates') return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
-    if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
-    // The story already describes the requests that these two lines would list.
-    if (isBrief && story !== undefined && (label === 'observed' || label === 'why')) return [];
-    if (label === 'observed' && isBrief && endsInLog(failure)) return [];
-    if (label !== 'observed' || !hasOutput || !observed.includes('\n')) return [[label, text]];
-    return isBrief ? [['output', stackLine(text)]] : [[label, text]];
-  });
-  const searched = facts.filter(([label]) => isOfSearch(label, failure));
-  const ofThisRun = facts.filter(([label]) => !isOfSearch(label, failure));
+  const facts = reportFactsOf(failure, `${title} ${symptom}`).flatMap(
+    ([label, text]): LabelledFact[] => {
+      if (label === 'compare' && text === short.comparison) return [];
+      if (label === `line ${failure.span.line}` || (isBrief && ['level', 'random'].includes(label)))
+        return [];
+      if (label === 'violates')
+        return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
+      if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];
+      // The story already describes the requests that these two lines would list.
+      if (isBrief && story !== undefined && (label === 'observed' || label === 'why')) return [];
+      if (label === 'observed' && isBrief && outputEndsWithLogLine(failure)) return [];
+      if (label !== 'observed' || !hasOutput || !observed.includes('\n')) return [[label, text]];
+      return isBrief ? [['output', crashOutputSummary(text)]] : [[label, text]];
+    },
+  );
+  const searched = facts.filter(([label]) => isFromCauseSearch(label, failure));
+  const ofThisRun = facts.filter(([label]) => !isFromCauseSearch(label, failure));
   const known = ofThisRun.filter(([label]) => label !== 'why');
   const reasons = ofThisRun.filter(([label]) => label === 'why');
   return {
     title,
     ...(!title.includes(symptom) && { sentence: symptom }),
     facts: [
-      ...placeOf(failure),
+      ...locationFactsOf(failure),
       ...known,
       ...(story !== undefined && !isBrief ? [['problem', message] as const] : []),
       ...obstacle,
@@ -54,17 +65,22 @@ export function openingOf(failure: ShownFailure, { detail }: FailureLook): Openi
 }
 
 /** Whether an adapter wrote nothing to standard error after the node's last log line, which the report shows anyway. */
-function endsInLog({ observed, events }: ShownFailure): boolean {
+function outputEndsWithLogLine({ observed, events }: ShownFailure): boolean {
   const last = events.findLast(({ said }) => said === 'log');
-  return last?.text === harmless(observed.slice(observed.lastIndexOf('\n') + 1));
+  return last?.text === sanitizedLine(observed.slice(observed.lastIndexOf('\n') + 1));
 }
 
-function isOfSearch(label: string, { cause }: ShownFailure): boolean {
+function isFromCauseSearch(label: string, { cause }: ShownFailure): boolean {
   return cause?.facts.some(([own]) => own === label) === true;
 }
 
 /** The `where` line of a report. In the REPL there is no file, so it has only the line number. */
-function placeOf({ file, span, statement, inFinalCheck }: ShownFailure): readonly Fact[] {
+function locationFactsOf({
+  file,
+  span,
+  statement,
+  inFinalCheck,
+}: ShownFailure): readonly LabelledFact[] {
   const place = file === '' ? `line ${span.line}` : `${file}:${span.line}`;
   if (inFinalCheck !== true)
     return [['where', statement === '' ? place : `${place}: ${statement}`]];

@@ -9,7 +9,7 @@ export { cellsOf };
  * Control characters, marks of writing direction, line separators, unpaired surrogates and
  * non-characters.
  */
-const UNSEEN =
+const UNPRINTABLE_CHARACTERS =
   // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
   /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff\ufffe\uffff]|\p{Surrogate}/gu;
 
@@ -18,7 +18,7 @@ const UNSEEN =
  * characters.
  */
 export function printable(text: string): string {
-  return text.replace(UNSEEN, (character) => {
+  return text.replace(UNPRINTABLE_CHARACTERS, (character) => {
     const code = character.charCodeAt(0);
     if (code < 0x20) return String.fromCharCode(0x2400 + code);
     return code === 0x7f ? '␡' : `‹${code.toString(16).toUpperCase().padStart(4, '0')}›`;
@@ -29,7 +29,7 @@ export function printable(text: string): string {
  * Breaks a text into lines of at most `cells` cells, and later ones of at most `later`. It breaks
  * at spaces, and inside words that are longer than a line.
  */
-export function brokenAt(text: string, cells: number, later = cells): string[] {
+export function hardWrapped(text: string, cells: number, later = cells): string[] {
   let most = Math.max(2, cells);
   const lines: string[] = [];
   let line = '';

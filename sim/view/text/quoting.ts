@@ -6,7 +6,7 @@ import { commandShell } from './command-name.ts';
  * Quotes a word for the shell if necessary. Double quotes are preferred, because they work in every shell.
  * Control characters would break the line, so they are escaped with `$'…'`, which needs bash or zsh.
  */
-export function quoted(word: string): string {
+export function shellQuoted(word: string): string {
   if (commandShell() === 'windows') return quotedForWindows(word);
   // Quote a leading `=`, because zsh expands `=name` to the path of a program.
   if (/^(?!=)[A-Za-z0-9_./:=@%+,-]+$/.test(word)) return word;
@@ -21,7 +21,7 @@ export function quoted(word: string): string {
  */
 export function quotedCommand(command: string): string {
   const isChanged = commandShell() === 'windows' && !/['^]|\\"/.test(command);
-  return quoted(isChanged ? command.replaceAll('"', "'") : command);
+  return shellQuoted(isChanged ? command.replaceAll('"', "'") : command);
 }
 
 /**

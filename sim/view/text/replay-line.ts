@@ -9,7 +9,7 @@ import {
   withStageName,
 } from '../../index.ts';
 import { commandName } from './command-name.ts';
-import { quoted, quotedCommand } from './quoting.ts';
+import { shellQuoted, quotedCommand } from './quoting.ts';
 import { PLAIN } from './style.ts';
 
 /** The name of standard input in messages. */
@@ -19,7 +19,7 @@ export const STANDARD_INPUT = '<stdin>';
  * The options that select the Raft under test and how strictly it is judged. Without any, it is the built-in
  * Raft.
  */
-export interface Tested extends Strictness {
+export interface TestTargetOptions extends Strictness {
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
   /** The command that starts an adapter. */
@@ -48,16 +48,16 @@ export interface Project {
   /** The line of `adapter` in the project file, from 1. */
   readonly line: number;
   /** The command that builds the adapter. */
-  readonly build?: Written<string> | undefined;
+  readonly build?: ValueWithLine<string> | undefined;
   /** Patterns for the files that the adapter is made from. Never empty. */
-  readonly sources?: readonly Written<string>[] | undefined;
+  readonly sources?: readonly ValueWithLine<string>[] | undefined;
   /** The edition of the project's own scenarios and of its fuzz sessions. */
-  readonly edition?: Written<EditionName> | undefined;
-  readonly stage?: Written<Stage> | undefined;
+  readonly edition?: ValueWithLine<EditionName> | undefined;
+  readonly stage?: ValueWithLine<Stage> | undefined;
 }
 
 /** A value in the project file, with its line. */
-interface Written<Value> {
+interface ValueWithLine<Value> {
   readonly value: Value;
   readonly line: number;
 }
@@ -71,7 +71,7 @@ export interface Replay {
   readonly line: number | null;
   /** The test's name for `--grep`. Null unless `for` lines expand the test's line into several tests. */
   readonly name: string | null;
-  readonly tested?: Tested | undefined;
+  readonly tested?: TestTargetOptions | undefined;
   /** Whether the test ran with `--strict`. */
   readonly isStrict?: boolean;
   /**
@@ -90,9 +90,9 @@ export interface Replay {
 /** How to select a test among all tests of its file. */
 export function replayOf(
   { file, seed }: { readonly file: string; readonly seed: string },
-  test: TestPlace,
-  all: readonly TestPlace[],
-  tested?: Tested,
+  test: TestInFile,
+  all: readonly TestInFile[],
+  tested?: TestTargetOptions,
 ): Replay {
   const twins = all.filter(({ line }) => line === test.line);
   return {
@@ -105,7 +105,7 @@ export function replayOf(
   };
 }
 
-interface TestPlace {
+interface TestInFile {
   /** The seed that the test's file sets; null if it sets none. */
   readonly seed: object | null;
   readonly line: number;
@@ -113,43 +113,43 @@ interface TestPlace {
 }
 
 /** The command that repeats the test with its trace. */
-export function replayLine(replay: Replay): string {
-  return `${reproduceLine(replay)} --trace`;
+export function traceCommandLine(replay: Replay): string {
+  return `${reproduceCommandLine(replay)} --trace`;
 }
 
 /** The command that repeats the test or the replay id. `command` replaces `run` or `replay`. */
-export function reproduceLine(replay: Replay, command?: string): string {
+export function reproduceCommandLine(replay: Replay, command?: string): string {
   const { tested, ticket, program = commandName() } = replay;
-  if (ticket === undefined) return runLine(replay, command);
+  if (ticket === undefined) return rerunCommandLine(replay, command);
   // A replay id already has its stage, and one without `:on=` implies the built-in Raft, so omit those flags.
   const own = { ...tested, stage: undefined };
-  const options = testedOptions(ticket.includes(':on=') ? own : { ...own, builtIn: false });
-  return `${program} ${command ?? 'replay'} ${quoted(ticket)}${options}`;
+  const options = targetFlagsText(ticket.includes(':on=') ? own : { ...own, builtIn: false });
+  return `${program} ${command ?? 'replay'} ${shellQuoted(ticket)}${options}`;
 }
 
 /**
  * The command that opens the REPL where the test fails. Null for standard input, which cannot be read again,
  * and for a test that needs `suite`, where the REPL would stop at an earlier line.
  */
-export function stepLine(replay: Replay): string | null {
+export function replCommandLine(replay: Replay): string | null {
   if (replay.file === STANDARD_INPUT && replay.ticket === undefined) return null;
   if (replay.suite !== undefined) return null;
-  return `${reproduceLine(replay)} --repl-on-failure`;
+  return `${reproduceCommandLine(replay)} --repl-on-failure`;
 }
 
 /** The command that repeats the test. */
-function runLine(replay: Replay, command = 'run'): string {
+function rerunCommandLine(replay: Replay, command = 'run'): string {
   const { file, seed, line, name, tested, isStrict, suite, program = commandName() } = replay;
   const place = line === null || file === STANDARD_INPUT ? '' : `:${line}`;
-  const pick = name === null ? '' : ` --grep ${quoted(name)}`;
-  const pin = seed === null ? '' : ` --seed ${quoted(seed)}`;
+  const pick = name === null ? '' : ` --grep ${shellQuoted(name)}`;
+  const pin = seed === null ? '' : ` --seed ${shellQuoted(seed)}`;
   const strict = isStrict === true ? ' --strict' : '';
-  const [verb, path] = suite === undefined ? [command, pathOf(file)] : ['suite', suite];
-  return `${program} ${verb} ${quoted(`${path}${place}`)}${pick}${pin}${strict}${testedOptions(tested)}`;
+  const [verb, path] = suite === undefined ? [command, fileArgumentOf(file)] : ['suite', suite];
+  return `${program} ${verb} ${shellQuoted(`${path}${place}`)}${pick}${pin}${strict}${targetFlagsText(tested)}`;
 }
 
-/** Copies only the fields of `Tested` out of a larger object of options. */
-export function testedIn(tested: Tested): Tested {
+/** Copies only the fields of `TestTargetOptions` out of a larger object of options. */
+export function pickTargetOptions(tested: TestTargetOptions): TestTargetOptions {
   const { bug, adapter, adapterTimeout, edition, known, failOn, waive, stage, project, builtIn } =
     tested;
   const { projectEdition } = tested;
@@ -169,7 +169,7 @@ export function testedIn(tested: Tested): Tested {
 }
 
 /** The options that have to be typed: those that neither the project file nor another option implies. */
-export function withoutImplied(options: Tested): Tested {
+export function withoutImpliedOptions(options: TestTargetOptions): TestTargetOptions {
   const { project, projectEdition: _implied, builtIn, ...typed } = options;
   if (typed.adapter === undefined)
     return builtIn === true && typed.bug === undefined ? { ...typed, builtIn } : typed;
@@ -180,8 +180,8 @@ export function withoutImplied(options: Tested): Tested {
 }
 
 /** The command that checks the adapter. */
-export function checkAdapterLine(tested: Tested): string {
-  const { adapter, stage } = withoutImplied(tested);
+export function checkAdapterLine(tested: TestTargetOptions): string {
+  const { adapter, stage } = withoutImpliedOptions(tested);
   const named = adapter === undefined ? '' : ` ${quotedCommand(adapter)}`;
   return `${commandName()} check-adapter${named}${stage === undefined ? '' : ` --stage ${stage}`}`;
 }
@@ -190,13 +190,13 @@ export function checkAdapterLine(tested: Tested): string {
  * The name of the library or planted bug under test; null for the built-in Raft. `about` describes an adapter's
  * library.
  */
-export function testedName({ bug }: Tested = {}, about?: Implementation): string | null {
+export function testedName({ bug }: TestTargetOptions = {}, about?: Implementation): string | null {
   if (about !== undefined) return nameOf(about);
   return bug === undefined ? null : `planted bug ${bug.match(/[^\\/]+/g)?.at(-1) ?? bug}`;
 }
 
 /** The Raft that ran, for a summary: `etcd raft 3.7.0`, `the built-in Raft` or `the planted bug NAME`, with its stage. */
-export function raftName(tested: Tested, about: Implementation | undefined): string {
+export function raftName(tested: TestTargetOptions, about: Implementation | undefined): string {
   const name = about === undefined ? `the ${testedName(tested) ?? 'built-in Raft'}` : nameOf(about);
   return withStageName(name, tested.stage);
 }
@@ -204,26 +204,26 @@ export function raftName(tested: Tested, about: Implementation | undefined): str
 /**
  * The flags that select the same Raft and strictness again, each with a leading space. Empty for the defaults.
  */
-export function testedOptions(tested: Tested = {}): string {
-  const typed = withoutImplied(tested);
+export function targetFlagsText(tested: TestTargetOptions = {}): string {
+  const typed = withoutImpliedOptions(tested);
   const { builtIn, bug, adapter, adapterTimeout, edition, known, failOn, waive = [] } = typed;
   return [
     ...(builtIn === true ? [' --built-in'] : []),
-    ...(bug === undefined ? [] : [` --bug ${quoted(bug)}`]),
+    ...(bug === undefined ? [] : [` --bug ${shellQuoted(bug)}`]),
     ...(adapter === undefined ? [] : [` --adapter ${quotedCommand(adapter)}`]),
     ...(adapterTimeout === undefined ? [] : [` --adapter-timeout ${adapterTimeout}`]),
     ...(edition === undefined ? [] : [` --edition ${edition}`]),
     ...(typed.stage === undefined ? [] : [` --stage ${typed.stage}`]),
-    ...(known === undefined ? [] : [` --known ${quoted(known)}`]),
+    ...(known === undefined ? [] : [` --known ${shellQuoted(known)}`]),
     ...(failOn === undefined ? [] : [` --fail-on ${failOn}`]),
     ...waive.map((rule) => ` --waive ${rule}`),
   ].join('');
 }
 
 /** The command that rewrites the expected output of `show` in the test's file. */
-export function updateLine(replay: Pick<Replay, 'file' | 'tested' | 'program'>): string {
+export function updateCommandLine(replay: Pick<Replay, 'file' | 'tested' | 'program'>): string {
   const { file, tested, program = commandName() } = replay;
-  return `${program} run ${quoted(pathOf(file))} --update${testedOptions({ ...tested, bug: undefined })}`;
+  return `${program} run ${shellQuoted(fileArgumentOf(file))} --update${targetFlagsText({ ...tested, bug: undefined })}`;
 }
 
 /** The commands to type after a failure, each after its label. They are never wrapped, because they are copied. */
@@ -239,13 +239,14 @@ export function nextCommands(
     replay.ticket === undefined && replay.file !== STANDARD_INPUT && replay.name === null;
   const isOfSuite = replay.suite !== undefined;
   const isRandom = isInFile && !isOfSuite && (failure?.cause?.plan.length ?? 0) > 0;
-  const view = replay.file === STANDARD_INPUT || isOfSuite ? null : reproduceLine(replay, 'view');
+  const view =
+    replay.file === STANDARD_INPUT || isOfSuite ? null : reproduceCommandLine(replay, 'view');
   const commands = {
-    accept: failure?.difference === undefined ? null : updateLine(replay),
-    shrink: isRandom ? runLine(replay, 'shrink') : null,
-    view: replay.page === undefined ? view : quoted(replay.page),
-    reproduce: replayLine(replay),
-    debug: stepLine(replay),
+    accept: failure?.difference === undefined ? null : updateCommandLine(replay),
+    shrink: isRandom ? rerunCommandLine(replay, 'shrink') : null,
+    view: replay.page === undefined ? view : shellQuoted(replay.page),
+    reproduce: traceCommandLine(replay),
+    debug: replCommandLine(replay),
   };
   return Object.entries(commands).flatMap(([label, command]) =>
     command === null ? [] : `${style.faint(label.padEnd(10))}${style.strong(command)}`,
@@ -253,7 +254,7 @@ export function nextCommands(
 }
 
 /** A file as an argument that cannot be mistaken for an option. */
-function pathOf(file: string): string {
+function fileArgumentOf(file: string): string {
   if (file === STANDARD_INPUT) return '-';
   return file.startsWith('-') ? `./${file}` : file;
 }

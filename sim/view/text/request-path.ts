@@ -1,35 +1,37 @@
 // Draws the path of one request for a terminal.
 
 import { pathColumns, type PathStep, pathSummary, type RequestPath } from '../../index.ts';
-import { brokenAt, cellsOf, printable } from './printable.ts';
+import { hardWrapped, cellsOf, printable } from './printable.ts';
 import { PLAIN, type Style } from './style.ts';
 
 /**
  * The smallest width for the text of a step beside its position. If there is less, the text goes
  * below.
  */
-const ROOM_MIN = 16;
+const STEP_WIDTH_MIN = 16;
 
 /** The steps of a request and its summary. Empty if the trace does not contain the request. */
 export function renderPath(path: RequestPath, width = Infinity, style: Style = PLAIN): string[] {
   if (path.steps.length === 0) return [];
   const steps = pathColumns(path).flatMap(({ place, step }) => {
-    const mark = markOf(step, style);
+    const mark = stepHighlighter(step, style);
     const text = printable(step.text);
     const indent = cellsOf(place) + 2;
-    if (width - indent < ROOM_MIN) {
+    if (width - indent < STEP_WIDTH_MIN) {
       const short = place.trim().replace(/ +/g, ' ');
-      return [style.faint(short), ...brokenAt(text, width - 2).map((line) => `  ${mark(line)}`)];
+      return [style.faint(short), ...hardWrapped(text, width - 2).map((line) => `  ${mark(line)}`)];
     }
-    const [first = '', ...more] = brokenAt(text, width - indent);
+    const [first = '', ...more] = hardWrapped(text, width - indent);
     const rest = more.map((line) => ' '.repeat(indent) + mark(line));
     return [`${style.faint(place)}  ${mark(first)}`, ...rest];
   });
-  const summary = pathSummary(path).flatMap((line) => brokenAt(printable(line), width, width - 2));
+  const summary = pathSummary(path).flatMap((line) =>
+    hardWrapped(printable(line), width, width - 2),
+  );
   return [...steps, ...summary.map((line) => style.strong(line))];
 }
 
-function markOf({ tone }: PathStep, style: Style): (text: string) => string {
+function stepHighlighter({ tone }: PathStep, style: Style): (text: string) => string {
   switch (tone) {
     case 'trouble':
       return style.remark;

@@ -4,7 +4,7 @@
 import type { RuleCoverage } from '../../index.ts';
 import { printable } from './printable.ts';
 import type { Style } from './style.ts';
-import { counted, hanging, indented, wrapped } from './words.ts';
+import { counted, wrappedWithHangingIndent, indented, wrapped } from './words.ts';
 
 /** The maximum width of a list of rule names, which applies even if the output has no width limit. */
 const LIST_WIDTH = 100;
@@ -26,7 +26,7 @@ export function renderRuleCoverage(
     indented(wrapped(all.join(', '), Math.min(width, LIST_WIDTH) - indent.length), indent);
   const byReason = (pairs: readonly (readonly [reason: string, name: string])[]): string[] =>
     [...new Set(pairs.map(([reason]) => reason))].flatMap((reason) => [
-      ...indented(hanging(printable(`${reason}:`), width - 2)),
+      ...indented(wrappedWithHangingIndent(printable(`${reason}:`), width - 2)),
       ...names(
         pairs.flatMap(([its, name]) => (its === reason ? name : [])),
         '    ',

@@ -1,11 +1,11 @@
 // A failure in a headline and a few lines, for reports that show several.
 
 import { findRule } from '../../index.ts';
-import { reasonsOf, type ShownFailure, symptomOf } from './failure.ts';
+import { reasonsOf, type ShownFailure, symptomSentenceOf } from './failure.ts';
 import { printable } from './printable.ts';
 
 /** The short summary of a failure. All its texts are single lines that are safe to print. */
-export interface ShortForm {
+export interface ShortFailureSummary {
   /** What happened, as a user of the cluster would call it: `Stale read`, `Panic: removed all voters`. */
   readonly headline: string;
   /** One to three sentences with the nodes, terms and entries. */
@@ -29,7 +29,7 @@ const SENTENCE_MAX = 240;
 const QUOTED_MAX = 80;
 
 /** Summarizes a failure. Unless its cause was searched for, only `headline` and `story` have content. */
-export function shortFormOf(failure: ShownFailure): ShortForm {
+export function shortFormOf(failure: ShownFailure): ShortFailureSummary {
   const { cause, file } = failure;
   const comparison = cause?.reference?.text;
   const [best = [], others = []] = [cause?.edits, cause?.otherEdits].map((edits) =>
@@ -54,7 +54,10 @@ export function shortFormOf(failure: ShownFailure): ShortForm {
  * Joins a failure's title: `Stale read · needs leaseReads on · the built-in Raft passes`. `more` follows the
  * headline.
  */
-export function titleOf({ headline, needs, comparison }: ShortForm, ...more: string[]): string {
+export function titleOf(
+  { headline, needs, comparison }: ShortFailureSummary,
+  ...more: string[]
+): string {
   const settings = needs.length === 0 ? [] : [`needs ${needs.join(', ')}`];
   return [headline, ...more, ...settings, comparison ?? []].flat().join(' · ');
 }
@@ -63,7 +66,7 @@ function headlineOf(failure: ShownFailure): string {
   const { headline, property, finding, refusal, difference, doubt, statement, level, symptom } =
     failure;
   if (headline !== undefined) return headline;
-  const what = symptomOf(failure);
+  const what = symptomSentenceOf(failure);
   if (property !== undefined) return findRule(finding?.rule)?.headline ?? what;
   if (doubt !== undefined) return 'Warning, which fails with --strict';
   if (refusal !== undefined) return `Request rejected: ${refusal}`;
@@ -76,7 +79,7 @@ function headlineOf(failure: ShownFailure): string {
 function storyOf(failure: ShownFailure): readonly string[] {
   const { story, statement, observed, property, request, refusal, difference } = failure;
   if (story !== undefined) return [story];
-  const what = symptomOf(failure);
+  const what = symptomSentenceOf(failure);
   if (request !== undefined || refusal !== undefined || difference !== undefined) return [what];
   const isStall = property?.name === 'convergence' && !what.includes(observed);
   const first = isStall ? `${what}: ${observed}` : what;

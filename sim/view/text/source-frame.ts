@@ -2,7 +2,7 @@
 // around the caret.
 
 import { cellsOf } from './printable.ts';
-import { hanging } from './words.ts';
+import { wrappedWithHangingIndent } from './words.ts';
 
 /** A diagnostic that fits into the width. */
 export interface FittedDiagnostic {
@@ -21,7 +21,7 @@ interface FrameLine {
 /** The largest width of a tab. */
 const TAB_CELLS = 8;
 /** The smallest width for source text. */
-const ROOM_MIN = 4;
+const SOURCE_WIDTH_MIN = 4;
 
 /**
  * Fits the output of `renderDiagnostic` into `width` cells. Nothing changes if there is enough
@@ -37,8 +37,11 @@ export function fitDiagnostic(text: string, width: number): FittedDiagnostic {
     else frame.push({ gutter, text: source });
   }
   return {
-    place: hanging(place, width),
-    rest: [...fittedFrame(frame, width), ...hints.flatMap((hint) => hanging(hint, width))],
+    place: wrappedWithHangingIndent(place, width),
+    rest: [
+      ...fittedFrame(frame, width),
+      ...hints.flatMap((hint) => wrappedWithHangingIndent(hint, width)),
+    ],
   };
 }
 
@@ -47,8 +50,8 @@ function fittedFrame(lines: readonly FrameLine[], width: number): string[] {
   const caret = lines.at(-1);
   const source = lines.at(-2);
   if (caret === undefined || source === undefined) return whole;
-  if (width === Infinity || whole.every((line) => widest(line) <= width)) return whole;
-  const room = Math.max(ROOM_MIN, width - cellsOf(caret.gutter));
+  if (width === Infinity || whole.every((line) => widthWithTabs(line) <= width)) return whole;
+  const room = Math.max(SOURCE_WIDTH_MIN, width - cellsOf(caret.gutter));
   const before = lines
     .slice(0, -2)
     .map(({ gutter, text }) => gutter + cut(untabbed(text), 0, room));
@@ -62,8 +65,8 @@ function markedLine(
   caret: string,
   room: number,
 ): { readonly text: string; readonly caret: string } {
-  const offset = letterAt(source, caret.indexOf('^'));
-  const end = letterAt(source, caret.lastIndexOf('^') + 1);
+  const offset = offsetAtColumn(source, caret.indexOf('^'));
+  const end = offsetAtColumn(source, caret.lastIndexOf('^') + 1);
   const fits = cellsOf(source) <= room || cellsOf(source.slice(0, end)) < room;
   const from = fits ? 0 : startOf(source, offset, room);
   const ahead = ellipsis(from) + source.slice(from, offset);
@@ -76,11 +79,11 @@ function markedLine(
 function startOf(source: string, offset: number, room: number): number {
   let from = offset;
   while (from > 0 && cellsOf(source.slice(from - 1, offset)) <= Math.trunc(room / 3) - 1) from -= 1;
-  return notInside(source, from);
+  return skipLowSurrogate(source, from);
 }
 
 /** The offset in a text after a number of cells. */
-function letterAt(text: string, cells: number): number {
+function offsetAtColumn(text: string, cells: number): number {
   let at = 0;
   let left = cells;
   for (const character of text) {
@@ -92,7 +95,7 @@ function letterAt(text: string, cells: number): number {
 }
 
 /** An offset in a text. If it is inside a surrogate pair, the offset after it. */
-function notInside(text: string, at: number): number {
+function skipLowSurrogate(text: string, at: number): number {
   return /[\udc00-\udfff]/.test(text.charAt(at)) ? at + 1 : at;
 }
 
@@ -116,6 +119,6 @@ function untabbed(text: string): string {
   return text.replaceAll('\t', ' ');
 }
 
-function widest(line: string): number {
+function widthWithTabs(line: string): number {
   return cellsOf(line) + line.split('\t').slice(1).length * (TAB_CELLS - 1);
 }

@@ -4,18 +4,21 @@ import { counted } from './words.ts';
 
 const FRAMES_MAX = 2;
 /** Matches a source location: `raft.go:12`, `(Node.java:12)` or `File "node.py", line 12`. */
-const PLACE = /([\w$-]{1,100}\.(?:go|rs|java|scala|kt|py|[cm]?[jt]s|cc?|cpp|h))(?::|", line )(\d+)/;
+const SOURCE_LOCATION =
+  /([\w$-]{1,100}\.(?:go|rs|java|scala|kt|py|[cm]?[jt]s|cc?|cpp|h))(?::|", line )(\d+)/;
 /** Frames of a runtime or a logger, which say how a program crashes, but not where. */
-const PLUMBING = /(?:^|[\s/])runtime\/|\/rustc\/|\bjava\.base\/|\bnode:|\/log(?:ger)?\.go:/;
+const RUNTIME_OR_LOGGER_FRAME =
+  /(?:^|[\s/])runtime\/|\/rustc\/|\bjava\.base\/|\bnode:|\/log(?:ger)?\.go:/;
 
 /** How a stack begins in JavaScript, Java, Go, Python and Rust. */
-const STACK = /\n(?=\s+at |\s*goroutine \d+ \[|Traceback \(|\s+File "|stack backtrace:)/;
+const STACK_TRACE_START =
+  /\n(?=\s+at |\s*goroutine \d+ \[|Traceback \(|\s+File "|stack backtrace:)/;
 /** The most lines of a stack that a message quotes. */
 const QUOTED_LINES_MAX = 10;
 
 /** A message of a panic up to the stack that some adapters append. */
 export function withoutStack(message: string): string {
-  return message.split(STACK, 1)[0].trimEnd();
+  return message.split(STACK_TRACE_START, 1)[0].trimEnd();
 }
 
 /** The first lines of the stack trace that follows a panic's message. */
@@ -27,13 +30,13 @@ export function quotedStack(message: string): string[] {
 /**
  * Summarizes a crash's output in one line: the innermost source locations of its stack, or else its last line.
  */
-export function stackLine(output: string): string {
+export function crashOutputSummary(output: string): string {
   const lines = output.split('\n').filter((line) => line.trim() !== '');
   if (lines.length < 2) return lines.join();
   // In Go, the frames above the panic are those of its handler.
   const from = lines.findLastIndex((line) => line.startsWith('panic(')) + 1;
   const places = lines.slice(from).flatMap((line) => {
-    const found = PLUMBING.test(line) ? null : PLACE.exec(line);
+    const found = RUNTIME_OR_LOGGER_FRAME.test(line) ? null : SOURCE_LOCATION.exec(line);
     return found === null ? [] : `${found[1]}:${found[2]}`;
   });
   if (output.includes('(most recent call last)')) places.reverse();

@@ -4,24 +4,24 @@ import { type PropertyId, propertyOf, roleText, type StateRow } from '../../inde
 import { cellsOf } from './printable.ts';
 import { PLAIN, type Style } from './style.ts';
 import { type Column, renderTable } from './table.ts';
-import { hanging } from './words.ts';
+import { wrappedWithHangingIndent } from './words.ts';
 
 /** The most nodes that the table lists. Any further nodes are only counted. */
 const ROWS_MAX = 12;
 
 /** What a failure is about: the name of the property that broke, or else the line of the test. */
-type Topic = { readonly property: string } | { readonly statement: string };
+type FailureTopic = { readonly property: string } | { readonly statement: string };
 
 /**
  * When an optional column is shown: if one of these properties is violated, or the failed statement matches
  * `words`.
  */
-interface Relevance {
+interface ColumnRelevance {
   readonly properties: readonly PropertyId[];
   readonly words: RegExp;
 }
 
-const VOTE: Relevance = {
+const VOTE_COLUMN_RELEVANCE: ColumnRelevance = {
   properties: [
     'vote-uniqueness',
     'term-and-vote-monotone',
@@ -30,8 +30,11 @@ const VOTE: Relevance = {
   ],
   words: /vot(e|ed|es|edFor)\b/i,
 };
-const LEADER: Relevance = { properties: ['known-leader'], words: /follows|\.leader/i };
-const APPLIED: Relevance = {
+const LEADER_COLUMN_RELEVANCE: ColumnRelevance = {
+  properties: ['known-leader'],
+  words: /follows|\.leader/i,
+};
+const APPLIED_COLUMN_RELEVANCE: ColumnRelevance = {
   properties: [
     'state-machine-safety',
     'commit-and-applied-monotone',
@@ -40,31 +43,41 @@ const APPLIED: Relevance = {
   ],
   words: /appl|stateMachine/i,
 };
-const TIMER: Relevance = { properties: ['no-disruption'], words: /timer|timeout/i };
-const DISK: Relevance = {
+const TIMER_COLUMN_RELEVANCE: ColumnRelevance = {
+  properties: ['no-disruption'],
+  words: /timer|timeout/i,
+};
+const DISK_COLUMN_RELEVANCE: ColumnRelevance = {
   properties: ['durable-promises', 'commit-durability', 'commit-progress'],
   words: /disk|durable/i,
 };
 
 /** When to show the configuration column. It is also shown for any failure after a membership change. */
-const CONFIGURATION: Relevance = { properties: [], words: /config|voter|learner/i };
+const CONFIGURATION_COLUMN_RELEVANCE: ColumnRelevance = {
+  properties: [],
+  words: /config|voter|learner/i,
+};
 
-const COLUMNS: readonly (Column<StateRow> & { readonly only?: Relevance })[] = [
+const COLUMNS: readonly (Column<StateRow> & { readonly only?: ColumnRelevance })[] = [
   { title: 'node', cell: (row) => row.node },
   { title: 'state', cell: roleText, mark: markState },
   { title: 'term', cell: (row) => row.term, align: 'right' },
-  { title: 'vote', cell: (row) => row.vote, only: VOTE },
-  { title: 'leader', cell: (row) => row.leader, only: LEADER },
+  { title: 'vote', cell: (row) => row.vote, only: VOTE_COLUMN_RELEVANCE },
+  { title: 'leader', cell: (row) => row.leader, only: LEADER_COLUMN_RELEVANCE },
   { title: 'log', cell: (row) => row.log },
   { title: 'commit', cell: (row) => row.commit, align: 'right' },
-  { title: 'applied', cell: (row) => row.applied, only: APPLIED, align: 'right' },
-  { title: 'timer', cell: (row) => row.timer, only: TIMER },
-  { title: 'disk', cell: (row) => row.disk, only: DISK },
-  { title: 'configuration', cell: (row) => row.configuration ?? '', only: CONFIGURATION },
+  { title: 'applied', cell: (row) => row.applied, only: APPLIED_COLUMN_RELEVANCE, align: 'right' },
+  { title: 'timer', cell: (row) => row.timer, only: TIMER_COLUMN_RELEVANCE },
+  { title: 'disk', cell: (row) => row.disk, only: DISK_COLUMN_RELEVANCE },
+  {
+    title: 'configuration',
+    cell: (row) => row.configuration ?? '',
+    only: CONFIGURATION_COLUMN_RELEVANCE,
+  },
   { title: 'its entry', cell: (row) => row.configurationEntries ?? '' },
 ];
 
-function bearsOn({ properties, words }: Relevance, topic: Topic): boolean {
+function isColumnRelevant({ properties, words }: ColumnRelevance, topic: FailureTopic): boolean {
   if ('statement' in topic) return words.test(topic.statement);
   return properties.some((id) => propertyOf(id).name === topic.property);
 }
@@ -80,7 +93,7 @@ function markState(row: StateRow, style: Style): (text: string) => string {
  */
 export function renderState(
   rows: readonly StateRow[],
-  topic: Topic,
+  topic: FailureTopic,
   style: Style = PLAIN,
   width = Infinity,
 ): string[] {
@@ -88,8 +101,10 @@ export function renderState(
   // If logs are not reported, `applied` is the only column that shows progress, so it is always included.
   const hasLog = shown.some(({ log }) => log !== '');
   const hasChange = shown.some((row) => row.configurationEntries !== undefined);
-  const isNeeded = (only: Relevance): boolean =>
-    bearsOn(only, topic) || (only === APPLIED && !hasLog) || (only === CONFIGURATION && hasChange);
+  const isNeeded = (only: ColumnRelevance): boolean =>
+    isColumnRelevant(only, topic) ||
+    (only === APPLIED_COLUMN_RELEVANCE && !hasLog) ||
+    (only === CONFIGURATION_COLUMN_RELEVANCE && hasChange);
   const columns = COLUMNS.filter(
     ({ only, cell }) =>
       shown.some((row) => cell(row) !== '') && (only === undefined || isNeeded(only)),
@@ -97,9 +112,11 @@ export function renderState(
   const fits = renderTable(columns, shown).every((line) => cellsOf(line) <= width);
   const lines = fits
     ? renderTable(columns, shown, style)
-    : shown.flatMap((row) => hanging(sentenceOf(row, columns), width).map(markState(row, style)));
+    : shown.flatMap((row) =>
+        wrappedWithHangingIndent(sentenceOf(row, columns), width).map(markState(row, style)),
+      );
   if (rows.length > shown.length) {
-    lines.push(...hanging(`… ${rows.length - shown.length} more nodes …`, width));
+    lines.push(...wrappedWithHangingIndent(`… ${rows.length - shown.length} more nodes …`, width));
   }
   return lines;
 }

@@ -1,18 +1,18 @@
 // How parts of a text are highlighted. The caller supplies the terminal's colours, and `PLAIN` has
 // none.
 
-type Mark = (text: string) => string;
+type TextHighlighter = (text: string) => string;
 
 /** Functions that highlight a text. None of them may change its width on the screen. */
 export interface Style {
-  readonly strong: Mark;
-  readonly faint: Mark;
-  readonly good: Mark;
-  readonly bad: Mark;
-  readonly remark: Mark;
+  readonly strong: TextHighlighter;
+  readonly faint: TextHighlighter;
+  readonly good: TextHighlighter;
+  readonly bad: TextHighlighter;
+  readonly remark: TextHighlighter;
 }
 
-const same: Mark = (text) => text;
+const same: TextHighlighter = (text) => text;
 
 /** No highlighting, for files, pipes and tests. */
 export const PLAIN: Style = { strong: same, faint: same, good: same, bad: same, remark: same };

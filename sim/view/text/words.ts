@@ -1,7 +1,7 @@
 // Number formatting and line wrapping for all reports.
 
 import { grouped } from '../../index.ts';
-import { brokenAt, cellsOf } from './printable.ts';
+import { hardWrapped, cellsOf } from './printable.ts';
 
 export { grouped };
 
@@ -55,11 +55,11 @@ export function wrapped(text: string, width: number): string[] {
  * Breaks a text into lines of at most `width` cells, also inside long words. Later lines are
  * indented further.
  */
-export function hanging(text: string, width: number): string[] {
+export function wrappedWithHangingIndent(text: string, width: number): string[] {
   if (cellsOf(text) <= width) return [text];
   const indent = /^ */.exec(text)?.[0] ?? '';
   const room = width - indent.length;
-  return brokenAt(text.trimStart(), room, room - 2).map((line, at) =>
+  return hardWrapped(text.trimStart(), room, room - 2).map((line, at) =>
     at === 0 ? indent + line : `${indent}  ${line}`,
   );
 }
@@ -70,7 +70,7 @@ export function indented(lines: readonly string[], by = '  '): string[] {
 }
 
 /** Replaces control characters by dots, so that a file cannot control the terminal. */
-export function visible(text: string): string {
+export function withoutControlCharacters(text: string): string {
   // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
   return text.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069]/g, '·');
 }

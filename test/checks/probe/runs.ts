@@ -2,7 +2,7 @@
 
 import { TestRun } from '../../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../../fuzz/index.ts';
-import type { Cluster } from '../../../sim/explore/cluster.ts';
+import type { SearchCluster } from '../../../sim/explore/cluster.ts';
 import type { Exploration } from '../../../sim/explore/index.ts';
 import { type Case, outcomeOf, type Path, runCase } from '../case.ts';
 import { forget, hearing } from './log.ts';
@@ -66,7 +66,7 @@ export function walk(one: Case, choose: (lines: string[]) => string | undefined)
       const move = possible[lines.indexOf(line)];
       if (move.costs === 'commands') commands += 1;
       [alone, whole] = [alone.copy(), whole.copy()];
-      const play = (cluster: Cluster) => () => {
+      const play = (cluster: SearchCluster) => () => {
         cluster.act(move);
         cluster.settle();
         return cluster.hasFailed;

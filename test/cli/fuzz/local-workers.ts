@@ -15,7 +15,7 @@ import {
 } from '../../../apps/cli/fuzz/threads/workers.ts';
 import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
 import { type Answered, Heartbeat } from '../../../apps/system/workers/index.ts';
-import type { Tested } from '../../../sim/view/index.ts';
+import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import type { CapturedHost } from '../surroundings.ts';
 
 /** Modules by their bug and whether they search for causes, shared by all test files of a thread. */
@@ -31,7 +31,7 @@ export type Before = <Name extends TaskName>(
 
 /** Workers in this thread. With `isFresh`, each group has its own modules, like real threads. */
 export function localSetup(before: Before = () => undefined, isFresh = false): Setup {
-  const load = (tested: Tested): Promise<Modules> => {
+  const load = (tested: TestTargetOptions): Promise<Modules> => {
     const key = JSON.stringify([tested.bug, (tested as { cause?: boolean }).cause]);
     const known = loaded.get(key) ?? loadModules(tested);
     loaded.set(key, known);

@@ -11,7 +11,7 @@ import {
   type KnownFile,
 } from '../../../apps/system/known/format.ts';
 import { findRule } from '../../../sim/checks/catalogue.ts';
-import { PROBES_FIRST } from '../../../sim/common/endpoint.ts';
+import { FIRST_EXTRA_PROBE } from '../../../sim/common/endpoint.ts';
 import type { World } from '../../../sim/index.ts';
 import { campaign, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from '../surroundings.ts';
@@ -125,7 +125,7 @@ describe('in the suite', () => {
 });
 
 describe('a finding in the reads of the final check, which run in a copy of the world,', () => {
-  const isReading = ({ clients }: World): boolean => clients.has(PROBES_FIRST + 1);
+  const isReading = ({ clients }: World): boolean => clients.has(FIRST_EXTRA_PROBE + 1);
 
   test('stays known after --update-known', async () => {
     inject(() => [VOTE], isReading);

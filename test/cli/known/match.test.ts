@@ -10,8 +10,8 @@ import {
   crashFacts,
   type Finding,
   type FindingPattern,
-  matchOf,
-  patternsIn,
+  matchKnownBugs,
+  patternsApplyingIn,
 } from '../../../sim/index.ts';
 import { failureOf, folderWith, resultOf } from '../surroundings.ts';
 import { patternOf } from '../../../apps/system/known/cases.ts';
@@ -47,7 +47,7 @@ test.each<[string, boolean, Partial<FindingPattern>, Partial<Finding>]>([
   const failure = { ...failureOf(one), finding: { ...READ, ...found } };
   const result = resultOf(one, { seed: '1', trace: false }, { failure });
   const pattern = { ...READ, ...listed, entry: 0, test: one.name, path: '/a.raft' };
-  expect(matchOf([pattern], result).isAccepted).toBe(isAccepted);
+  expect(matchKnownBugs([pattern], result).isAccepted).toBe(isAccepted);
 });
 
 test('panics differ by their words, and not by numbers, addresses or stacks', () => {
@@ -66,7 +66,9 @@ test.each<[string, number, boolean, boolean]>([
   const alsoIn = Array.from({ length: count }, (_, at) => `other.raft: ${at}`);
   const own = { entry: 0, path: '/a.raft', test: 'a', version: 2 as const };
   const place = testAt(join(shippedFolder(), scenario), 'b');
-  expect(patternsIn([{ ...READ, ...own, alsoIn, isRated }], place).length === 1).toBe(counts);
+  expect(patternsApplyingIn([{ ...READ, ...own, alsoIn, isRated }], place).length === 1).toBe(
+    counts,
+  );
 });
 
 test('the topic `random` has all random runs of the suite, and nothing else', () => {
@@ -106,7 +108,7 @@ test.each([
     { failure: { ...failureOf(one), finding } },
   );
   const place = placeOfTest(one, folderWith({ 'mine.raft': text }));
-  expect(matchOf(patterns, result, place).isAccepted).toBe(isAccepted);
+  expect(matchKnownBugs(patterns, result, place).isAccepted).toBe(isAccepted);
   expect(signatureNotes({ patterns, shown, titles: [title] }, result, place).join()).toContain(
     note,
   );

@@ -8,8 +8,8 @@ import { checkedText } from '../../../apps/system/failures/verdict-words.ts';
 import { FORMAT } from '../../../apps/system/known/format.ts';
 import type { KnownSummary } from '../../../apps/system/known/summary.ts';
 import {
-  AMBIGUOUS,
-  bearingOn,
+  AMBIGUOUS_CAUSE_DETAIL,
+  reproductionOfKnownBug,
   type Finding,
   type KnownPattern,
   type World,
@@ -108,7 +108,7 @@ describe('a failure of a neighbour', () => {
       test: '',
     }));
     const result = { tolerated: findings.slice(0, -1), failure: { finding: findings.at(-1) } };
-    const answer = bearingOn(0, patterns, result, isEdit ? 'edits' : 'related');
+    const answer = reproductionOfKnownBug(0, patterns, result, isEdit ? 'edits' : 'related');
     return typeof answer === 'string' ? answer : 'doubt';
   }
 
@@ -124,13 +124,13 @@ describe('a failure of a neighbour', () => {
       'a read that several mistakes explain',
       'other-bug',
       [read],
-      [{ ...read, details: [AMBIGUOUS] }],
+      [{ ...read, details: [AMBIGUOUS_CAUSE_DETAIL] }],
     ],
     [
       'its own after such a read',
       'shows',
       [stale('a'), read],
-      [{ ...read, details: [AMBIGUOUS] }, stale('a')],
+      [{ ...read, details: [AMBIGUOUS_CAUSE_DETAIL] }, stale('a')],
     ],
     ['its own after an unconfirmed read', 'shows', [stale('a'), read], [read, stale('a')]],
     ['its own after another violation', 'other-bug', [stale('a'), falls], [falls, stale('a')]],

@@ -15,7 +15,7 @@ import { replCommand, type TypedReplOptions } from '../../../apps/cli/repl/repl.
 import { commands, parseFile, Session } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
-import { PLAIN, stepLine } from '../../../sim/view/index.ts';
+import { PLAIN, replCommandLine } from '../../../sim/view/index.ts';
 import { blocksOf } from '../../../tools/docs/pages.ts';
 import { runProcess } from '../built-command.ts';
 import { type CapturedHost, folderWith, hostIn, until } from '../surroundings.ts';
@@ -570,9 +570,9 @@ describe('run --repl-on-failure', () => {
   test('is suggested for every failure in a file that can be read again', () => {
     const replay = { file: 'a b.raft', seed: '7', line: 3, name: null, tested: { bug: 'bugs/x' } };
     const step = 'whitewater run "a b.raft:3" --seed 7 --bug bugs/x --repl-on-failure';
-    expect(stepLine(replay)).toBe(step);
-    expect(stepLine({ ...replay, file: '<stdin>' })).toBeNull();
-    expect(stepLine({ ...replay, ticket: '0.1.0:clients:1.2:ab' })).toBe(
+    expect(replCommandLine(replay)).toBe(step);
+    expect(replCommandLine({ ...replay, file: '<stdin>' })).toBeNull();
+    expect(replCommandLine({ ...replay, ticket: '0.1.0:clients:1.2:ab' })).toBe(
       'whitewater replay 0.1.0:clients:1.2:ab --bug bugs/x --repl-on-failure',
     );
   });

@@ -3,7 +3,7 @@
 import { holds } from '../../../dsl/conditions/evaluate.ts';
 import { eventCounts } from '../../../dsl/conditions/event.ts';
 import { nodeProperty } from '../../../dsl/conditions/properties.ts';
-import { type Reading, readPath } from '../../../dsl/conditions/readings.ts';
+import { type NodeValue, readPath } from '../../../dsl/conditions/readings.ts';
 import { type RunOptions, type TestCase, TestRun } from '../../../dsl/index.ts';
 import { nodesOf, type Scope } from '../../../dsl/run/scope.ts';
 import type { Condition, Path } from '../../../dsl/syntax/ast.ts';
@@ -194,7 +194,7 @@ function* possessions(scope: Scope): Iterable<Answer> {
   yield { word, asked, value: truthOf(asked), expected: (cluster) => quorumHas(cluster, COMMAND) };
 }
 
-function readingText({ value, isUnknown }: Reading): string {
+function readingText({ value, isUnknown }: NodeValue): string {
   return textOf(isUnknown === true ? undefined : (value ?? UNSET));
 }
 

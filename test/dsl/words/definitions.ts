@@ -2,7 +2,7 @@
 // docs/reference/language.md. A text in place of a definition says why the word has none.
 
 import { NOBODY } from '../../../core/index.ts';
-import { OPTION_NAMES, type Value } from '../../../dsl/conditions/properties.ts';
+import { OPTION_NAMES, type PropertyValue } from '../../../dsl/conditions/properties.ts';
 import type { Packet } from '../../../sim/index.ts';
 import {
   faultOf,
@@ -23,7 +23,7 @@ type Property = (
   node: TracedNode,
   cluster: TracedCluster,
   name: string,
-) => Told<Value | typeof UNSET>;
+) => Told<PropertyValue | typeof UNSET>;
 /** Whether the event is among a node's steps of one tick. */
 type Event = (steps: readonly Step[], cluster: TracedCluster) => Told<boolean>;
 
@@ -203,7 +203,10 @@ export const PROPERTIES: Readonly<Record<string, Property | string>> = {
 };
 
 /** `stateMachine.KEY`, without a node. */
-export function clusterValue(cluster: TracedCluster, key: string): Told<Value | typeof UNSET> {
+export function clusterValue(
+  cluster: TracedCluster,
+  key: string,
+): Told<PropertyValue | typeof UNSET> {
   const nodes = running(cluster);
   if (nodes.some(({ applied }) => applied === UNTOLD)) return UNTOLD;
   const node = nodes.toSorted((a, b) => Number(b.applied) - Number(a.applied)).at(0);
@@ -448,7 +451,7 @@ function membersOf({ entries, firstMembers }: TracedNode, upTo = Infinity): Told
   );
 }
 
-function ofMembers(read: (members: Members, node: TracedNode) => Value): Property {
+function ofMembers(read: (members: Members, node: TracedNode) => PropertyValue): Property {
   return volatile((node) => {
     const members = membersOf(node);
     return members === UNTOLD ? UNTOLD : read(members, node);
@@ -461,7 +464,10 @@ function volatile(read: Property): Property {
 }
 
 /** A property that comes from the disk of a node that is down. The next start shows that disk, unless a fault changes it first. */
-function stored(read: (node: TracedNode) => Value, atStart: (start: Start) => Value): Property {
+function stored(
+  read: (node: TracedNode) => PropertyValue,
+  atStart: (start: Start) => PropertyValue,
+): Property {
   return (node, { trace, count }) => {
     if (node.state !== 'down')
       return ['corrupt', 'fenced'].includes(node.state) ? UNTOLD : read(node);
@@ -479,7 +485,7 @@ function machineValue(
   { entries, applied }: TracedNode,
   { commands }: TracedCluster,
   key: string,
-): Told<Value | typeof UNSET> {
+): Told<PropertyValue | typeof UNSET> {
   if (applied === UNTOLD) return UNTOLD;
   const values = new Map<string, string | undefined>();
   for (const command of entries.slice(0, applied).flatMap((entry) => commands.get(entry) ?? [])) {

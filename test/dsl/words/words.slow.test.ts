@@ -13,7 +13,7 @@ import { compareRandomRuns, compareWords } from './compare.ts';
 import { AWKWARD_STATES, COUNTS, EVENTS, GROUPS, POSSESSIONS, PROPERTIES } from './definitions.ts';
 
 it.each([
-  ['group', GROUPS, [...vocabulary.SELECTOR_WORDS, ...vocabulary.SELECTOR_ALIASES.keys()]],
+  ['group', GROUPS, [...vocabulary.SELECTOR_WORDS, ...vocabulary.PLURAL_OF_ROLE.keys()]],
   ['counted role', COUNTS, vocabulary.COUNTED_PLURALS],
   ['property', PROPERTIES, [...NODE_PROPERTIES.map(({ name }) => name), STATE_MACHINE, 'own']],
   ['event', EVENTS, vocabulary.EVENTS],

@@ -3,7 +3,7 @@
 import { copyFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 
 /** A copy of `adapters/`, in which one version is built. */
 export interface Workshop {
@@ -97,7 +97,7 @@ function withThreads(name: string, title: string, newest: string): Library {
     newest,
     build(workshop) {
       const java = workshop.run('.', join(workshop.shared, '../../adapters/jdk25.sh')).trim();
-      buildJar(workshop, name, title, `#!/bin/sh\njava=${quoted(java)}\n`);
+      buildJar(workshop, name, title, `#!/bin/sh\njava=${shellQuoted(java)}\n`);
     },
   };
 }

@@ -6,7 +6,7 @@ import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts
 import { UsageError } from '../../../apps/system/exit.ts';
 import type { RandomProfile, TestResult } from '../../../dsl/index.ts';
 import { bugIdOf, type EditionName } from '../../../sim/index.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import {
   randomTrials,
   readScenario,
@@ -107,7 +107,7 @@ export class Version {
       ...waive.flatMap((rule) => ['--waive', rule]),
       ...['--adapter', this.adapter],
     ];
-    return `node bin/whitewater.js ${words.map(quoted).join(' ')}`;
+    return `node bin/whitewater.js ${words.map(shellQuoted).join(' ')}`;
   }
 
   async *failures(search: Search): AsyncGenerator<Failure> {
@@ -162,7 +162,7 @@ export class Version {
   /** Errors: a `UsageError` if the adapter does not start. */
   private async open({ hasList = true } = {}): Promise<Modules> {
     const { root, known, waive } = this.surroundings;
-    const adapter = quoted(resolve(root, this.adapter));
+    const adapter = shellQuoted(resolve(root, this.adapter));
     try {
       const list = hasList && { known, verifiesLater: true };
       return await loadModules({ adapter, waive, ...list }, root);

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { TIMEOUT_SECONDS, wordsOf } from '../../../apps/system/adapter/command.ts';
 import { AdapterProcess } from '../../../apps/system/adapter/process.ts';
-import { REPORTS } from '../../../sim/index.ts';
+import { ADAPTER_REPORTS } from '../../../sim/index.ts';
 import { afterStep } from '../../kits/steps.ts';
 import { Switches, switchSource } from '../planting-go/switches.ts';
 import { type Change, ENDLESS, numbered, type Subject, woven } from './mutant.ts';
@@ -30,7 +30,7 @@ export function goSubject(folder: string): Subject {
   );
   const readme = readFileSync(`${KIT}/README.md`, 'utf8');
   const sources = {
-    'main.go': REPORTS.reduce(
+    'main.go': ADAPTER_REPORTS.reduce(
       (text, report) => afterStep(text, readme, report),
       readFileSync(`${KIT}/main.go`, 'utf8'),
     ),

@@ -4,7 +4,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { systemReason, UsageError } from '../../../apps/system/exit.ts';
 import { makeFolder } from '../../../apps/system/files/make-folder.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { Switches } from '../planting-go/switches.ts';
 
@@ -23,6 +23,6 @@ export function keepAdapter(copy: LibraryCopy, folder: string): (bug?: string) =
   return (bug) => {
     const switches = new Switches(join(folder, `${bug ?? name}.switches`), ids);
     switches.set(bug);
-    return `--adapter ${quoted(switches.commandFor(program))}`;
+    return `--adapter ${shellQuoted(switches.commandFor(program))}`;
   };
 }

@@ -5,7 +5,7 @@ import { join, relative, resolve } from 'node:path';
 import { loadModules, type Modules } from '../../../apps/system/engine-loader.ts';
 import type { Host } from '../../../apps/system/host.ts';
 import type { TestCase } from '../../../dsl/index.ts';
-import { printable, quoted } from '../../../sim/view/index.ts';
+import { printable, shellQuoted } from '../../../sim/view/index.ts';
 import { lossOf, type Outcome } from '../shared/catches.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { keepAdapter } from './keep.ts';
@@ -42,12 +42,12 @@ export async function replay(
     const loss = lossOf(caught.rule, await run(test, id), without);
     if (loss === undefined) return [];
     adapterWith ??= keepAdapter(copy, join(root, KEPT));
-    const grep = caught.test === undefined ? '' : ` --grep ${quoted(caught.test)}`;
+    const grep = caught.test === undefined ? '' : ` --grep ${shellQuoted(caught.test)}`;
     const option = adapterWith(without.verdict === 'passed' ? id : undefined);
     return [
       `${caught.scenario}:${test.line}`,
       loss,
-      `to see it: node bin/whitewater.js run ${quoted(caught.scenario)}${grep} --verbose --known ${known} ${option}`,
+      `to see it: node bin/whitewater.js run ${shellQuoted(caught.scenario)}${grep} --verbose --known ${known} ${option}`,
       `to replay it: npm run planted-libraries -- --replay --only ${id}`,
       `if no check has become looser, correct "caught" in ${file}`,
     ];

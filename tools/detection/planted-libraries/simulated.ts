@@ -1,7 +1,11 @@
 // Whitewater as a judge: the suite, or the runs of a fuzz session, with the library's known bugs.
 
 import { UsageError } from '../../../apps/system/exit.ts';
-import { brokenBy, isSpecific, signatureOf } from '../../../sim/index.ts';
+import {
+  violatedPropertyOrVerdict,
+  isRecognizableInAnyTest,
+  signatureOf,
+} from '../../../sim/index.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import type { Failure, Judge } from '../planting-go/judge.ts';
 import { openSwitchedSearch } from '../planting-go/switched-search.ts';
@@ -42,10 +46,10 @@ export async function simulatedJudge(
 function failureOf(result: TrialResult): Failure | undefined {
   if (result.failure === undefined) return undefined;
   const { finding, message } = result.failure;
-  const property = finding?.property ?? brokenBy(result);
+  const property = finding?.property ?? violatedPropertyOrVerdict(result);
   const name = failureName(result);
   // A rule with its facts says enough. A line of a test, or a bare harm, does not.
   const signature =
-    finding !== undefined && isSpecific(finding) ? name : signatureOf(name, message);
+    finding !== undefined && isRecognizableInAnyTest(finding) ? name : signatureOf(name, message);
   return { signature, property, message, isKnown: result.isAccepted };
 }

@@ -1,7 +1,7 @@
 // Runs the trials of a search on a copy of a library, with any of its bugs switched on.
 
 import { loadModules } from '../../../apps/system/engine-loader.ts';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 import {
   type FuzzSession,
   randomTrials,
@@ -38,7 +38,7 @@ export async function openSwitchedSearch(options: SwitchedSearchOptions): Promis
   const { adapter, switches } = copy.buildSwitchedAdapter();
   // The list is checked on the library for which it was written.
   const published = await loadModules(
-    { adapter: quoted(copy.buildAdapter('unchanged')), known },
+    { adapter: shellQuoted(copy.buildAdapter('unchanged')), known },
     root,
   );
   // Planting moves the line of a known panic.

@@ -2,7 +2,7 @@
 // set the first to switch the bug on, and the library sets the second where the bug makes a difference.
 
 import { closeSync, openSync, readFileSync, writeFileSync, writeSync } from 'node:fs';
-import { quoted } from '../../../sim/view/index.ts';
+import { shellQuoted } from '../../../sim/view/index.ts';
 
 /** The environment variable with the path of the file. */
 export const SWITCHES_VARIABLE = 'WHITEWATER_MUTANTS';
@@ -37,7 +37,7 @@ export class Switches {
 
   /** For `--adapter`: starts a program that obeys these switches. */
   commandFor(program: string): string {
-    return ['env', `${SWITCHES_VARIABLE}=${this.path}`, program].map(quoted).join(' ');
+    return ['env', `${SWITCHES_VARIABLE}=${this.path}`, program].map(shellQuoted).join(' ');
   }
 
   private bytesFor(bugs: BugsOn): Uint8Array {

@@ -11,10 +11,10 @@ import { breathe } from '../../../apps/system/host.ts';
 import { testAt } from '../../../apps/system/known/suite-tests.ts';
 import type { ParsedFile, RandomProfile, TestCase, TestResult } from '../../../dsl/index.ts';
 import {
-  brokenBy,
+  violatedPropertyOrVerdict,
   type EditionName,
   findingName,
-  matchOf,
+  matchKnownBugs,
   NEWEST_EDITION,
 } from '../../../sim/index.ts';
 
@@ -96,12 +96,12 @@ export async function runTrial(
   await breathe();
   signal.throwIfAborted();
   const place = path === undefined ? undefined : testAt(path, result.test);
-  const { isAccepted } = matchOf(modules.patterns ?? [], result, place);
+  const { isAccepted } = matchKnownBugs(modules.patterns ?? [], result, place);
   return { ...result, isAccepted };
 }
 
 /** The rule that a failed trial broke, with its facts. */
 export function failureName(result: TestResult): string {
   const finding = result.failure?.finding;
-  return finding === undefined ? brokenBy(result) : findingName(finding);
+  return finding === undefined ? violatedPropertyOrVerdict(result) : findingName(finding);
 }

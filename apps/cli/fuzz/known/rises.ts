@@ -1,8 +1,8 @@
 // A fuzz session against the rates of its list of known bugs: what has become more frequent, with an example of each.
 
-import { allotWork, BUDGET_RUNS } from '../../../../fuzz/index.ts';
-import { keyOf } from '../../../../sim/index.ts';
-import { commandName, replayLine, testedIn } from '../../../../sim/view/index.ts';
+import { allotShrinkBudgets, BUDGET_RUNS } from '../../../../fuzz/index.ts';
+import { bugKeyOfSymptom } from '../../../../sim/index.ts';
+import { commandName, traceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
 import { withRemarks } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
 import { largeRisesIn, type Rise, type Sample } from '../../../system/known/rates.ts';
@@ -38,7 +38,7 @@ export function unratedIn(
   if (whyUnrated === undefined) return {};
   const { edition, profile, overrides, failOn = options.failOn, waive, implementation } = session;
   const ratesCommand = typedLine(`${commandName()} fuzz`, {
-    ...testedIn(options),
+    ...pickTargetOptions(options),
     ...{ edition, profile, ...overrides, failOn, waive },
     adapter: options.adapter ?? (implementation && 'COMMAND'),
     known: examiner.refusesUpdate ? 'NEW-LIST.json' : known.file,
@@ -53,7 +53,7 @@ export async function risesOf(totals: Totals, tools: Tools): Promise<ShownRise[]
   const shown: ShownRise[] = [];
   const rises = largeRisesIn(sample, tools.examiner.rates);
   // The sizes of their runs are not known yet, so each gets the same share.
-  const works = allotWork(
+  const works = allotShrinkBudgets(
     totals,
     rises.map(() => ({ ticks: 0, statements: 0 })),
   );
@@ -75,17 +75,20 @@ async function withExample(
   const order = { session, index, signature: rise.signature, ...budget };
   const found = host.interrupted.aborted ? null : await examiner.example?.(order);
   const replay = { file: '', seed: null, line: null, name: null, tested: options };
-  const unsaved = { ...rise, ticket, command: replayLine({ ...replay, ticket }) };
+  const unsaved = { ...rise, ticket, command: traceCommandLine({ ...replay, ticket }) };
   if (!found) return unsaved;
   const { run, shrunk } = found;
   const names = filesOf(run, session);
   // One run can be the example of several signatures.
   const name = (shrunk === null ? names.plan : names.shrunk).replace(run.property, nameOf(rise));
-  const problem = folder.save(name, withRemarks(shrunk ?? run.plan ?? '', { key: keyOf(run) }));
+  const problem = folder.save(
+    name,
+    withRemarks(shrunk ?? run.plan ?? '', { key: bugKeyOfSymptom(run) }),
+  );
   if (problem !== undefined) return unsaved;
   const file = folder.shownFile(name);
   const example = { file, message: run.message, statements: statementLines(shrunk ?? '') };
-  return { ...rise, ticket, command: replayLine({ ...replay, file }), example };
+  return { ...rise, ticket, command: traceCommandLine({ ...replay, file }), example };
 }
 
 function nameOf({ signature }: Rise): string {

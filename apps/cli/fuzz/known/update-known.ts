@@ -2,7 +2,7 @@
 
 import type { Host } from '../../../system/host.ts';
 import type { KnownFindings } from '../../../system/known/list.ts';
-import { printable, quoted } from '../../../../sim/view/index.ts';
+import { printable, shellQuoted } from '../../../../sim/view/index.ts';
 import { sampleOf } from './rises.ts';
 import type { SavedOutcome } from '../saved/saved.ts';
 import type { FuzzSession, Totals } from '../schemas.ts';
@@ -24,7 +24,7 @@ export function updateKnown(
     else if (!known.match(result).isAccepted) {
       areAllKnown = false;
       err.write(
-        `warning: ${printable(quoted(test.file))} was not added, because nothing tells its failure from one with another cause\n`,
+        `warning: ${printable(shellQuoted(test.file))} was not added, because nothing tells its failure from one with another cause\n`,
       );
     }
   }

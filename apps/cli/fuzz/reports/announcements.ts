@@ -1,7 +1,7 @@
 // What a fuzz session says on standard error while it works, whatever its reporter: each bug when it is found, and each
 // shrunk scenario that the report cannot show yet.
 
-import { counted, hanging, printable } from '../../../../sim/view/index.ts';
+import { counted, wrappedWithHangingIndent, printable } from '../../../../sim/view/index.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
 import { type Host, sentenceWidth } from '../../../system/host.ts';
 import { paintFor } from '../../paint.ts';
@@ -43,7 +43,7 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
     const shown = all.length > STATEMENTS_MAX ? [...all.slice(0, STATEMENTS_MAX), '…'] : all;
     write(
       `shrunk to ${counted(all.length, 'statement')} in ${printable(file)}: ${labelOf(smallest)}`,
-      ...hanging(printable(shown.join('; ')), sentenceWidth(err) - 2).map(
+      ...wrappedWithHangingIndent(printable(shown.join('; ')), sentenceWidth(err) - 2).map(
         (line) => `  ${line.trim()}`,
       ),
     );

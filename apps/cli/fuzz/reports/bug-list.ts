@@ -1,6 +1,12 @@
 // Bugs in one line each: those that share the block of a smaller one, and all of them in the summary.
 
-import { counted, indented, printable, quoted, type Style } from '../../../../sim/view/index.ts';
+import {
+  counted,
+  indented,
+  printable,
+  shellQuoted,
+  type Style,
+} from '../../../../sim/view/index.ts';
 import { bySeverity } from '../../../system/failures/ranking.ts';
 import { labelOf } from './bug-text.ts';
 import type { BugReport, FuzzSessionHead } from './report.ts';
@@ -38,7 +44,7 @@ function linesOf(
   const width = Math.max(...counts.map(({ length }) => length));
   const lines = shown.map(({ smallest, known, shrunk, plan }, at) => {
     const file = known ?? shrunk ?? plan;
-    const place = file === null ? smallest.ticket : printable(quoted(file));
+    const place = file === null ? smallest.ticket : printable(shellQuoted(file));
     return `${counts[at].padEnd(width)}  ${labelOf(smallest)}  ${style.faint(place)}`;
   });
   const more = bugs.length - shown.length;

@@ -4,12 +4,12 @@ import type { Failure } from '../../../../dsl/index.ts';
 import { cellsOf, findRule, isAdapterHint } from '../../../../sim/index.ts';
 import {
   counted,
-  hanging,
+  wrappedWithHangingIndent,
   indented,
   printable,
-  type ShortForm,
+  type ShortFailureSummary,
   shortFormOf,
-  stackLine,
+  crashOutputSummary,
   titleOf,
   wrapped,
 } from '../../../../sim/view/index.ts';
@@ -44,7 +44,7 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
   const { style, columns, width = Infinity } = look;
   const short = 'span' in failure ? shortFormOf(failure) : shortFormOfRun(failure, scenario);
   const title = firstLines(
-    hanging(
+    wrappedWithHangingIndent(
       `✗ ${titleOf(short, ...tags, ...(needsSeed(scenario ?? '') ? ['may need its seed'] : []))}`,
       width + 2,
     ),
@@ -52,7 +52,7 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
   );
   const story = [...short.story, ...stackOf(failure)]
     .flatMap((sentence) => wrapped(sentence, columns - 2))
-    .flatMap((line) => hanging(line, width));
+    .flatMap((line) => wrappedWithHangingIndent(line, width));
   const hints = 'span' in failure ? failure.why.filter(isAdapterHint) : [];
   const label = (text: string): string => style.faint(text.padEnd(8));
   return [
@@ -84,11 +84,11 @@ function headlineOf({ headline, finding, property, verdict }: FailedRun): string
 /** Where a library crashed. */
 function stackOf(failure: Failure | FailedRun): string[] {
   const output = 'span' in failure && failure.finding?.rule === 'crash' ? failure.observed : '';
-  return output.includes('\n') ? [printable(`output: ${stackLine(output)}`)] : [];
+  return output.includes('\n') ? [printable(`output: ${crashOutputSummary(output)}`)] : [];
 }
 
 /** The nodes and numbers in its message are those of the whole run, and not of its scenario. */
-function shortFormOfRun(run: FailedRun, scenario: string | null): ShortForm {
+function shortFormOfRun(run: FailedRun, scenario: string | null): ShortFailureSummary {
   const { message } = run;
   return {
     headline: headlineOf(run),
@@ -104,7 +104,7 @@ function shortFormOfRun(run: FailedRun, scenario: string | null): ShortForm {
 function statementLines(
   scenario: string,
   { failure }: ShownBug,
-  { passesWithout }: ShortForm,
+  { passesWithout }: ShortFailureSummary,
   { style, width = Infinity }: ReportLook,
 ): string[] {
   const all = scenario

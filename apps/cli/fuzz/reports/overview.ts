@@ -2,7 +2,7 @@
 
 import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../../sim/index.ts';
-import { counted, grouped, reproduceLine, testedName } from '../../../../sim/view/index.ts';
+import { counted, grouped, reproduceCommandLine, testedName } from '../../../../sim/view/index.ts';
 import { EXIT } from '../../../system/exit.ts';
 import { risenCount } from '../../report/known-lines.ts';
 import type { EarlierFiles } from '../saved/earlier-files.ts';
@@ -139,12 +139,13 @@ function foundBug(
         title: findRule(rule)?.headline ?? smallest.property,
         ...{ story, rule },
         ...{ scenario: lines, tags: [], steps: [], facts: [] },
-        commands: file === null ? [] : [['Run this scenario', reproduceLine(replay)] as const],
+        commands:
+          file === null ? [] : [['Run this scenario', reproduceCommandLine(replay)] as const],
       };
   const state = shrunk === null ? (known === null ? 'Not shrunk' : 'Saved earlier') : 'Shrunk';
   const recorded =
     smallest.origin === undefined ? { ticket: smallest.ticket } : { file: plan ?? replay.file };
-  const whole = reproduceLine({ ...replay, ...recorded });
+  const whole = reproduceCommandLine({ ...replay, ...recorded });
   return {
     ...bug,
     count: counted(runs, 'run'),

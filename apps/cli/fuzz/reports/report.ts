@@ -1,7 +1,7 @@
 // What a fuzz session reports, in this order: how it begins, what was saved before, new ways to fail as they are found, the
 // bugs, the coverage, and the end. Here as JSON lines for programs.
 
-import { keyOf } from '../../../../sim/index.ts';
+import { bugKeyOfSymptom } from '../../../../sim/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import type { ExitStatus } from '../../../system/exit.ts';
 import type { SavedBug } from '../../../system/failures/triage.ts';
@@ -35,7 +35,7 @@ export interface FuzzSessionHead extends FuzzOptions {
 /** A bug, and where to find it. */
 export interface BugReport extends SavedBug {
   readonly signature: string;
-  /** See `keyOf`. */
+  /** See `bugKeyOfSymptom`. */
   readonly key: string;
   /** How many runs failed by it. */
   readonly runs: number;
@@ -136,7 +136,7 @@ export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzRe
       const { answer, command } = recheck;
       line({ type: 'recheck', file, answer, reason, ...by, checked, command });
     },
-    failed: (run) => line({ type: 'run', ...withoutPlan(run), key: keyOf(run) }),
+    failed: (run) => line({ type: 'run', ...withoutPlan(run), key: bugKeyOfSymptom(run) }),
     differed: (ticket, { index, difference }) =>
       line({ type: 'difference', ticket, index, ...difference }),
     worker: (event) => line({ type: 'worker', ...event }),

@@ -6,9 +6,9 @@ import {
   counted,
   grouped,
   printable,
-  quoted,
+  shellQuoted,
   type Style,
-  testedOptions,
+  targetFlagsText,
 } from '../../../../sim/view/index.ts';
 import { EXIT } from '../../../system/exit.ts';
 import { secondsText, speedText } from '../../../system/progress.ts';
@@ -189,11 +189,11 @@ function sentence(text: string): string {
 function nextLines(summary: FuzzSessionSummary, { head, style }: SummaryContext): string[] {
   const { overview, shardFile, interrupted, command } = summary;
   const { adapter, known, project, builtIn } = head;
-  const tested = testedOptions({ adapter, known, project, builtIn });
+  const tested = targetFlagsText({ adapter, known, project, builtIn });
   const merge =
-    shardFile && `${commandName()} merge ${quoted(dirname(shardFile))} OTHER_FOLDERS${tested}`;
+    shardFile && `${commandName()} merge ${shellQuoted(dirname(shardFile))} OTHER_FOLDERS${tested}`;
   return [
-    ...(overview === undefined ? [] : [`Overview: ${style.strong(quoted(overview))}`]),
+    ...(overview === undefined ? [] : [`Overview: ${style.strong(shellQuoted(overview))}`]),
     ...(merge === undefined ? [] : [`When all shards have ended: ${style.strong(merge)}`]),
     ...(interrupted ? [`To continue: ${style.strong(command)}`] : []),
   ];

@@ -7,17 +7,17 @@ import {
   commandName,
   counted,
   grouped,
-  hanging,
+  wrappedWithHangingIndent,
   printable,
-  quoted,
+  shellQuoted,
   rateText,
   renderCoverage,
   renderRuleCoverage,
   renderTable,
-  reproduceLine,
+  reproduceCommandLine,
   ruleNotes,
   type Style,
-  testedOptions,
+  targetFlagsText,
   wrapped,
 } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
@@ -121,7 +121,7 @@ class TextReport {
     const { bad, good, remark, strong } = this.look.style;
     const { file } = saved.test;
     const name = `saved before: ${printable(file)}`;
-    const say = (text: string): void => this.print(...hanging(text, this.width));
+    const say = (text: string): void => this.print(...wrappedWithHangingIndent(text, this.width));
     const command = recheck.command && strong(printable(recheck.command));
     if (recheck.answer === 'cannot-tell') {
       say(
@@ -154,7 +154,7 @@ class TextReport {
       seed: isOwn && !isPinned ? result.seed : null,
     };
     this.print(
-      `  ${isPinned ? 'put that seed into its `seed` line, and type: ' : ''}${strong(reproduceLine(replay, 'run'))}`,
+      `  ${isPinned ? 'put that seed into its `seed` line, and type: ' : ''}${strong(reproduceCommandLine(replay, 'run'))}`,
     );
   }
 
@@ -183,7 +183,12 @@ class TextReport {
       if (outcome !== null) return [[name, commandOn(outcome, name)] as const];
       return file === null
         ? []
-        : [[name, `${commandName()} ${name} ${quoted(file)}${testedOptions(head)}`] as const];
+        : [
+            [
+              name,
+              `${commandName()} ${name} ${shellQuoted(file)}${targetFlagsText(head)}`,
+            ] as const,
+          ];
     };
     const runs = counted(
       reports.reduce((sum, one) => sum + one.runs, 0),
@@ -296,7 +301,7 @@ class TextReport {
 
 /** A saved file has its seed, or runs with the default. */
 function commandOn({ replay }: SavedOutcome, command: string): string {
-  return reproduceLine({ ...replay, seed: null }, command);
+  return reproduceCommandLine({ ...replay, seed: null }, command);
 }
 
 /** The text of a test's file, unless it has other tests or a whole run. */

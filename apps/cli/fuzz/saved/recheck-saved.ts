@@ -1,17 +1,17 @@
 // Asks whether the bug of a saved scenario is fixed, once the scenario has passed and the search is over.
 
 import { basename } from 'node:path';
-import { joinedStrictness, type TestResult } from '../../../../dsl/index.ts';
+import { mergeStrictness, type TestResult } from '../../../../dsl/index.ts';
 import {
-  type Bearing,
-  bearingOnSaved,
+  type BugReproduction,
+  reproductionOfSavedFailure,
   bugKeyOf,
   findingsOf,
   isEarlierStage,
-  keyOf,
+  bugKeyOfSymptom,
   RULES,
 } from '../../../../sim/index.ts';
-import { printable, reproduceLine, testedIn } from '../../../../sim/view/index.ts';
+import { printable, reproduceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
 import { knownIn } from '../../../system/engine-loader.ts';
 import { filesNamed, isRecordedRun, stemOf } from '../../../system/failures/folder.ts';
 import { withOneMoreFault } from '../../../system/failures/more-faults.ts';
@@ -40,7 +40,7 @@ export async function recheckSaved(
 ): Promise<SavedRecheck> {
   const found = await answerFor(outcome, totals, others, tools);
   const { replay, test } = outcome;
-  const tested = testedIn(tools.options);
+  const tested = pickTargetOptions(tools.options);
   if (found.answer === 'cannot-tell' && found.next !== undefined) {
     const replayOf = (file: string) => ({
       ...replay,
@@ -57,7 +57,7 @@ export async function recheckSaved(
   const problem = tools.folder.save(name, withRemarks(shown.variant.text, { key, rate }));
   if (problem !== undefined) throw new Error(problem);
   const file = tools.folder.shownFile(name);
-  const command = reproduceLine({ file, seed: null, line: null, name: null, tested });
+  const command = reproduceCommandLine({ file, seed: null, line: null, name: null, tested });
   return { answer: 'still-fails', shown: { ...shown, scenario: file }, command };
 }
 
@@ -77,14 +77,14 @@ async function answerFor(
   const text = outcome.sources.get(file) ?? '';
   const { key, rate } = remarksIn(text);
   const checks = {
-    ...joinedStrictness(options, outcome.test),
+    ...mergeStrictness(options, outcome.test),
     implementation: examiner.raft?.about,
   };
   const rule = key === undefined ? ruleOfOldFile(file, checks) : ruleIn(key);
   const isBug = (found: string): boolean =>
     key === undefined ? ruleIn(found).property === rule.property : printable(found) === key;
   const { plan } = filesNamed(stemOf(file));
-  const met = totals.bugs.flatMap(({ first, smallest }) => [first, smallest].map(keyOf));
+  const met = totals.bugs.flatMap(({ first, smallest }) => [first, smallest].map(bugKeyOfSymptom));
   const isLikeThis = rate?.options === searchText(session);
   const shows = (result: TestResult): boolean => findingsOf(result).map(bugKeyOf).some(isBug);
   const found = await recheck({
@@ -111,8 +111,8 @@ async function answerFor(
   });
   const { modules } = examiner;
   if (found.answer !== 'fixed' || modules === undefined) return found;
-  const bearingOf = (_: string, result: TestResult): Bearing =>
-    bearingOnSaved(isBug, [...met, ...others], modules.patterns ?? [], result);
+  const bearingOf = (_: string, result: TestResult): BugReproduction =>
+    reproductionOfSavedFailure(isBug, [...met, ...others], modules.patterns ?? [], result);
   const known = knownIn(modules.patterns ?? [], host.folder);
   const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
   const search = { modules, scenarios: [own], bearingOf, signal: host.interrupted };

@@ -6,7 +6,7 @@ import { engineOf, type Modules } from '../../../system/engine-loader.ts';
 import { noTests } from '../../../system/exit.ts';
 import { type Move, withMove } from '../../../system/failures/places.ts';
 import type { Host } from '../../../system/host.ts';
-import { replayOf, type Tested } from '../../../../sim/view/index.ts';
+import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts';
 import { internalMistake, withoutAnswer } from '../../mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../run/load.ts';
@@ -36,7 +36,7 @@ export interface SavedTools extends SavedOptions {
   readonly workers: Workers;
   readonly host: Host;
   /** What is tested, as it was typed. */
-  readonly tested: Tested;
+  readonly tested: TestTargetOptions;
 }
 
 /** Runs the tests of a file until it is interrupted. */

@@ -3,11 +3,11 @@
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import type { Variant } from '../../../../fuzz/index.ts';
 import {
-  brokenBy,
+  violatedPropertyOrVerdict,
   type Finding,
   findingsOf,
   type KnownPattern,
-  matchOf,
+  matchKnownBugs,
   nameOf,
   symptomOf,
   type TraceEvent,
@@ -136,7 +136,7 @@ async function test(
   heartbeat: Heartbeat,
 ): Promise<TestResult | null> {
   const { path, sources, index, seed, trace: isTraced } = order;
-  const bounded = { ...modules, causeWork: modules.raft && modules.CAUSE_WORK };
+  const bounded = { ...modules, causeWork: modules.raft && modules.CAUSE_SEARCH_BUDGET };
   const engine = engineOf(order.skipsCause ? { ...bounded, skipsCause: true } : bounded);
   const files = { read: (name: string) => sources.get(name) };
   const parsed = engine.parseFile(path, sources.get(path) ?? '', files).tests[index];
@@ -150,7 +150,7 @@ async function test(
   const settings = { seed, trace: isTraced, staysInModel: order.suite !== undefined };
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
   if (result.verdict === 'interrupted') return null;
-  if (isTraced || matchOf(modules.patterns ?? [], result).isAccepted) return result;
+  if (isTraced || matchKnownBugs(modules.patterns ?? [], result).isAccepted) return result;
   return explainTest(engine, found, { ...result, trace: [] }, stopping.signal, {
     update: progress,
   });
@@ -199,7 +199,7 @@ function totalsOf(
   const { session, index, variant } = order;
   const result = run.result();
   const { ticks, hash, failure, coverage, verdict, tolerated = [] } = result;
-  const { entries, isAccepted, inexact } = matchOf(patterns, result);
+  const { entries, isAccepted, inexact } = matchKnownBugs(patterns, result);
   const failed = failure === undefined || isAccepted ? null : failedRun(order, run);
   return {
     runs: 1,
@@ -233,7 +233,7 @@ function totalsOf(
 function failedRun({ session, index, variant }: RunOrder, run: SessionRun): FailedRun {
   const result = run.result();
   const { verdict, ticks, hash, failure } = result;
-  const property = brokenBy(result);
+  const property = violatedPropertyOrVerdict(result);
   const message = failure?.message ?? verdict;
   const ticket = replayIdIn(session, index);
   const plan = run.planText(`${property}: ${message}`);

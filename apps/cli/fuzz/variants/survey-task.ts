@@ -1,8 +1,13 @@
 // What a thread does for each test of `fuzz FILE…` before the first fault is added.
 
 import { parseFile } from '../../../../dsl/index.ts';
-import type { Survey } from '../../../../fuzz/index.ts';
-import { type EditionName, type Finding, findingsOf, matchOf } from '../../../../sim/index.ts';
+import type { FaultSurvey } from '../../../../fuzz/index.ts';
+import {
+  type EditionName,
+  type Finding,
+  findingsOf,
+  matchKnownBugs,
+} from '../../../../sim/index.ts';
 import { knownIn, type Modules } from '../../../system/engine-loader.ts';
 import { isSilent } from '../../../system/execute.ts';
 import { testAt } from '../../../system/known/suite-tests.ts';
@@ -26,7 +31,7 @@ export interface SurveyOrder {
 }
 
 export interface Surveyed {
-  readonly survey: Survey;
+  readonly survey: FaultSurvey;
   /** What its run has found, known or not. */
   readonly findings: readonly Finding[];
   /** Whether the adapter did not answer. */
@@ -47,11 +52,11 @@ export function survey(
   // random run are tolerated.
   const known = modules.patterns && knownIn(patterns, '.');
   const options = { seed, raft, known, staysInModel: isOfSuite };
-  const run = new modules.SurveyRun(modules, isChosen ? { ...test, edition } : test, options);
+  const run = new modules.FaultSurveyRun(modules, isChosen ? { ...test, edition } : test, options);
   if (!finish(run, heartbeat)) return null;
   const [made, result] = [run.survey(), run.result()];
   const isKnown = [undefined, testAt(path, result.test)].some(
-    (place) => matchOf(patterns, result, place).isAccepted,
+    (place) => matchKnownBugs(patterns, result, place).isAccepted,
   );
   const reason = 'it ends in a known finding';
   return {

@@ -2,9 +2,9 @@
 
 import { join, relative, sep } from 'node:path';
 import type { TestCase } from '../../../../dsl/index.ts';
-import { type Survey, Variants } from '../../../../fuzz/index.ts';
+import { type FaultSurvey, Variants } from '../../../../fuzz/index.ts';
 import type { EditionName } from '../../../../sim/index.ts';
-import { checkAdapterLine, counted, reproduceLine } from '../../../../sim/view/index.ts';
+import { checkAdapterLine, counted, reproduceCommandLine } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { SILENCE, SILENT_RUNS_MAX } from '../../../system/execute.ts';
 import { noTests, UsageError } from '../../../system/exit.ts';
@@ -109,10 +109,13 @@ export async function surveyTests(
   return { tests, variants, skipped };
 }
 
-async function surveysOf(given: readonly GivenTest[], surveying: Surveying): Promise<Survey[]> {
+async function surveysOf(
+  given: readonly GivenTest[],
+  surveying: Surveying,
+): Promise<FaultSurvey[]> {
   const { options, workers, host } = surveying;
   const bar = await createProgress(host);
-  const surveys = new Map<GivenTest, Survey>();
+  const surveys = new Map<GivenTest, FaultSurvey>();
   const pool = { width: options.jobs, stop: () => workers.stop() };
   let silent = 0;
   try {
@@ -144,7 +147,7 @@ async function surveyOf(
   const replay = { file: isOfSuite ? path : file, line, name: null, seed: options.seed };
   throw new UsageError(
     `without another fault, the test at ${file}:${line} ${reasonOf(answered)}`,
-    `to see where: ${reproduceLine({ ...replay, tested: { ...options, edition: chosen } })}`,
+    `to see where: ${reproduceCommandLine({ ...replay, tested: { ...options, edition: chosen } })}`,
   );
 }
 

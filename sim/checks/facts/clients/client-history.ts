@@ -2,9 +2,9 @@
 
 import type { Ask, Ended } from '../../../../core/client/index.ts';
 import { type Entry, type LogIndex, NOBODY, type RequestId } from '../../../../core/index.ts';
-import { decodeCommand, itemText } from '../../../common/command.ts';
+import { decodeCommand, listItemText } from '../../../common/command.ts';
 import { clientName, endpointName, requestName } from '../../../common/endpoint.ts';
-import { checkGap } from '../../../common/findings/gaps.ts';
+import { notCheckedGap } from '../../../common/findings/gaps.ts';
 import { checkHistory, windowLines, windowSentence } from '../../../linearizability/index.ts';
 import type {
   HistoryCall,
@@ -18,11 +18,11 @@ import { leasesAllReads } from '../../../common/declared/implementation.ts';
 import type { Listener } from '../../../listener.ts';
 import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';
-import { type Asked, staleRead } from '../harm.ts';
+import { type HistoryRequest, staleReadHeadline } from '../harm.ts';
 import { withServerSemantics } from './server-history.ts';
 
 /** The budget of the linearizability search for one test. Beyond it, the history is reported as not checked. */
-const STEPS_MAX = 2_000_000;
+const LINEARIZABILITY_STEPS_MAX = 2_000_000;
 
 /** A violation of linearizability. It has `facts` if a node was seen to allow a read at too low an index. */
 export type WrongAnswer = Breach;
@@ -119,8 +119,8 @@ export class ClientHistory implements Listener {
 /**
  * The history's key-value operations, in the order in which they ended. Writes that are still open come last.
  */
-export function askedOf(world: World): readonly Asked[] {
-  const all = new Map<string, Asked>();
+export function historyRequestsOf(world: World): readonly HistoryRequest[] {
+  const all = new Map<string, HistoryRequest>();
   for (const record of world.history.records) {
     const operation = operationOf(record);
     if (operation === undefined) continue;
@@ -129,9 +129,9 @@ export function askedOf(world: World): readonly Asked[] {
     const asked = { operation, request, sentAt: record.sending.tick, answer };
     const key = requestName(request);
     const earlier = all.get(key);
-    all.set(key, earlier === undefined ? asked : merged(earlier, asked));
+    all.set(key, earlier === undefined ? asked : mergeAttempts(earlier, asked));
   }
-  return withServerSemantics(world, [...all.values(), ...openOf(world)]);
+  return withServerSemantics(world, [...all.values(), ...openWritesOf(world)]);
 }
 
 /**
@@ -139,7 +139,7 @@ export function askedOf(world: World): readonly Asked[] {
  * once. If the first attempt was refused, only the second counts. If the outcome of the first is
  * unknown, a refusal of the second does not settle it.
  */
-function merged(earlier: Asked, later: Asked): Asked {
+function mergeAttempts(earlier: HistoryRequest, later: HistoryRequest): HistoryRequest {
   const { outcome, invokedAt } = earlier.operation;
   if (outcome === 'fail') return later;
   const isAnswered = outcome !== 'unknown' || later.operation.outcome === 'fail';
@@ -148,8 +148,8 @@ function merged(earlier: Asked, later: Asked): Asked {
   return { ...decisive, sentAt: earlier.sentAt, operation };
 }
 
-function openOf(world: World): Asked[] {
-  const open: Asked[] = [];
+function openWritesOf(world: World): HistoryRequest[] {
+  const open: HistoryRequest[] = [];
   for (const client of world.clients.values()) {
     const { outstanding } = client;
     if (outstanding === null) continue;
@@ -207,7 +207,7 @@ function callOf(ask: Ask): { readonly key: string; readonly call: HistoryCall } 
     case 'append':
       return {
         key: command.key,
-        call: { kind: 'append', value: itemText(command.value), to: 'list' },
+        call: { kind: 'append', value: listItemText(command.value), to: 'list' },
       };
     case 'delete':
       return { key: command.key, call: { kind: 'delete' } };
@@ -230,7 +230,7 @@ function valueOf(text: string): HistoryValue {
  * The first key that is used both for appends and for values that are not lists. The linearizability check
  * cannot model it.
  */
-function mixedKey(operations: readonly HistoryOperation[]): string | null | undefined {
+function findMixedTypeKey(operations: readonly HistoryOperation[]): string | null | undefined {
   const lists = new Set(
     operations.filter(({ call }) => call.kind === 'append').map(({ key }) => key),
   );
@@ -253,10 +253,14 @@ function withoutMixedKeys(
   all: readonly HistoryOperation[],
 ): readonly HistoryOperation[] {
   let rest = all;
-  for (let mixed = mixedKey(rest); typeof mixed === 'string'; mixed = mixedKey(rest)) {
+  for (
+    let mixed = findMixedTypeKey(rest);
+    typeof mixed === 'string';
+    mixed = findMixedTypeKey(rest)
+  ) {
     const why = `${mixed} is used both as a list and for other values`;
     world.note('linearizability is not checked for some keys', why);
-    world.noteGap(checkGap('linearizability', 'no-model', why));
+    world.noteGap(notCheckedGap('linearizability', 'no-model', why));
     rest = rest.filter(({ key }) => key !== mixed);
   }
   return rest;
@@ -269,22 +273,24 @@ export function checkClientHistory(world: World): void {
     world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
     return;
   }
-  const asked = askedOf(world);
+  const asked = historyRequestsOf(world);
   const operations = withoutMixedKeys(
     world,
     asked.map(({ operation }) => operation),
   );
-  const result = checkHistory(operations, STEPS_MAX);
+  const result = checkHistory(operations, LINEARIZABILITY_STEPS_MAX);
   if (result.verdict === 'unknown') {
-    world.notes.push(`linearizability is not checked: it would take more than ${STEPS_MAX} steps`);
-    world.noteGap(checkGap('linearizability', 'too-long'));
+    world.notes.push(
+      `linearizability is not checked: it would take more than ${LINEARIZABILITY_STEPS_MAX} steps`,
+    );
+    world.noteGap(notCheckedGap('linearizability', 'too-long'));
   }
   const { window } = result;
   if (window === undefined) return;
   const known = new Map(asked.map((each) => [each.operation, each]));
   const words: OperationWords = {
     name: (operation) => nameOf(operation, known),
-    time: (operation) => timesOf(known.get(operation)),
+    time: (operation) => requestTimesText(known.get(operation)),
   };
   const blamed = known.get(window.culprit);
   const circumstances = [window.culprit, ...window.operations]
@@ -292,7 +298,7 @@ export function checkClientHistory(world: World): void {
     .find((found) => found !== undefined);
   world.checks.rules.answeredWrongly({
     ...circumstances,
-    ...staleRead(
+    ...staleReadHeadline(
       world,
       window.operations.flatMap((each) => known.get(each) ?? []),
     ),
@@ -305,13 +311,16 @@ export function checkClientHistory(world: World): void {
   });
 }
 
-function nameOf(operation: HistoryOperation, known: ReadonlyMap<HistoryOperation, Asked>): string {
+function nameOf(
+  operation: HistoryOperation,
+  known: ReadonlyMap<HistoryOperation, HistoryRequest>,
+): string {
   const asked = known.get(operation);
   return asked === undefined ? String(operation.process) : requestName(asked.request);
 }
 
 /** When a request was sent and answered, and by whom. */
-function timesOf(asked: Asked | undefined): string {
+function requestTimesText(asked: HistoryRequest | undefined): string {
   if (asked === undefined) return '';
   const { sentAt, answer, operation } = asked;
   const sent = `sent in tick ${sentAt}`;

@@ -3,15 +3,15 @@
 // every write that is first proposed later, so if such a write is applied first, the confirmed one is lost.
 
 import type { Entry, NodeId } from '../../../../core/index.ts';
-import type { Request } from '../../../listener.ts';
+import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 export type ClientWrite = Pick<Entry, 'request' | 'command'>;
 
-export interface Confirmation {
+export interface ConfirmedWrite {
   readonly write: ClientWrite;
   readonly by: NodeId;
   readonly tick: number;
@@ -19,28 +19,28 @@ export interface Confirmation {
   readonly proposedCount: number;
 }
 
-const APPLIED = 0;
+const ORDINAL_APPLIED = 0;
 
-export class Confirmations extends Keeper {
+export class ConfirmedWriteTracker extends FactTracker {
   /**
    * The confirmed writes that no node has applied yet. Copies share the array, so it is never changed in
    * place.
    */
-  open: readonly Confirmation[] = [];
+  open: readonly ConfirmedWrite[] = [];
   /**
-   * By write: its position in the order of first proposals, counted from 1, or `APPLIED` once a node has
+   * By write: its position in the order of first proposals, counted from 1, or `ORDINAL_APPLIED` once a node has
    * applied it.
    */
   private ordinals = new Map<string, number>();
 
-  requested(packet: Request): void {
+  requested(packet: ClientOrReadRequest): void {
     if (packet.kind !== 'client-request' || packet.ask.kind !== 'command') return;
     const key = keyOf({ request: packet.request, command: packet.ask.command });
     if (!this.ordinals.has(key)) this.ordinals.set(key, this.ordinals.size + 1);
   }
 
   confirmed({ id: by, generation }: Server, write: ClientWrite): void {
-    const isUnapplied = (this.ordinals.get(keyOf(write)) ?? APPLIED) !== APPLIED;
+    const isUnapplied = (this.ordinals.get(keyOf(write)) ?? ORDINAL_APPLIED) !== ORDINAL_APPLIED;
     if (!isUnapplied || generation < this.world.generation || this.isOpen(write)) return;
     this.open = [
       ...this.open,
@@ -50,9 +50,9 @@ export class Confirmations extends Keeper {
 
   applied(entry: Entry): void {
     const key = keyOf(entry);
-    const ordinal = this.ordinals.get(key) ?? APPLIED;
-    if (ordinal === APPLIED) return;
-    this.ordinals.set(key, APPLIED);
+    const ordinal = this.ordinals.get(key) ?? ORDINAL_APPLIED;
+    if (ordinal === ORDINAL_APPLIED) return;
+    this.ordinals.set(key, ORDINAL_APPLIED);
     this.close(entry);
     for (const lost of this.open.filter(({ proposedCount }) => proposedCount < ordinal)) {
       this.close(lost.write);
@@ -68,8 +68,8 @@ export class Confirmations extends Keeper {
     this.open = this.open.filter((one) => !isSameWrite(one.write, write));
   }
 
-  copy(world: World, rules: RuleBook): Confirmations {
-    const copy = new Confirmations(world, rules);
+  copy(world: World, rules: RuleBook): ConfirmedWriteTracker {
+    const copy = new ConfirmedWriteTracker(world, rules);
     copy.open = this.open;
     copy.ordinals = new Map(this.ordinals);
     return copy;

@@ -8,7 +8,7 @@ import type { Packet } from '../../../common/packet.ts';
 import type { Server } from '../../../server/server.ts';
 
 /** What may have made a voter forget its leader, other than its own timer or a vote request. */
-type Release =
+type PromiseReleaseReason =
   'voter-told-to-campaign' | 'later-term-in-a-response' | 'voter-restarted-during-lease';
 
 /** A voter that hears from a leader promises to withhold its vote for the shortest election timeout. */
@@ -19,7 +19,7 @@ export class LeasePromises {
    * By voter and term: the first event that may have made the voter forget that term's leader since it last
    * heard from it.
    */
-  private releases: (Map<Term, Release> | undefined)[] = [];
+  private releases: (Map<Term, PromiseReleaseReason> | undefined)[] = [];
 
   heardLeader({ id, ownTicks }: Server, { currentTerm, leaderId }: NodeView, term: Term): void {
     if (term !== currentTerm || leaderId === NOBODY) return;
@@ -36,14 +36,14 @@ export class LeasePromises {
   }
 
   delivered(packet: Packet, nodes: readonly Server[]): void {
-    if (!isResponseInTerm(packet)) return;
+    if (!isResponseWithSendersTerm(packet)) return;
     const { id, core } = nodes[packet.to];
     if (core !== null && packet.term > core.currentTerm)
       this.release(id, core.currentTerm, 'later-term-in-a-response');
   }
 
-  private release(id: NodeId, term: Term, release: Release): void {
-    const byTerm = (this.releases[id] ??= new Map<Term, Release>());
+  private release(id: NodeId, term: Term, release: PromiseReleaseReason): void {
+    const byTerm = (this.releases[id] ??= new Map<Term, PromiseReleaseReason>());
     if (!byTerm.has(term)) byTerm.set(term, release);
   }
 
@@ -58,7 +58,7 @@ export class LeasePromises {
       return voter === id || ownTicks - heardAt < options.electionTimeoutTicksMin;
     };
     if (!hasMajority(configuration, hasPromised)) return ['promises-expired'];
-    const releaseOf = (voter: NodeId): Release | undefined =>
+    const releaseOf = (voter: NodeId): PromiseReleaseReason | undefined =>
       voter !== id && hasPromised(voter) ? this.releases.at(voter)?.get(currentTerm) : undefined;
     const isBound = (voter: NodeId): boolean => hasPromised(voter) && !releaseOf(voter);
     if (hasMajority(configuration, isBound)) return [];
@@ -74,7 +74,7 @@ export class LeasePromises {
 }
 
 /** Whether a packet is a response with its sender's term. A granted pre-vote has the term that was asked for. */
-function isResponseInTerm(packet: Packet): packet is Extract<Packet, { term: Term }> {
+function isResponseWithSendersTerm(packet: Packet): packet is Extract<Packet, { term: Term }> {
   const { kind } = packet;
   if (kind === 'pre-vote-response') return !packet.granted;
   return kind === 'append-response' || kind === 'snapshot-response' || kind === 'vote-response';

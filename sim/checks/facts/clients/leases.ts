@@ -12,16 +12,16 @@ import {
 } from '../../../../core/index.ts';
 import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
-import { checkGap } from '../../../common/findings/gaps.ts';
+import { notCheckedGap } from '../../../common/findings/gaps.ts';
 import { NEVER } from '../../../common/latency.ts';
-import { insideOf, type NodeView } from '../../../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { isReported } from '../../../common/declared/model.ts';
 
 /** Notices when a run breaks an assumption of leases. */
-export class Leases {
+export class LeaseAssumptions {
   /** The last tick in which a lease read may be stale because the test broke its lease; -1 at first. */
   doubtUntil = -1;
   /**
@@ -44,7 +44,7 @@ export class Leases {
     if (kind === 'campaign' && (fault.force || fault.breaksLease)) this.hurried(server);
     else if (kind === 'pause' || kind === 'clock-stop') this.stopped(server);
     else if (kind === 'clock-rate') this.checkClockRates();
-    else if (kind === 'election-timeout' && insideOf(server.core) === undefined) {
+    else if (kind === 'election-timeout' && internalStateOf(server.core) === undefined) {
       // A library does not show when its timer expires, so assume the whole timeout that the test has set.
       const { timeoutGiven, options } = server;
       if (timeoutGiven < options.electionTimeoutTicksMin) this.hurried(server, timeoutGiven + 1);
@@ -75,7 +75,8 @@ export class Leases {
   optionsChanged(server: Server, before: Options): void {
     const { id, name, core, options } = server;
     const isShorter = options.electionTimeoutTicksMin < before.electionTimeoutTicksMin;
-    const mayWait = core !== null && (core.leaderId !== NOBODY || mayBeWaiting(server, this.world));
+    const mayWait =
+      core !== null && (core.leaderId !== NOBODY || mayBeBoundByLease(server, this.world));
     if (isShorter && mayWait && this.leadersByLease(id).length > 0) {
       this.voidLeases(
         `${name} got a shorter election timeout while it was in contact with a leader`,
@@ -92,7 +93,7 @@ export class Leases {
   hurried(server: Server, inTicks = 0): void {
     const { id, name } = server;
     const { now } = this.world;
-    if (!mayBeWaiting(server, this.world)) return;
+    if (!mayBeBoundByLease(server, this.world)) return;
     const until = now + inTicks + Math.max(...this.leadersByLease(id).map(leaseTicks));
     this.doubt(until, `the scenario kept ${name} from waiting for its leader`);
   }
@@ -107,7 +108,7 @@ export class Leases {
     this.doubtUntil = until;
     const why = `${reason} (tick ${this.world.now})`;
     this.world.note('some lease reads are not checked', why);
-    this.world.noteGap(checkGap('lease-reads', 'broken-lease', why));
+    this.world.noteGap(notCheckedGap('lease-reads', 'broken-lease', why));
   }
 
   /**
@@ -164,8 +165,8 @@ export class Leases {
     this.doubt(NEVER, why);
   }
 
-  copy(world: World): Leases {
-    const copy = new Leases(world);
+  copy(world: World): LeaseAssumptions {
+    const copy = new LeaseAssumptions(world);
     copy.doubtUntil = this.doubtUntil;
     copy.allUntil = this.allUntil;
     copy.stoppedTerms = this.stoppedTerms;
@@ -177,10 +178,10 @@ export class Leases {
  * Whether a node may still have to withhold its vote for a leader's lease, even a lease from before its
  * restart.
  */
-function mayBeWaiting(server: Server, { raft }: World): boolean {
+function mayBeBoundByLease(server: Server, { raft }: World): boolean {
   const { core: node, options } = server;
   if (node === null || node.role.kind === 'leader') return false;
-  const core = insideOf(node);
+  const core = internalStateOf(node);
   if (core === undefined) {
     return (raft.library?.unheardTicks(node) ?? 0) < options.electionTimeoutTicksMin;
   }

@@ -3,12 +3,13 @@
 // its count is complete, so the last response decides between them.
 
 import type { NodeId } from '../../../../core/index.ts';
-import { mayVote, quorumOf } from '../../../common/majority.ts';
+import { mayVote, commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { World } from '../../../world.ts';
 import type { ReadStart } from './reads.ts';
 
-export type Miscount = 'earlier-requests-answered' | 'non-voter-answered' | 'leader-is-no-voter';
+export type ReadQuorumMistake =
+  'earlier-requests-answered' | 'non-voter-answered' | 'leader-is-no-voter';
 
 /**
  * The one counting mistake that turns the responses into a quorum. If several do, the one that needed the
@@ -18,7 +19,7 @@ export function decisiveMiscount(
   { checks, evidence, nodes, raft, now }: World,
   leader: NodeView,
   start: ReadStart,
-): Miscount | undefined {
+): ReadQuorumMistake | undefined {
   const { id, configuration } = leader;
   const answered = [...nodes.keys()].filter((peer) =>
     evidence.hasAnswered(leader, peer, start.answers),
@@ -30,9 +31,12 @@ export function decisiveMiscount(
     const standIns = [...new Set([...voters, ...outgoing])]
       .filter((voter) => !counts(voter))
       .slice(0, extraVotes);
-    return quorumOf(raft.about)(configuration, (one) => counts(one) || standIns.includes(one));
+    return commitQuorumTestOf(raft.about)(
+      configuration,
+      (one) => counts(one) || standIns.includes(one),
+    );
   };
-  const suffices: Record<Miscount, (peers: readonly NodeId[]) => boolean> = {
+  const suffices: Record<ReadQuorumMistake, (peers: readonly NodeId[]) => boolean> = {
     'earlier-requests-answered': (peers) => isQuorum(peers, 0),
     'non-voter-answered': (peers) => {
       const fresh = peers.filter(isFresh);
@@ -41,7 +45,9 @@ export function decisiveMiscount(
     'leader-is-no-voter': (peers) =>
       isQuorum(peers.filter(isFresh), mayVote(configuration, id) ? 0 : 1),
   };
-  const fitting = (Object.keys(suffices) as Miscount[]).filter((one) => suffices[one](answered));
+  const fitting = (Object.keys(suffices) as ReadQuorumMistake[]).filter((one) =>
+    suffices[one](answered),
+  );
   // A leader that allows a read as it arrives has not waited for any answer.
   if (fitting.length > 1 && checks.staleReads.isAtOnce(nodes[id]))
     return fitting.find((one) => suffices[one]([]));

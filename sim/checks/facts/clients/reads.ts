@@ -7,17 +7,17 @@ import type {
   NodeId,
   RequestId,
 } from '../../../../core/index.ts';
-import { quorumOf } from '../../../common/majority.ts';
+import { commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
 import type { PendingRead, Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 /** A configuration that was in effect on a node until the tick `until`. */
-interface Former {
+interface FormerConfiguration {
   readonly configuration: Configuration;
   readonly until: number;
   /** The index of the configuration that replaced this one. */
@@ -25,7 +25,7 @@ interface Former {
 }
 
 /** A former configuration whose quorum has confirmed all reads that began before the message `confirmed`. */
-interface FormerQuorum extends Former {
+interface FormerQuorum extends FormerConfiguration {
   readonly confirmed: MessageId;
 }
 
@@ -47,9 +47,9 @@ export interface ReadStart {
  * a read is confirmed once a quorum has answered messages with ids above `ReadStart.messageId`. Copies of a
  * world share the inner arrays, which are therefore never changed in place.
  */
-export class Reads extends Keeper {
+export class ReadConfirmationTracker extends FactTracker {
   /** By node: its former configurations, which may have confirmed a read just before they were replaced. */
-  private former: (readonly Former[] | undefined)[] = [];
+  private former: (readonly FormerConfiguration[] | undefined)[] = [];
   /**
    * By leader: the latest confirmation that a former configuration gave while it was in effect. It never
    * expires.
@@ -145,7 +145,7 @@ export class Reads extends Keeper {
    */
   wasConfirmed(node: NodeView, start: ReadStart): boolean {
     return this.formerQuorumsOf(node, start.tick).some(
-      (one) => one.confirmed > start.messageId && countsFor(one, start),
+      (one) => one.confirmed > start.messageId && isValidForRead(one, start),
     );
   }
 
@@ -154,7 +154,9 @@ export class Reads extends Keeper {
    * that read.
    */
   configurationsOf({ id, configuration }: NodeView, start?: ReadStart): readonly Configuration[] {
-    const former = this.recent(id).filter((one) => start === undefined || countsFor(one, start));
+    const former = this.recent(id).filter(
+      (one) => start === undefined || isValidForRead(one, start),
+    );
     return [configuration, ...former.map((one) => one.configuration)];
   }
 
@@ -163,17 +165,20 @@ export class Reads extends Keeper {
     return own.concat(this.settled[node.id] ?? [], this.vouchedFormerly[node.id] ?? []);
   }
 
-  private quorumBy(node: NodeView, former: Former): FormerQuorum {
+  private quorumBy(node: NodeView, former: FormerConfiguration): FormerQuorum {
     const confirmed = Math.min(this.confirmedBy(node, former), this.world.lastMessageId + 1);
     return { ...former, confirmed };
   }
 
   /** The highest message id such that a quorum has answered that message of this node, or a later one. */
-  private confirmedBy(node: NodeView, { configuration }: Former | NodeView = node): MessageId {
+  private confirmedBy(
+    node: NodeView,
+    { configuration }: FormerConfiguration | NodeView = node,
+  ): MessageId {
     const { id } = node;
     const { evidence, nodes, raft } = this.world;
     if (configuration.voters.length === 0) return 0;
-    const isQuorum = quorumOf(raft.about);
+    const isQuorum = commitQuorumTestOf(raft.about);
     const ids = nodes.map((peer) => (peer.id === id ? Infinity : evidence.confirmed(id, peer.id)));
     return Math.max(
       0,
@@ -182,13 +187,13 @@ export class Reads extends Keeper {
   }
 
   /** A node's former configurations that were still in effect one election timeout before `tick`, or later. */
-  private recent(id: NodeId, tick = this.world.now): readonly Former[] {
+  private recent(id: NodeId, tick = this.world.now): readonly FormerConfiguration[] {
     const since = tick - this.world.nodes[id].options.electionTimeoutTicksMin;
     return this.former[id]?.filter(({ until }) => until >= since) ?? [];
   }
 
-  copy(world: World, rules: RuleBook): Reads {
-    const copy = new Reads(world, rules);
+  copy(world: World, rules: RuleBook): ReadConfirmationTracker {
+    const copy = new ReadConfirmationTracker(world, rules);
     copy.former = this.former.slice();
     copy.settled = this.settled.slice();
     copy.vouched = this.vouched.slice();
@@ -199,6 +204,9 @@ export class Reads extends Keeper {
   }
 }
 
-function countsFor({ until, nextIndex }: Former, { tick, committedIndex }: ReadStart): boolean {
+function isValidForRead(
+  { until, nextIndex }: FormerConfiguration,
+  { tick, committedIndex }: ReadStart,
+): boolean {
   return until >= tick || nextIndex > committedIndex;
 }

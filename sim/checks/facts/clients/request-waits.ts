@@ -6,14 +6,14 @@ import type { Configuration, LogIndex, Term } from '../../../../core/index.ts';
 import { hasMajority } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { isSameRequest } from '../../../common/packet.ts';
-import type { Request } from '../../../listener.ts';
+import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
-import { clearTicks, isClear } from '../replication/clear-link.ts';
-import type { WaitWaiver } from '../../hold-ups.ts';
+import { healthyLinkGraceTicks, isLinkHealthy } from '../replication/clear-link.ts';
+import type { WaitExemption } from '../../hold-ups.ts';
 
 /** What a node may wait for before it answers. */
-export type Wait =
+export type RequestWait =
   /** Waits until `index` is committed, or until an entry of a later term is, which rules that commit out. */
   | { readonly for: 'commit'; readonly index: LogIndex; readonly term: Term }
   /** Waits until a quorum answers messages with ids above `after`, or until the node stops leading. */
@@ -62,12 +62,12 @@ export interface EndedWait {
   /** Whether the answer is still missing after the final check has given the node more time. */
   readonly isFinal?: boolean;
   /** The latest hold-up of the node since the wait ended, and the node's own clock when it last applied. */
-  readonly held?: { readonly by: WaitWaiver; readonly until: number };
+  readonly held?: { readonly by: WaitExemption; readonly until: number };
 }
 
 /** A request that a node has received, and has not answered yet. */
-export interface Open {
-  readonly packet: Request;
+export interface UnansweredRequest {
+  readonly packet: ClientOrReadRequest;
   readonly arrivedAt: number;
   /**
    * The term that the node led when the request arrived, or 0 if it did not lead. `lastIndex` is from that
@@ -75,17 +75,17 @@ export interface Open {
    */
   readonly ledTerm: Term;
   readonly lastIndex: LogIndex;
-  wait: Wait;
+  wait: RequestWait;
 }
 
 /** A server's proposals, indexed by request, because retries at a slow leader can add up to thousands. */
-export type Placed = ReadonlyMap<Request, Server['proposals'][number]>;
+export type ProposalsByRequest = ReadonlyMap<ClientOrReadRequest, Server['proposals'][number]>;
 
-export const UNKNOWN: Wait = { for: 'unknown' };
+export const UNKNOWN_WAIT: RequestWait = { for: 'unknown' };
 
-const ALONE = 'it is a quorum by itself';
+const SOLE_QUORUM_REASON = 'it is a quorum by itself';
 
-export function endedOnArrival({ ownTicks }: Server, because: string): EndedWait {
+export function waitEndedOnArrival({ ownTicks }: Server, because: string): EndedWait {
   return { for: 'nothing', since: ownTicks, after: 'arrival', because };
 }
 
@@ -97,40 +97,45 @@ function isQuorumAlone({ id, configuration }: NodeView): boolean {
  * Makes a read wait again if its leader is no longer the sole voter. The library may handle the read only
  * after that change.
  */
-export function resumeForNewVoter(world: World, node: NodeView, open: Open): void {
+export function resumeForNewVoter(world: World, node: NodeView, open: UnansweredRequest): void {
   const { wait, ledTerm: term } = open;
-  if (wait.for !== 'nothing' || wait.because !== ALONE) return;
+  if (wait.for !== 'nothing' || wait.because !== SOLE_QUORUM_REASON) return;
   if (isQuorumAlone(node)) return;
-  open.wait = clearLinksFrom(world, node, term);
+  open.wait = healthyLinksWait(world, node, term);
 }
 
-export function clearLinksFrom(world: World, node: NodeView, term: Term, since = world.now): Wait {
+export function healthyLinksWait(
+  world: World,
+  node: NodeView,
+  term: Term,
+  since = world.now,
+): RequestWait {
   const { configuration } = node;
   return { for: 'clear-links', term, configuration, since, sent: world.lastMessageId };
 }
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
-export function endOfClearLinks(
+export function whyHealthyLinksWaitEnded(
   world: World,
   server: Server,
   node: NodeView,
-  open: Open,
-  wait: Extract<Wait, { for: 'clear-links' }>,
+  open: UnansweredRequest,
+  wait: Extract<RequestWait, { for: 'clear-links' }>,
 ): string | undefined {
   const { term, since, sent } = wait;
   const { configuration } = node;
-  if (!leads(node, term)) {
-    open.wait = UNKNOWN;
+  if (!leadsTerm(node, term)) {
+    open.wait = UNKNOWN_WAIT;
     return undefined;
   }
   const isEstablished = node.log.termAt(node.commitIndex) === term;
-  if (isEstablished && isQuorumAlone(node)) return ALONE;
+  if (isEstablished && isQuorumAlone(node)) return SOLE_QUORUM_REASON;
   const couldConfirm =
     configuration === wait.configuration &&
     isEstablished &&
-    hasMajority(configuration, (id) => isClear(world, server, id, open.arrivedAt, sent));
-  open.wait = clearLinksFrom(world, node, term, couldConfirm ? since : world.now);
-  return couldConfirm && world.now - since > clearTicks(world, server)
+    hasMajority(configuration, (id) => isLinkHealthy(world, server, id, open.arrivedAt, sent));
+  open.wait = healthyLinksWait(world, node, term, couldConfirm ? since : world.now);
+  return couldConfirm && world.now - since > healthyLinkGraceTicks(world, server)
     ? 'no message between it and a quorum was lost or late'
     : undefined;
 }
@@ -139,7 +144,12 @@ export function endOfClearLinks(
  * Updates what a command waits for. A library may append a command some time after accepting it, or after
  * other entries. Until the command's index is known, the library only has to append it while it leads.
  */
-export function locate(server: Server, node: NodeView, open: Open, placed: Placed): void {
+export function updateCommandWait(
+  server: Server,
+  node: NodeView,
+  open: UnansweredRequest,
+  placed: ProposalsByRequest,
+): void {
   const { packet, wait, ledTerm, lastIndex } = open;
   if (wait.for === 'unknown' || wait.for === 'overdue') return;
   // A late rejection does not name its attempt, so the host may have dropped this proposal instead of
@@ -153,15 +163,15 @@ export function locate(server: Server, node: NodeView, open: Open, placed: Place
   const { log } = node;
   const isOwed =
     server.unplaced.some((each) => each.packet === packet) &&
-    leads(node, ledTerm) &&
+    leadsTerm(node, ledTerm) &&
     log.baseIndex <= lastIndex &&
     !log.entriesFrom(lastIndex + 1).some(({ request }) => isSameRequest(request, packet.request));
-  if (!isOwed) open.wait = UNKNOWN;
+  if (!isOwed) open.wait = UNKNOWN_WAIT;
   // A leader may hold commands back until earlier ones are committed.
   else if (wait.for !== 'nothing' || node.commitIndex < log.lastIndex)
-    open.wait = endedOnArrival(server, 'it leads, and did not append the command');
+    open.wait = waitEndedOnArrival(server, 'it leads, and did not append the command');
 }
 
-export function leads({ role, currentTerm }: NodeView, term: Term): boolean {
+export function leadsTerm({ role, currentTerm }: NodeView, term: Term): boolean {
   return role.kind === 'leader' && currentTerm === term;
 }

@@ -9,36 +9,36 @@ import { NEVER } from '../../../common/latency.ts';
 import { hasMajority } from '../../../common/majority.ts';
 import { isSameRequest, type Packet } from '../../../common/packet.ts';
 import { UNPLACED } from '../../../common/raft.ts';
-import type { PeerResponse, Request } from '../../../listener.ts';
+import type { PeerResponse, ClientOrReadRequest } from '../../../listener.ts';
 import { isRunning, type PendingRead, type Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { ExemptionId } from '../../catalogue.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { INTERVAL } from '../replication/clear-link.ts';
-import { holdUpOf, lagsBriefly } from '../../hold-ups.ts';
+import { PROGRESS_CHECK_INTERVAL } from '../replication/clear-link.ts';
+import { currentHoldUpExemption, hasNegligibleApplyLag } from '../../hold-ups.ts';
 import {
-  clearLinksFrom,
-  endedOnArrival,
-  endOfClearLinks,
-  leads,
-  locate,
-  type Open,
-  type Placed,
+  healthyLinksWait,
+  waitEndedOnArrival,
+  whyHealthyLinksWaitEnded,
+  leadsTerm,
+  updateCommandWait,
+  type UnansweredRequest,
+  type ProposalsByRequest,
   resumeForNewVoter,
-  UNKNOWN,
-  type Wait,
+  UNKNOWN_WAIT,
+  type RequestWait,
 } from './request-waits.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 
-const FOR_LEADER: Wait = { for: 'leader' };
+const WAIT_FOR_LEADER: RequestWait = { for: 'leader' };
 
 /**
  * The exemptions for requests that a former leader has dropped. Its host rejects the reads that it
  * knows to be lost, so a read stays open only if its wait was unseen.
  */
-const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
+const DROPPED_REQUEST_EXEMPTIONS: Partial<Record<Ask['kind'], ExemptionId>> = {
   command: 'unanswered-command/stepped-down',
   read: 'unanswered-read/unseen-wait',
 };
@@ -47,9 +47,9 @@ const DROPPED: Partial<Record<Ask['kind'], ExemptionId>> = {
  * A request stays in `open` from its arrival until its node gives a final answer or crashes. `mayHaveOpen`
  * must be true for every node with an open request, because the other nodes are skipped.
  */
-export class Requests extends Keeper {
+export class UnansweredRequestTracker extends FactTracker {
   /** By node and sender: the open requests. */
-  private open: (Map<Endpoint, Open[]> | undefined)[] = [];
+  private open: (Map<Endpoint, UnansweredRequest[]> | undefined)[] = [];
   /** By node: false if it had no open request at the last periodic check, and has received none since. */
   private mayHaveOpen: (boolean | undefined)[] = this.world.nodes.map(() => false);
   /** By leader and peer: the id of the newest message that the peer has answered. */
@@ -58,20 +58,20 @@ export class Requests extends Keeper {
   /** Whether nodes act on a request at once. If not, they may hold it back or drop it unseen. */
   private readonly isPrompt = this.world.raft.about.can.has('prompt-answers');
 
-  requested(server: Server, core: NodeView, packet: Request): void {
+  requested(server: Server, core: NodeView, packet: ClientOrReadRequest): void {
     const { now, lastMessageId: after } = this.world;
     const { role, currentTerm: term, configuration, log } = core;
-    const kind = kindOf(packet);
-    let wait: Wait;
-    if (packet.kind === 'read-request' && isUnnamed(packet)) return;
+    const kind = requestKindOf(packet);
+    let wait: RequestWait;
+    if (packet.kind === 'read-request' && lacksRequestId(packet)) return;
     if (kind === 'read' && !this.isPrompt) {
-      wait = role.kind === 'leader' ? clearLinksFrom(this.world, core, term) : UNKNOWN;
+      wait = role.kind === 'leader' ? healthyLinksWait(this.world, core, term) : UNKNOWN_WAIT;
     } else if (role.kind !== 'leader') {
-      wait = endedOnArrival(server, 'it was not the leader, and did not ask one');
+      wait = waitEndedOnArrival(server, 'it was not the leader, and did not ask one');
     } else if (kind === 'command') wait = { for: 'commit', index: log.lastIndex + 1, term };
     else if (kind === 'read') wait = { for: 'quorum', term, configuration, after };
-    else wait = endedOnArrival(server, 'a leader accepts or rejects it by itself');
-    const bySender = (this.open[packet.to] ??= new Map<Endpoint, Open[]>());
+    else wait = waitEndedOnArrival(server, 'a leader accepts or rejects it by itself');
+    const bySender = (this.open[packet.to] ??= new Map<Endpoint, UnansweredRequest[]>());
     this.mayHaveOpen[core.id] = true;
     const ledTerm = role.kind === 'leader' ? term : 0;
     const open = { packet, arrivedAt: now, ledTerm, lastIndex: log.lastIndex, wait };
@@ -84,7 +84,10 @@ export class Requests extends Keeper {
    * A requested membership change is already in effect. Before the leader says so, it confirms its leadership
    * as for a read.
    */
-  confirming({ id, currentTerm: term, configuration }: NodeView, packet: Request): void {
+  confirming(
+    { id, currentTerm: term, configuration }: NodeView,
+    packet: ClientOrReadRequest,
+  ): void {
     const open = this.readsOf(id, packet.request).at(-1);
     if (open === undefined) return;
     this.rules.exempt('unanswered-change/confirms-no-change');
@@ -104,21 +107,22 @@ export class Requests extends Keeper {
   readReturned({ id, ownTicks: since }: Server, by: Endpoint, request: RequestId): void {
     const because = `${endpointName(by)} has responded to the forwarded read`;
     for (const open of this.readsOf(id, request)) {
-      if (open.wait === FOR_LEADER) open.wait = { for: 'nothing', since, after: 'leader', because };
+      if (open.wait === WAIT_FOR_LEADER)
+        open.wait = { for: 'nothing', since, after: 'leader', because };
     }
   }
 
   sent(packet: Packet): void {
     const { kind } = packet;
     if (kind === 'client-response' || kind === 'read-response') this.close(packet);
-    else if (kind === 'read-request' && isUnnamed(packet)) {
+    else if (kind === 'read-request' && lacksRequestId(packet)) {
       for (const open of [...(this.open[packet.from]?.values() ?? [])].flat()) {
         const isFresh = open.wait.for === 'nothing' && open.wait.after === 'arrival';
-        if (isFresh && kindOf(open.packet) === 'read') open.wait = UNKNOWN;
+        if (isFresh && requestKindOf(open.packet) === 'read') open.wait = UNKNOWN_WAIT;
       }
     } else if (kind === 'read-request') {
       for (const open of this.readsOf(packet.from, packet.request)) {
-        if (open.wait.for !== 'commit') open.wait = FOR_LEADER;
+        if (open.wait.for !== 'commit') open.wait = WAIT_FOR_LEADER;
       }
     }
   }
@@ -135,7 +139,7 @@ export class Requests extends Keeper {
 
   tickEnded(): void {
     const { now, nodes } = this.world;
-    if (now % INTERVAL !== 0) return;
+    if (now % PROGRESS_CHECK_INTERVAL !== 0) return;
     for (const server of nodes) {
       const { core, id } = server;
       const bySender = this.open[id];
@@ -178,8 +182,10 @@ export class Requests extends Keeper {
         const { wait, ledTerm, packet } = open;
         if (wait.for !== 'overdue') return [];
         // A library may drop what it held back when it steps down.
-        const mayBeDropped = !this.isPrompt && ledTerm > 0 && !leads(core, ledTerm);
-        const dropped = mayBeDropped ? DROPPED[kindOf(packet)] : undefined;
+        const mayBeDropped = !this.isPrompt && ledTerm > 0 && !leadsTerm(core, ledTerm);
+        const dropped = mayBeDropped
+          ? DROPPED_REQUEST_EXEMPTIONS[requestKindOf(packet)]
+          : undefined;
         return { server, core, open, ended: wait.ended, dropped };
       }),
     );
@@ -191,7 +197,7 @@ export class Requests extends Keeper {
     let kept = 0;
     for (const open of requests) {
       const { packet } = open;
-      if (!answers(response, packet)) requests[kept++] = open;
+      if (!isResponseTo(response, packet)) requests[kept++] = open;
       else if (answer?.ok === true && answer.kind === 'accepted' && 'ask' in packet) {
         if (packet.ask.kind !== 'change' || answer.index === UNPLACED) continue;
         open.wait = { for: 'members', index: answer.index, change: packet.ask.change };
@@ -202,14 +208,19 @@ export class Requests extends Keeper {
   }
 
   /** The attempts of a client's read at a node. */
-  private readsOf(node: Endpoint, request: RequestId): readonly Open[] {
+  private readsOf(node: Endpoint, request: RequestId): readonly UnansweredRequest[] {
     const requests = this.open[node]?.get(clientEndpoint(request.client)) ?? [];
     return requests.filter(({ packet }) => isSameRequest(packet.request, request));
   }
 
-  private checkWait(server: Server, core: NodeView, open: Open, placed: Placed | undefined): void {
-    if (!this.isPrompt && placed && kindOf(open.packet) === 'command')
-      locate(server, core, open, placed);
+  private checkWait(
+    server: Server,
+    core: NodeView,
+    open: UnansweredRequest,
+    placed: ProposalsByRequest | undefined,
+  ): void {
+    if (!this.isPrompt && placed && requestKindOf(open.packet) === 'command')
+      updateCommandWait(server, core, open, placed);
     resumeForNewVoter(this.world, core, open);
     const { wait } = open;
     const { ownTicks } = server;
@@ -217,13 +228,13 @@ export class Requests extends Keeper {
       const because = this.endOf(server, core, open);
       if (because !== undefined)
         open.wait = { for: 'nothing', since: ownTicks, after: wait.for, because };
-      else if (wait === UNKNOWN || wait.for === 'clear-links')
+      else if (wait === UNKNOWN_WAIT || wait.for === 'clear-links')
         this.rules.requestUnseen(server, open);
       return;
     }
     // A read that goes through the log needs more than a quorum's answers: all entries before its own must be committed.
     if (
-      kindOf(open.packet) === 'read' &&
+      requestKindOf(open.packet) === 'read' &&
       (placed?.get(open.packet)?.index ?? 0) > core.commitIndex
     ) {
       const { confirmedAt = wait.since } = wait;
@@ -235,15 +246,15 @@ export class Requests extends Keeper {
     // Any library may delay an apply until its write ends, so any write counts while committed entries are
     // unapplied. This is sampled now, because `Server.holdUps` does not record whether entries waited.
     const write = core.lastApplied < core.commitIndex ? 'write' : 'blocking-write';
-    const by = holdUpOf(this.world, server, ['pause', write, 'withheld-entries']);
-    const isBrief = by === 'slow-apply' && lagsBriefly(this.world, server);
+    const by = currentHoldUpExemption(this.world, server, ['pause', write, 'withheld-entries']);
+    const isBrief = by === 'slow-apply' && hasNegligibleApplyLag(this.world, server);
     const owed = by === undefined || isBrief ? wait : { ...wait, held: { by, until: ownTicks } };
     open.wait = owed;
     this.rules.requestOwed(server, core, open, owed);
   }
 
   /** Why a request's wait is over, as a clause for the report. Undefined while the node may still wait. */
-  private endOf(server: Server, core: NodeView, open: Open): string | undefined {
+  private endOf(server: Server, core: NodeView, open: UnansweredRequest): string | undefined {
     const { wait } = open;
     const { commitIndex, configuration } = core;
     const committedTerm = core.log.termAt(commitIndex) ?? 0;
@@ -251,13 +262,13 @@ export class Requests extends Keeper {
       case 'commit':
         if (commitIndex >= wait.index) return `it has committed index ${wait.index}`;
         if (committedTerm > wait.term) return 'it has committed an entry of a later term';
-        return leads(core, wait.term) && core.log.lastIndex < wait.index
+        return leadsTerm(core, wait.term) && core.log.lastIndex < wait.index
           ? 'it did not append the command'
           : undefined;
       case 'members':
         return hasCommitted(server, core, wait) ? 'it has committed the change' : undefined;
       case 'quorum': {
-        if (!leads(core, wait.term)) return `it no longer leads term ${wait.term}`;
+        if (!leadsTerm(core, wait.term)) return `it no longer leads term ${wait.term}`;
         if (configuration !== wait.configuration) {
           open.wait = { ...wait, configuration, after: this.world.lastMessageId };
           return undefined;
@@ -268,14 +279,14 @@ export class Requests extends Keeper {
         return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
       }
       case 'clear-links':
-        return endOfClearLinks(this.world, server, core, open, wait);
+        return whyHealthyLinksWaitEnded(this.world, server, core, open, wait);
       default:
         return undefined;
     }
   }
 
-  copy(world: World, rules: RuleBook): Requests {
-    const copy = new Requests(world, rules);
+  copy(world: World, rules: RuleBook): UnansweredRequestTracker {
+    const copy = new UnansweredRequestTracker(world, rules);
     copy.open = this.open.map(
       (bySender) =>
         new Map(
@@ -289,11 +300,11 @@ export class Requests extends Keeper {
 }
 
 /** Whether a forwarded read lacks the id of the client's request. */
-function isUnnamed({ request }: { readonly request: RequestId }): boolean {
+function lacksRequestId({ request }: { readonly request: RequestId }): boolean {
   return isSameRequest(request, NO_REQUEST);
 }
 
-export function kindOf(packet: Request): Ask['kind'] {
+export function requestKindOf(packet: ClientOrReadRequest): Ask['kind'] {
   return packet.kind === 'read-request' ? 'read' : packet.ask.kind;
 }
 
@@ -301,15 +312,15 @@ export function kindOf(packet: Request): Ask['kind'] {
  * Whether a response answers this request. Each attempt at a command has its own entry, and needs its own
  * response. For other requests, one response answers all attempts, because a node cannot tell them apart.
  */
-function answers(response: Response, packet: Request): boolean {
+function isResponseTo(response: Response, packet: ClientOrReadRequest): boolean {
   if (response.id === packet.id) return true;
-  return kindOf(packet) !== 'command' && isSameRequest(response.request, packet.request);
+  return requestKindOf(packet) !== 'command' && isSameRequest(response.request, packet.request);
 }
 
 function hasCommitted(
   { configurations }: Server,
   { commitIndex }: NodeView,
-  { index, change }: Extract<Wait, { for: 'members' }>,
+  { index, change }: Extract<RequestWait, { for: 'members' }>,
 ): boolean {
   const newest = configurations.findLast((known) => known.index <= commitIndex);
   if (newest === undefined || newest.index < index) return false;

@@ -2,7 +2,7 @@
 
 import { requestName } from '../../../common/endpoint.ts';
 import type { World } from '../../../world.ts';
-import type { Asked } from '../harm.ts';
+import type { HistoryRequest } from '../harm.ts';
 
 /**
  * A local read may be stale. And without sessions, each attempt at a write is an operation of its own:
@@ -11,7 +11,10 @@ import type { Asked } from '../harm.ts';
  * 2. The second attempt succeeds, and c2 then writes `x = 2`.
  * 3. The first attempt arrives late, and x is 1 again.
  */
-export function withServerSemantics(world: World, all: readonly Asked[]): readonly Asked[] {
+export function withServerSemantics(
+  world: World,
+  all: readonly HistoryRequest[],
+): readonly HistoryRequest[] {
   const { server } = world.raft.about;
   if (server === undefined) return all;
   return all.flatMap((asked) => {
@@ -25,11 +28,11 @@ export function withServerSemantics(world: World, all: readonly Asked[]): readon
     const logged = operation.call.kind === 'delete' ? Infinity : indexes.length;
     const effects = Math.min(taken, logged, server.sessions ? 1 : Infinity);
     const others = Math.max(0, operation.outcome === 'fail' ? effects : effects - 1);
-    return [asked, ...Array.from({ length: others }, () => unanswered(asked))];
+    return [asked, ...Array.from({ length: others }, () => withUnknownOutcome(asked))];
   });
 }
 
-function unanswered(asked: Asked): Asked {
+function withUnknownOutcome(asked: HistoryRequest): HistoryRequest {
   const operation = {
     ...asked.operation,
     outcome: 'unknown',

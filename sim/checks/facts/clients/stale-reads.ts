@@ -14,25 +14,25 @@ import { hasMajority, isSoleVoter, mayVote } from '../../../common/majority.ts';
 import { isReported } from '../../../common/declared/model.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
-import type { Request } from '../../../listener.ts';
+import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { PendingRead, Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { decisiveMiscount } from './miscounts.ts';
 
 /** The last read that reached a node: the node's term, the tick, and `Evidence.answers` then. */
-interface Arrival {
+interface ReadArrival {
   readonly term: Term;
   readonly tick: number;
   readonly answers: number;
 }
 
 /** The sorted facts of a stale read, and its details. */
-interface Circumstances {
+interface StaleReadFacts {
   readonly facts: readonly string[];
   readonly details: readonly string[];
 }
 
-interface Judgement extends Circumstances {
+interface StaleReadDiagnosis extends StaleReadFacts {
   /** Whether a lease that the test broke can explain the read. */
   readonly fitsBrokenLease: boolean;
 }
@@ -41,14 +41,14 @@ interface Judgement extends Circumstances {
 export class StaleReads {
   private readonly world: World;
   /** The diagnosis of each stale read, by the read's name, such as `c1.2`. */
-  private facts = new Map<string, Judgement>();
+  private facts = new Map<string, StaleReadDiagnosis>();
   /**
    * By `answerKey`: the diagnosis at the time when a leader answered a forwarded read. The follower allows
    * the read later.
    */
-  private forwarded = new Map<string, Judgement>();
+  private forwarded = new Map<string, StaleReadDiagnosis>();
   /** By node: the last read that reached it. */
-  private arrivals: (Arrival | undefined)[] = [];
+  private arrivals: (ReadArrival | undefined)[] = [];
   /** By node: the last term in which it sent a TimeoutNow. */
   private orderedIn: Term[] = [];
 
@@ -60,7 +60,7 @@ export class StaleReads {
    * The facts and details of a stale read, by a name such as `c1.2`. Undefined if the read's index was high
    * enough.
    */
-  circumstancesOf(name: string): Circumstances | undefined {
+  circumstancesOf(name: string): StaleReadFacts | undefined {
     const judged = this.facts.get(name);
     return judged && { facts: judged.facts, details: judged.details };
   }
@@ -82,7 +82,7 @@ export class StaleReads {
     return this.circumstancesOf(name)?.facts;
   }
 
-  requested({ id }: Server, { currentTerm: term }: NodeView, packet: Request): void {
+  requested({ id }: Server, { currentTerm: term }: NodeView, packet: ClientOrReadRequest): void {
     if (packet.kind === 'client-request' && packet.ask.kind !== 'read') return;
     this.arrivals[id] = { term, tick: this.world.now, answers: this.world.evidence.answers };
   }
@@ -115,7 +115,11 @@ export class StaleReads {
    * Diagnoses a read for which `server` now gives `index` as the ReadIndex. Undefined if that index is high
    * enough.
    */
-  private diagnose(server: Server, read: PendingRead, index: LogIndex): Judgement | undefined {
+  private diagnose(
+    server: Server,
+    read: PendingRead,
+    index: LogIndex,
+  ): StaleReadDiagnosis | undefined {
     const { history, clients, checks, nodes } = this.world;
     const { client, sequence } = read.packet.request;
     const sending = history.sendings.get(client);

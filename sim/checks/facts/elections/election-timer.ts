@@ -3,14 +3,14 @@
 export const LONG_AGO = -Infinity;
 
 /** What is known of a node's election timer. All times are by the node's own clock. */
-export type Patience = typeof FRESH_PATIENCE;
+export type ElectionTimer = typeof NEW_ELECTION_TIMER;
 
-const FRESH_PATIENCE = {
+const NEW_ELECTION_TIMER = {
   /** The term of the last request of a leader. */
   term: 0,
   /**
    * When the node last handled a leader's request. The next two fields are for the other results of
-   * `hearingOf`.
+   * `leaderRequestOutcome`.
    */
   heardAt: LONG_AGO,
   rejectedAt: LONG_AGO,
@@ -23,6 +23,6 @@ const FRESH_PATIENCE = {
   timeout: 0,
 };
 
-export function freshPatience(timeout: number): Patience {
-  return { ...FRESH_PATIENCE, timeout };
+export function newElectionTimer(timeout: number): ElectionTimer {
+  return { ...NEW_ELECTION_TIMER, timeout };
 }

@@ -17,7 +17,7 @@ import type { SafetyChecker } from '../checker.ts';
  *    1.
  * 4. The write ends, and the status shows term 2. If it did not, the deferred violation would be reported.
  */
-export const STORES_NEWER_TERM: Exemption = {
+export const STORING_NEWER_TERM_EXEMPTION: Exemption = {
   when: 'a newer leader’s request has reached the node, which stores a newer term than its status shows',
   still: 'its status shows a newer term once its writes have ended',
 };
@@ -38,7 +38,7 @@ export function deferForNewerLeader({ ledger }: Check, deferred: DeferredBreach)
 }
 
 /** The term on a node's disk once all of its writes are durable, including that of the present call. */
-export function writtenTerm({ world }: Check, { core, disk }: Server): Term {
+export function termAfterPendingWrites({ world }: Check, { core, disk }: Server): Term {
   return (core && world.raft.library?.stored(core).currentTerm) ?? disk.term;
 }
 
@@ -46,7 +46,7 @@ export function writtenTerm({ world }: Check, { core, disk }: Server): Term {
  * Reports or drops the deferred violations of nodes whose writes have ended. It runs before each delivery,
  * which could bring a node a newer term.
  */
-export function judgeDeferred(checker: SafetyChecker): void {
+export function resolveDeferredBreaches(checker: SafetyChecker): void {
   const { world, rules, deferred } = checker;
   const waits = (one: Server): boolean => isHeldUp(world, one, ['write']) || isBlocked(world, one);
   checker.deferred = deferred.filter(({ id }) => waits(world.nodes[id]));

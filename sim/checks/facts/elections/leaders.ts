@@ -9,7 +9,7 @@ import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import { isInBlockedCall } from '../../design.ts';
 import type { SafetyChecker } from '../checker.ts';
-import { isPretending } from './pretence.ts';
+import { sendsAsLeaderInOtherRole } from './pretence.ts';
 import { noteVote } from './votes.ts';
 
 /**
@@ -20,7 +20,7 @@ import { noteVote } from './votes.ts';
  * 3. The write ends, and n1's old AppendEntries leaves. Only now is n1 seen to have led, and its two votes
  *    are not a quorum of its current configuration.
  */
-export const LATE_LEADER = {
+export const LATE_LEADER_EXEMPTION = {
   when: 'a leader shows itself only after its term, so the configuration of its election is unknown',
   still: 'its votes are a quorum of a configuration that it may have had then',
 };
@@ -51,7 +51,8 @@ export function noteLeaderStatus(
   const { currentTerm: term } = node;
   // If messages are not reported, `leader-adopts-term` checks a leader whose term rises, once its write has
   // ended.
-  if (!isReported(checker.world.raft.about, 'messages') && hasKeptRole(node, before)) return;
+  if (!isReported(checker.world.raft.about, 'messages') && keepsLeadingInHigherTerm(node, before))
+    return;
   // A deposed leader may block on the write of the new term just before it changes its role.
   const isSuspect = before.role === 'leader' && isInBlockedCall(checker.world, server);
   if (claim.isTrusted && !isSuspect) {
@@ -77,7 +78,7 @@ export function noteLeaderStatus(
  * Whether a leader has entered a higher term and still leads. False for a sole voter, which can win within
  * one call.
  */
-export function hasKeptRole(
+export function keepsLeadingInHigherTerm(
   { id, role, currentTerm, configuration }: NodeView,
   before: Before,
 ): boolean {
@@ -89,7 +90,7 @@ export function hasKeptRole(
  * Records a node's first action as the leader of a term: it sends an AppendEntries or a snapshot, or applies
  * its own entry.
  */
-export function noteFirstAct(
+export function noteFirstActAsLeader(
   checker: SafetyChecker,
   server: Server,
   node: NodeView,
@@ -136,7 +137,7 @@ function countVotes(checker: SafetyChecker, server: Server, node: NodeView, term
   const election = electionOf(checker, server, node, term);
   if (election === undefined) return;
   // A node that only sends like a leader breaks `too-few-votes`. Do not also record a vote for itself.
-  const isUnelected = !election.hasQuorum && isPretending(checker.world, server, term);
+  const isUnelected = !election.hasQuorum && sendsAsLeaderInOtherRole(checker.world, server, term);
   if (election.hasOwnVote && !isUnelected) noteVote(checker, server.id, term, server.id);
   checker.rules.votesCounted(server, node, election);
 }
@@ -148,7 +149,9 @@ function electionOf(
   term: Term,
 ): Election | undefined {
   const { id, disk } = server;
-  const configurations = electorates(world, server, node, term).map((at) => at.configuration);
+  const configurations = possibleElectionConfigurations(world, server, node, term).map(
+    (at) => at.configuration,
+  );
   const configuration = configurations.at(-1);
   if (configuration === undefined) return undefined;
   const hasSent = (voter: NodeId): boolean => votes[voter]?.get(term) === id;
@@ -166,7 +169,7 @@ function electionOf(
  * The configurations under which a node may have won `term`. There can be several if only a late message
  * reveals the victory, because the node's configuration may have changed since.
  */
-function electorates(
+function possibleElectionConfigurations(
   { raft }: SafetyChecker['world'],
   { configurations }: Server,
   { currentTerm, log }: NodeView,

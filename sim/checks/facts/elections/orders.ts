@@ -3,13 +3,13 @@
 
 import type { NodeId, Term, VoteRequest } from '../../../../core/index.ts';
 import type { WorldView } from '../../../listener.ts';
-import { BLOCKING, isBlocked, wasHeldUp } from '../../hold-ups.ts';
+import { BLOCKING_HOLD_UPS, isBlocked, wasHeldUp } from '../../hold-ups.ts';
 import type { Fault } from '../../../common/fault.ts';
 import { blocksOnWrites } from '../../design.ts';
 
-type Ordered = Readonly<typeof NEVER_ORDERED>;
+type CampaignOrderHistory = Readonly<typeof NO_CAMPAIGN_ORDERS>;
 
-const NEVER_ORDERED = {
+const NO_CAMPAIGN_ORDERS = {
   /** The node's term when the test last told it to campaign; -1 if it never did. */
   orderedInTerm: -1,
   /** The node's term when it last received a TimeoutNow of an earlier term; -1 if it never did. */
@@ -27,7 +27,7 @@ const NEVER_ORDERED = {
  * A TimeoutNow or a `campaign` statement, which exempts one campaign of its node. It expires with that
  * campaign, with a restart, or after an election timeout in which the node was not blocked.
  */
-export interface OpenOrder {
+export interface PendingCampaignOrder {
   readonly to: NodeId;
   readonly by: 'campaign' | 'forced-campaign' | 'timeout-now';
   readonly skipsPreVote: boolean;
@@ -43,15 +43,15 @@ export interface OpenOrder {
   readonly at: number;
 }
 
-export const HURRIED = {
+export const TOLD_TO_CAMPAIGN_EXEMPTION = {
   when: 'the test or the leader’s TimeoutNow has just told the node to campaign without a pre-vote',
   still: 'an order explains one campaign of that node, within one election timeout',
 };
 
-export class Orders {
-  private byNode: (Ordered | undefined)[] = [];
+export class CampaignOrders {
+  private byNode: (CampaignOrderHistory | undefined)[] = [];
   /** The orders that may still exempt a campaign. Copies share the array, so it is never changed in place. */
-  private open: readonly OpenOrder[] = [];
+  private open: readonly PendingCampaignOrder[] = [];
 
   toldToCampaign(world: WorldView, to: NodeId, fault: Extract<Fault, { kind: 'campaign' }>): void {
     const term = world.nodes[to].core?.currentTerm;
@@ -64,14 +64,17 @@ export class Orders {
     this.give(world, { to, by, skipsPreVote, term: term ?? 0 });
   }
 
-  give(world: WorldView, order: Pick<OpenOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>): void {
+  give(
+    world: WorldView,
+    order: Pick<PendingCampaignOrder, 'to' | 'by' | 'skipsPreVote' | 'term'>,
+  ): void {
     const server = world.nodes[order.to];
     const isQueued = isBlocked(world, server);
     this.open = [...this.open, { ...order, isQueued, hasCampaigned: false, at: server.ownTicks }];
   }
 
   /** The unexpired orders for a node to campaign, without TimeoutNows of terms before `term`. */
-  openTo(id: NodeId, term: Term = 0): readonly OpenOrder[] {
+  openTo(id: NodeId, term: Term = 0): readonly PendingCampaignOrder[] {
     return this.open.filter(
       (one) => one.to === id && (one.by !== 'timeout-now' || one.term >= term),
     );
@@ -101,11 +104,11 @@ export class Orders {
     this.close(({ to, at, hasCampaigned }) => {
       const server = world.nodes[to];
       const since = server.ownTicks - (hasCampaigned ? 0 : server.options.electionTimeoutTicksMin);
-      return at < since && !(blocksOnWrites(world) && wasHeldUp(server, BLOCKING, since));
+      return at < since && !(blocksOnWrites(world) && wasHeldUp(server, BLOCKING_HOLD_UPS, since));
     });
   }
 
-  private close(isOver: (order: OpenOrder) => boolean): void {
+  private close(isOver: (order: PendingCampaignOrder) => boolean): void {
     if (!this.open.some(isOver)) return;
     const closed = this.open.filter(isOver);
     this.open = this.open.filter((one) => !closed.includes(one));
@@ -114,11 +117,11 @@ export class Orders {
         this.note(to, { mayForceLate: false });
   }
 
-  of(id: NodeId): Ordered {
-    return (this.byNode[id] ??= { ...NEVER_ORDERED, forcedTerms: [] });
+  of(id: NodeId): CampaignOrderHistory {
+    return (this.byNode[id] ??= { ...NO_CAMPAIGN_ORDERS, forcedTerms: [] });
   }
 
-  note(id: NodeId, news: Partial<Ordered>): void {
+  note(id: NodeId, news: Partial<CampaignOrderHistory>): void {
     this.byNode[id] = { ...this.of(id), ...news };
   }
 
@@ -133,7 +136,7 @@ export class Orders {
     return forcedTerms.includes(term) || (force && mayForceLate);
   }
 
-  copy(): Orders {
-    return Object.assign(new Orders(), { byNode: this.byNode.slice(), open: this.open });
+  copy(): CampaignOrders {
+    return Object.assign(new CampaignOrders(), { byNode: this.byNode.slice(), open: this.open });
   }
 }

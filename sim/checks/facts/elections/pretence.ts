@@ -2,7 +2,7 @@
 // goroutine may.
 
 import type { Term } from '../../../../core/index.ts';
-import { isOutside } from '../../../common/declared/model.ts';
+import { isOutsideFaultModel } from '../../../common/declared/model.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import { isInBlockedCall } from '../../design.ts';
@@ -13,11 +13,12 @@ import type { CheckedWorld } from '../ledger.ts';
  * Whether a node that acts as the leader of `term` is known, by its own status, to have another role in that
  * term.
  */
-export function isPretending(world: CheckedWorld, server: Server, term: Term): boolean {
+export function sendsAsLeaderInOtherRole(world: CheckedWorld, server: Server, term: Term): boolean {
   const { core } = server;
   if (world.edition?.namesFalseLeaders !== true || core?.currentTerm !== term) return false;
   // A blocking write may hide the leader role, unless this implementation's writes never take time.
-  const isHidden = isInBlockedCall(world, server) && !isOutside(world.raft.about, 'disk-faults');
+  const isHidden =
+    isInBlockedCall(world, server) && !isOutsideFaultModel(world.raft.about, 'disk-faults');
   return core.role.kind !== 'leader' && !isHidden;
 }
 
@@ -25,14 +26,14 @@ export function isPretending(world: CheckedWorld, server: Server, term: Term): b
  * The violation for a node that sends as a leader although it has another role; otherwise undefined. `why` is
  * a clause that says why the node cannot be the leader.
  */
-export function pretenceOf(
+export function falseLeaderBreach(
   world: World,
   server: Server,
   term: Term,
   why: string,
 ): Breach | undefined {
   const { name, core } = server;
-  if (core === null || !isPretending(world, server, term)) return undefined;
+  if (core === null || !sendsAsLeaderInOtherRole(world, server, term)) return undefined;
   const role = core.role.kind;
   return {
     facts: ['sender-does-not-lead'],

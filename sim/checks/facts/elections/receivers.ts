@@ -10,20 +10,20 @@ import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { hearingOf } from '../leadership/request-was-read.ts';
-import { freshPatience, LONG_AGO, type Patience } from './election-timer.ts';
-import { isHeldUp, UNFINISHED } from '../../hold-ups.ts';
-import { Keeper } from '../keeper.ts';
+import { leaderRequestOutcome } from '../leadership/request-was-read.ts';
+import { newElectionTimer, LONG_AGO, type ElectionTimer } from './election-timer.ts';
+import { isHeldUp, UNFINISHED_WORK_HOLD_UPS } from '../../hold-ups.ts';
+import { FactTracker } from '../keeper.ts';
 
-type Request = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
-type Response = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
+type VoteOrPreVoteRequest = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
+type VoteOrPreVoteResponse = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;
 
 /**
  * A vote or pre-vote request that has reached a voter, with the voter's reason to reject it on arrival. Of
  * repeated requests, one without such a reason is kept.
  */
-interface Asked {
-  readonly request: Request;
+interface ReceivedVoteRequest {
+  readonly request: VoteOrPreVoteRequest;
   readonly objection: 'old-term' | 'shorter-log' | 'none';
   /** Whether the voter's disk already had a vote for that candidate in that term. */
   readonly wasStored: boolean;
@@ -33,7 +33,7 @@ interface Asked {
   readonly at: number;
 }
 
-export interface Grant {
+export interface GrantedVote {
   readonly candidate: NodeId;
   readonly term: Term;
   readonly isPre: boolean;
@@ -41,7 +41,7 @@ export interface Grant {
    * The requests that this grant may answer, oldest first. The list ends at the first that the voter could
    * legally grant.
    */
-  readonly requests: readonly Asked[];
+  readonly requests: readonly ReceivedVoteRequest[];
 }
 
 /**
@@ -50,18 +50,18 @@ export interface Grant {
  */
 const REQUESTS_KEPT = 32;
 
-export class Receivers extends Keeper {
+export class VoterAndTimerTracker extends FactTracker {
   /** By voter and `campaignKey`: the requests, oldest first. A voter whose disk is never idle has thousands. */
-  private asked: (Map<string, Asked> | undefined)[] = [];
+  private asked: (Map<string, ReceivedVoteRequest> | undefined)[] = [];
   /** By node: its election timer. */
-  private timers: Patience[] = this.world.nodes.map(() => freshPatience(0));
+  private timers: ElectionTimer[] = this.world.nodes.map(() => newElectionTimer(0));
 
   nodeAdded(id: NodeId): void {
-    this.timers[id] = freshPatience(0);
+    this.timers[id] = newElectionTimer(0);
   }
 
   started({ id, options }: Server): void {
-    this.timers[id] = freshPatience(options.electionTimeoutTicksMin);
+    this.timers[id] = newElectionTimer(options.electionTimeoutTicksMin);
     this.world.checker.orders.started(id);
   }
 
@@ -89,10 +89,12 @@ export class Receivers extends Keeper {
       orders.give(this.world, { to, by: kind, skipsPreVote: true, term: packet.term });
     if (kind !== 'vote-request' && kind !== 'pre-vote-request') return;
     const voter = this.world.nodes[to];
-    let objection: Asked['objection'] = isBehind(packet, voter) ? 'shorter-log' : 'none';
+    let objection: ReceivedVoteRequest['objection'] = isCandidateLogBehind(packet, voter)
+      ? 'shorter-log'
+      : 'none';
     if (kind === 'vote-request' && packet.term < (voter.core?.currentTerm ?? 0))
       objection = 'old-term';
-    const asked = (this.asked[to] ??= new Map<string, Asked>());
+    const asked = (this.asked[to] ??= new Map<string, ReceivedVoteRequest>());
     const key = campaignKey(kind, packet.from, packet.term);
     const isPre = kind === 'pre-vote-request';
     if (isPre && objection !== 'none') this.forgetAnswered(asked, voter, packet.from);
@@ -108,7 +110,7 @@ export class Receivers extends Keeper {
     const { readableIndex, readableTerm } = voter.disk;
     const wasBehindDisk =
       same?.wasBehindDisk !== false &&
-      isNewer(readableIndex, readableTerm, packet.lastLogIndex, packet.lastLogTerm);
+      isMoreUpToDate(readableIndex, readableTerm, packet.lastLogIndex, packet.lastLogTerm);
     asked.set(key, { request: packet, objection, wasStored, wasBehindDisk, at: voter.ownTicks });
   }
 
@@ -116,9 +118,13 @@ export class Receivers extends Keeper {
    * Forgets a candidate's pre-vote requests that are an election timeout old. A pre-vote does not name its
    * request, so an old valid request could otherwise justify a wrong grant.
    */
-  private forgetAnswered(asked: Map<string, Asked>, voter: Server, candidate: NodeId): void {
+  private forgetAnswered(
+    asked: Map<string, ReceivedVoteRequest>,
+    voter: Server,
+    candidate: NodeId,
+  ): void {
     const { ownTicks, options } = voter;
-    if (isHeldUp(this.world, voter, UNFINISHED)) return;
+    if (isHeldUp(this.world, voter, UNFINISHED_WORK_HOLD_UPS)) return;
     for (const [key, { request, at }] of asked) {
       const isOld = ownTicks - at >= options.electionTimeoutTicksMin;
       if (isOld && request.kind === 'pre-vote-request' && request.from === candidate)
@@ -136,7 +142,7 @@ export class Receivers extends Keeper {
       orders.noteForced(packet.from, packet.term);
   }
 
-  private noteGrant({ kind, from, to: candidate, term }: Response): void {
+  private noteGrant({ kind, from, to: candidate, term }: VoteOrPreVoteResponse): void {
     const server = this.world.nodes[from];
     const isPre = kind === 'pre-vote-response';
     // A pre-vote response may carry the voter's term, so it cannot be matched to a request by term.
@@ -148,13 +154,13 @@ export class Receivers extends Keeper {
     if (this.isChecked(server)) this.rules.granted(server, { candidate, term, isPre, requests });
   }
 
-  private voteRequests(voter: NodeId, candidate: NodeId, term: Term): Asked[] {
+  private voteRequests(voter: NodeId, candidate: NodeId, term: Term): ReceivedVoteRequest[] {
     const asked = this.asked[voter]?.get(campaignKey('vote-request', candidate, term));
     return asked === undefined ? [] : [asked];
   }
 
-  private preVoteRequests(voter: NodeId, candidate: NodeId): Asked[] {
-    const requests: Asked[] = [];
+  private preVoteRequests(voter: NodeId, candidate: NodeId): ReceivedVoteRequest[] {
+    const requests: ReceivedVoteRequest[] = [];
     for (const asked of this.asked[voter]?.values() ?? []) {
       if (asked.request.kind === 'vote-request' || asked.request.from !== candidate) continue;
       requests.push(asked);
@@ -168,12 +174,13 @@ export class Receivers extends Keeper {
     if (term < before.term && this.isChecked(server)) this.rules.readOldRequest(server, node, term);
     if (term !== node.currentTerm) return;
     const timer = this.timers[server.id];
-    const hearing = node.isMirror === true ? hearingOf(this.world, server, node) : 'heard';
+    const hearing =
+      node.isMirror === true ? leaderRequestOutcome(this.world, server, node) : 'heard';
     timer.term = term;
     if (hearing === 'heard') timer.heardAt = server.ownTicks;
     else if (hearing === 'rejected') timer.rejectedAt = server.ownTicks;
     else timer.unreadAt = server.ownTicks;
-    if (node.role.kind === 'candidate' && acknowledges(this.world) && this.isChecked(server))
+    if (node.role.kind === 'candidate' && callAcceptsAppend(this.world) && this.isChecked(server))
       this.rules.candidateAccepted(server, node);
   }
 
@@ -182,7 +189,7 @@ export class Receivers extends Keeper {
     const timer = this.timers[id];
     const hasFollowed = core !== null && this.world.before.role === 'follower';
     const timeout = hasFollowed ? options.electionTimeoutTicksMin : timer.timeout;
-    this.timers[id] = freshPatience(timeout);
+    this.timers[id] = newElectionTimer(timeout);
     if (hasFollowed && this.isChecked(server)) this.rules.followerTimedOut(server, core, timer);
   }
 
@@ -202,8 +209,8 @@ export class Receivers extends Keeper {
     return generation === this.world.generation;
   }
 
-  copy(world: World, rules: RuleBook): Receivers {
-    const copy = new Receivers(world, rules);
+  copy(world: World, rules: RuleBook): VoterAndTimerTracker {
+    const copy = new VoterAndTimerTracker(world, rules);
     copy.asked = this.asked.map((asked) => asked && new Map(asked));
     copy.timers = this.timers.map((one) => ({ ...one }));
     return copy;
@@ -211,21 +218,27 @@ export class Receivers extends Keeper {
 }
 
 /** Whether the present call accepts an AppendEntries. */
-function acknowledges({ out }: World): boolean {
+function callAcceptsAppend({ out }: World): boolean {
   const sent = [...out.messages, ...out.messagesAfterWrite];
   return sent.some((one) => one.kind === 'append-response' && one.success);
 }
 
-function campaignKey(kind: Request['kind'], candidate: NodeId, term: Term): string {
+function campaignKey(kind: VoteOrPreVoteRequest['kind'], candidate: NodeId, term: Term): string {
   return `${kind} ${candidate} ${term}`;
 }
 
 /** Whether a voter's log is more up to date than a candidate's. */
-export function isBehind({ lastLogIndex, lastLogTerm }: Request, { core }: Server): boolean {
-  return core !== null && isNewer(core.log.lastIndex, core.log.lastTerm, lastLogIndex, lastLogTerm);
+export function isCandidateLogBehind(
+  { lastLogIndex, lastLogTerm }: VoteOrPreVoteRequest,
+  { core }: Server,
+): boolean {
+  return (
+    core !== null &&
+    isMoreUpToDate(core.log.lastIndex, core.log.lastTerm, lastLogIndex, lastLogTerm)
+  );
 }
 
-export function isNewer(
+export function isMoreUpToDate(
   index: LogIndex,
   term: Term,
   otherIndex: LogIndex,

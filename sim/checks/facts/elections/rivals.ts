@@ -3,9 +3,9 @@
 import type { Configuration, LogIndex, NodeId } from '../../../../core/index.ts';
 import { hasMajority, mayVote } from '../../../common/majority.ts';
 import type { Server } from '../../../server/server.ts';
-import { isNewer } from './receivers.ts';
+import { isMoreUpToDate } from './receivers.ts';
 
-export interface Rival {
+export interface ElectableRival {
   readonly server: Server;
   readonly configuration: Configuration;
   /** The nodes that would vote for the rival. */
@@ -16,11 +16,11 @@ export interface Rival {
  * The nodes that lack an entry and could still win an election. By default, only nodes without the entry
  * vote. With `amongAll`, nodes that have it may vote too, as they do for a log that ends in a later term.
  */
-export function rivalsWithout(
+export function electableWithoutEntry(
   nodes: readonly Server[],
   isStored: (id: NodeId) => boolean,
   amongAll = false,
-): readonly Rival[] {
+): readonly ElectableRival[] {
   // A disk that the test has damaged no longer shows what its node has acknowledged.
   const intact = nodes.filter(({ disk }) => !disk.wiped && !disk.isSpoilt);
   const others = intact.filter(({ id }) => !isStored(id));
@@ -28,7 +28,7 @@ export function rivalsWithout(
     const members = server.configurations.findLast(({ index }) => index <= server.disk.lastIndex);
     if (members === undefined || !mayVote(members.configuration, server.id)) return [];
     const voters = (amongAll ? intact : others)
-      .filter((voter) => !isReplaced(voter, members.index) && wouldVote(voter, server))
+      .filter((voter) => !hasRejoinedSince(voter, members.index) && wouldVote(voter, server))
       .map(({ id }) => id);
     const { configuration } = members;
     const wins =
@@ -39,13 +39,16 @@ export function rivalsWithout(
 
 /** Whether a voter's disk is no more up to date than a candidate's (5.4.1). */
 function wouldVote({ disk }: Server, { disk: other }: Server): boolean {
-  return !isNewer(disk.lastIndex, disk.readableTerm, other.lastIndex, other.readableTerm);
+  return !isMoreUpToDate(disk.lastIndex, disk.readableTerm, other.lastIndex, other.readableTerm);
 }
 
 /**
  * Whether the configuration at `index` refers to an earlier server with this id, which was since wiped and
  * added again.
  */
-export function isReplaced({ options: { memberAfterIndex } }: Server, index: LogIndex): boolean {
+export function hasRejoinedSince(
+  { options: { memberAfterIndex } }: Server,
+  index: LogIndex,
+): boolean {
   return memberAfterIndex > 0 && index <= memberAfterIndex;
 }

@@ -19,7 +19,7 @@ import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
 /** A term and the vote in it, in memory or on a disk. */
-export type Vote = Pick<Before, 'term' | 'votedFor'>;
+export type TermAndVotedFor = Pick<Before, 'term' | 'votedFor'>;
 
 export type TermMessage = Extract<Message, { term: Term }>;
 
@@ -101,7 +101,10 @@ export function noteRestart(checker: SafetyChecker, server: Server, node: NodeVi
     checker.durable[server.id] = { term: node.currentTerm, votedFor: node.votedFor };
 }
 
-export function hasLostVote({ currentTerm, votedFor }: NodeView, durable: Vote): boolean {
+export function hasLostVote(
+  { currentTerm, votedFor }: NodeView,
+  durable: TermAndVotedFor,
+): boolean {
   return (
     currentTerm === durable.term && durable.votedFor !== NOBODY && votedFor !== durable.votedFor
   );
@@ -111,7 +114,11 @@ export function hasLostVote({ currentTerm, votedFor }: NodeView, durable: Vote):
  * Whether a node's vote still names `given`, or names the term's winner, which prevents a second vote just as
  * well.
  */
-export function standsFor(ledger: Ledger, given: NodeId, { term, votedFor }: Vote): boolean {
+export function isVoteForOrWinner(
+  ledger: Ledger,
+  given: NodeId,
+  { term, votedFor }: TermAndVotedFor,
+): boolean {
   return votedFor === given || ledger.wasElected(votedFor, term);
 }
 

@@ -4,19 +4,19 @@ import type { Term } from '../../../../core/index.ts';
 import { NEVER } from '../../../common/latency.ts';
 
 /** Why a follower may vote for a candidate although a request of its leader has recently reached it. */
-export type Lapse = 'rejected-request' | 'unread-request' | 'hurried';
+export type ContactLapse = 'rejected-request' | 'unread-request' | 'hurried';
 
 /** An action of the test after which a leader may step down although a quorum has recently responded. */
-export type Interference = 'ordered-campaign' | 'new-options';
+export type TestInterference = 'ordered-campaign' | 'new-options';
 
 /** When a node began to request pre-votes, and for which term. */
-interface Asked {
+interface PreVoteStart {
   readonly at: number;
   readonly term: Term;
 }
 
 /** What is known of the contact between a node and the leader. */
-export type Contact = typeof NO_CONTACT;
+export type LeaderContact = typeof NO_CONTACT;
 
 export const NO_CONTACT = {
   /** The tick since which the node has been in unbroken contact with the leader; `NEVER` without contact. */
@@ -24,8 +24,8 @@ export const NO_CONTACT = {
   /** The node's own clock when it last heard from the leader; -1 for never. */
   heardAt: -1,
   /**
-   * The node's own clock at the last request that `hearingOf` found `rejected` or `unread`, and at
-   * the last request before `interrupt`.
+   * The node's own clock at the last request that `leaderRequestOutcome` found `rejected` or `unread`, and at
+   * the last request before `interruptContact`.
    */
   rejectedAt: -1,
   unreadAt: -1,
@@ -34,32 +34,32 @@ export const NO_CONTACT = {
   transferTerm: -1,
   /** The leader's own clock when the node last answered it; -1 for never. */
   answeredAt: -1,
-  /** The value of `answeredAt` before an `Interference` reset it, and which interference that was. */
-  voidedAnswer: null as { readonly at: number; readonly by: Interference } | null,
+  /** The value of `answeredAt` before an `TestInterference` reset it, and which interference that was. */
+  voidedAnswer: null as { readonly at: number; readonly by: TestInterference } | null,
   /**
    * The leader's unanswered requests to the node, with its own clock at each. Tracked only for libraries with
    * `rpcTimeout`.
    */
   requests: [] as readonly { readonly id: number; readonly at: number }[],
-  asked: null as Asked | null,
+  asked: null as PreVoteStart | null,
   /** An earlier request whose pre-votes may still count, such as one from before a restart. */
-  askedEarlier: null as Asked | null,
+  askedEarlier: null as PreVoteStart | null,
   /** Whether the node's timer may run out earlier than its options allow. */
   hasShortTimer: false,
 };
 
-export function loseContact(contact: Contact): void {
+export function loseContact(contact: LeaderContact): void {
   contact.since = NEVER;
   contact.heardAt = contact.rejectedAt = contact.unreadAt = contact.interruptedAt = -1;
 }
 
-export function voidAnswer(contact: Contact, by: Interference): void {
+export function invalidateLastAnswer(contact: LeaderContact, by: TestInterference): void {
   if (contact.answeredAt >= 0) contact.voidedAnswer = { at: contact.answeredAt, by };
   contact.answeredAt = -1;
 }
 
 /** Ends a node's contact because the test or a TimeoutNow has made it give up its leader. */
-export function interrupt(contact: Contact): void {
+export function interruptContact(contact: LeaderContact): void {
   const at = Math.max(contact.heardAt, contact.rejectedAt, contact.interruptedAt);
   loseContact(contact);
   contact.interruptedAt = at;

@@ -8,38 +8,38 @@ import { type Endpoint, endpointName } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
 import { NEVER } from '../../../common/latency.ts';
 import { mayVote } from '../../../common/majority.ts';
-import { insideOf, type NodeView } from '../../../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { PeerResponse } from '../../../listener.ts';
 import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { blocksOnWrites, rpcTicksOf } from '../../design.ts';
+import { blocksOnWrites, rpcTimeoutTicks } from '../../design.ts';
 import {
-  type Contact,
-  interrupt,
-  type Lapse,
+  type LeaderContact,
+  interruptContact,
+  type ContactLapse,
   loseContact,
   NO_CONTACT,
-  voidAnswer,
+  invalidateLastAnswer,
 } from './contact-record.ts';
-import { hearingOf } from './request-was-read.ts';
+import { leaderRequestOutcome } from './request-was-read.ts';
 import { isBlockedByWrite, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 /** How a node came to a new term. */
-export interface NewTerm {
+export interface TermRaise {
   readonly by: 'no-campaign' | 'no-pre-votes' | 'pre-votes';
   /** The tick in which the node requested pre-votes, or the current tick if it requested none. */
   readonly since: number;
 }
 
 /** Describes a node's adoption of a candidate's term despite recent contact with the leader. */
-export interface Heeding {
+export interface CandidateTermAdoption {
   readonly candidate: NodeId;
   readonly term: Term;
-  readonly hearing: Lapse | 'heard';
+  readonly hearing: ContactLapse | 'heard';
 }
 
 /**
@@ -47,9 +47,9 @@ export interface Heeding {
  * is reset when a newer leader appears. A node's `since` may be set only while the node must reject every
  * candidate, because the rules conclude from a quorum of such nodes that no pre-vote could succeed.
  */
-export class Contacts extends Keeper {
+export class Contacts extends FactTracker {
   /** By node: its contact with the leader. */
-  private contacts: Contact[] = this.world.nodes.map(() => ({ ...NO_CONTACT }));
+  private contacts: LeaderContact[] = this.world.nodes.map(() => ({ ...NO_CONTACT }));
   /** The newest leader and its term. `NOBODY` once it was made to step down. */
   leader: NodeId = NOBODY;
   term: Term = 0;
@@ -65,7 +65,7 @@ export class Contacts extends Keeper {
   /** Whether the leader has sent a TimeoutNow. */
   hasHandedOver = false;
   /** While a node handles an unforced vote request: the state of its contact with the leader just before. */
-  private hearing: Lapse | 'heard' | undefined = undefined;
+  private hearing: ContactLapse | 'heard' | undefined = undefined;
   /** Whether a leader ignores responses to requests that have timed out. */
   readonly hasRpcs = designOf(this.world.raft.about).rpcTimeout > 0;
 
@@ -106,7 +106,7 @@ export class Contacts extends Keeper {
   }
 
   /** A node's contact. Undefined for a node that does not exist. */
-  of(id: NodeId): Readonly<Contact> | undefined {
+  of(id: NodeId): Readonly<LeaderContact> | undefined {
     return this.contacts.at(id);
   }
 
@@ -114,7 +114,7 @@ export class Contacts extends Keeper {
     if (term !== this.term || term !== node.currentTerm) return;
     const contact = this.contacts[server.id];
     const isPlain = !this.hasRpcs && !isBlockedByWrite(this.world, server);
-    const hearing = isPlain ? 'heard' : hearingOf(this.world, server, node);
+    const hearing = isPlain ? 'heard' : leaderRequestOutcome(this.world, server, node);
     if (hearing === 'heard') contact.heardAt = server.ownTicks;
     else if (hearing === 'rejected') contact.rejectedAt = server.ownTicks;
     else contact.unreadAt = server.ownTicks;
@@ -122,7 +122,7 @@ export class Contacts extends Keeper {
 
   delivered(packet: Packet): void {
     if (packet.kind === 'timeout-now' && packet.term >= this.term)
-      interrupt(this.contacts[packet.to]);
+      interruptContact(this.contacts[packet.to]);
   }
 
   answered(server: Server, _node: NodeView, by: NodeId, term: Term, response?: PeerResponse): void {
@@ -133,7 +133,7 @@ export class Contacts extends Keeper {
     else if (!isBlockedByWrite(this.world, server)) this.contacts[by].answeredAt = server.ownTicks;
   }
 
-  private noteResponse(server: Server, contact: Contact, response?: PeerResponse): void {
+  private noteResponse(server: Server, contact: LeaderContact, response?: PeerResponse): void {
     const { requests } = contact;
     contact.requests = requests.filter(({ id }) => id !== response?.id);
     // Count a response only if it answers the only open request. Otherwise the library may have abandoned
@@ -166,7 +166,7 @@ export class Contacts extends Keeper {
       const contact = this.contacts.at(packet.to);
       if (contact === undefined) return;
       const { ownTicks, options } = this.world.nodes[packet.from];
-      const wait = rpcTicksOf(this.world, options);
+      const wait = rpcTimeoutTicks(this.world, options);
       const open = contact.requests.filter(({ at }) => ownTicks - at <= wait);
       contact.requests = [...open, { id: packet.id, at: ownTicks }];
     }
@@ -209,18 +209,20 @@ export class Contacts extends Keeper {
       kind === 'forget-leader' ||
       (kind === 'unreachable' && fault.peer === this.leader)
     )
-      interrupt(this.contacts[endpoint]);
+      interruptContact(this.contacts[endpoint]);
     // A leader may step down for that campaign before it shows the new term.
-    if (kind === 'campaign') for (const one of this.contacts) voidAnswer(one, 'ordered-campaign');
+    if (kind === 'campaign')
+      for (const one of this.contacts) invalidateLastAnswer(one, 'ordered-campaign');
   }
 
   optionsChanged({ id, core, timeoutGiven }: Server): void {
-    const timeout = insideOf(core)?.electionTimeout ?? timeoutGiven;
+    const timeout = internalStateOf(core)?.electionTimeout ?? timeoutGiven;
     if (core !== null && timeout >= 0 && timeout < core.options.electionTimeoutTicksMin) {
       this.contacts[id].hasShortTimer = true;
     }
-    interrupt(this.contacts[id]);
-    if (id === this.leader) for (const one of this.contacts) voidAnswer(one, 'new-options');
+    interruptContact(this.contacts[id]);
+    if (id === this.leader)
+      for (const one of this.contacts) invalidateLastAnswer(one, 'new-options');
   }
 
   /** Forgets the leader after `recover`, because the new cluster may reuse the terms of the old one. */
@@ -278,7 +280,7 @@ export class Contacts extends Keeper {
       loseContact(this.contacts[id]);
       this.rules.steppedDown(server, node, this);
       if (this.hasHandedOver && id === this.leader) this.forgetLeader();
-      if (reasonToMakeWay(this.world, server, node) !== undefined) this.forgetLeader();
+      if (voluntaryStepDownReason(this.world, server, node) !== undefined) this.forgetLeader();
     }
     if (currentTerm <= before.term) {
       if (role.kind === 'candidate')
@@ -328,7 +330,7 @@ export class Contacts extends Keeper {
   private noteTimeout(id: NodeId): void {
     const contact = this.contacts[id];
     const isOrdered = this.world.checker.orders.openTo(id, this.term).length > 0;
-    if (contact.hasShortTimer || isOrdered) interrupt(contact);
+    if (contact.hasShortTimer || isOrdered) interruptContact(contact);
     else if (contact.rejectedAt >= 0) this.timerDue(this.world.nodes[id]);
     contact.hasShortTimer = false;
   }
@@ -393,10 +395,10 @@ export class Contacts extends Keeper {
   }
 
   /**
-   * The state of a node's contact with the leader: `heard` if the node must ignore candidates, a `Lapse` if
+   * The state of a node's contact with the leader: `heard` if the node must ignore candidates, a `ContactLapse` if
    * it is exempt from that, and undefined without recent contact.
    */
-  stateOf({ id, core, ownTicks, generation }: Server): Lapse | 'heard' | undefined {
+  stateOf({ id, core, ownTicks, generation }: Server): ContactLapse | 'heard' | undefined {
     if (core === null || generation !== this.world.generation) return undefined;
     const { currentTerm, options, role } = core;
     if (!options.checkQuorum || currentTerm !== this.term || this.leader === NOBODY)
@@ -433,7 +435,7 @@ export class Contacts extends Keeper {
  * The legal reason, other than a lost quorum, for which a leader steps down in this call. Undefined if it has
  * none.
  */
-export function reasonToMakeWay(
+export function voluntaryStepDownReason(
   world: World,
   server: Server,
   { configuration }: NodeView,

@@ -1,7 +1,7 @@
 // Which nodes have answered each leader, and since when it has checked its quorum (thesis 6.2).
 
 import type { Configuration, CoreEvent, MessageId, NodeId, Term } from '../../../../core/index.ts';
-import { haveSameMembers, quorumOf } from '../../../common/majority.ts';
+import { haveSameMembers, commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
@@ -10,13 +10,13 @@ import type { World } from '../../../world.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 /** The hold-ups during which the leader of a blocking library cannot read its peers' responses. */
-export const READS_NO_ANSWERS = ['write', 'withheld-entries'] as const;
+export const RESPONSE_BLOCKING_HOLD_UPS = ['write', 'withheld-entries'] as const;
 
 /** A period in which one leader checks its quorum with an unchanged election timeout. */
-export interface Leadership {
+export interface CheckQuorumPeriod {
   readonly term: Term;
   readonly configuration: Configuration;
   readonly timeout: number;
@@ -33,8 +33,8 @@ export interface Leadership {
  * leader's term, and `confirmedAt` and `takenAt` leave out those that a library may have ignored. So a rule
  * can tell when a leader must step down from when it may.
  */
-export class Leaderships extends Keeper {
-  private leaderships: (Leadership | undefined)[] = [];
+export class CheckQuorumTracker extends FactTracker {
+  private leaderships: (CheckQuorumPeriod | undefined)[] = [];
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
   /**
@@ -65,7 +65,7 @@ export class Leaderships extends Keeper {
   private readonly isLibrary = this.world.raft.library !== undefined;
 
   /** A node's current check-quorum period. Undefined unless the node leads with check-quorum. */
-  of(id: NodeId): Leadership | undefined {
+  of(id: NodeId): CheckQuorumPeriod | undefined {
     return this.leaderships[id];
   }
 
@@ -92,7 +92,7 @@ export class Leaderships extends Keeper {
    * have read.
    */
   readBy(leader: NodeId, after: number): (id: NodeId) => boolean {
-    if (!this.blocks || !wasHeldUp(this.world.nodes[leader], READS_NO_ANSWERS, Infinity))
+    if (!this.blocks || !wasHeldUp(this.world.nodes[leader], RESPONSE_BLOCKING_HOLD_UPS, Infinity))
       return this.confirmedBy(leader, after);
     const takenAt = this.takenAt.at(leader) ?? [];
     return (id) => id === leader || takenAt[id] > after;
@@ -133,7 +133,7 @@ export class Leaderships extends Keeper {
       if (request <= lastEarlier) return;
       (this.confirmedAt[id] ??= [])[by] = ownTicks;
     }
-    if (this.blocks && !isHeldUp(this.world, server, READS_NO_ANSWERS))
+    if (this.blocks && !isHeldUp(this.world, server, RESPONSE_BLOCKING_HOLD_UPS))
       (this.takenAt[id] ??= [])[by] = ownTicks;
   }
 
@@ -195,14 +195,16 @@ export class Leaderships extends Keeper {
       const configuredAt = isNew ? now : known.configuredAt;
       this.leaderships[id] = { ...known, configuration, configuredAt };
     } else if (now < known.dueAt) return;
-    else if (quorumOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))) {
+    else if (
+      commitQuorumTestOf(this.world.raft.about)(configuration, this.heardBy(id, now - timeout))
+    ) {
       // A quorum has responded within the last timeout, so the leader may lead for at least one more.
-      this.leaderships[id] = renewed(known, now);
+      this.leaderships[id] = withRenewedDeadline(known, now);
     } else this.rules.quorumSilent(server, known, this);
   }
 
-  copy(world: World, rules: RuleBook): Leaderships {
-    const copy = new Leaderships(world, rules);
+  copy(world: World, rules: RuleBook): CheckQuorumTracker {
+    const copy = new CheckQuorumTracker(world, rules);
     copy.leaderships = this.leaderships.slice();
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
     copy.confirmedAt = this.confirmedAt.map((confirmed) => confirmed.slice());
@@ -219,7 +221,7 @@ export class Leaderships extends Keeper {
  * Moves `dueAt` to one timeout from now. It lists each field, because in V8 repeated spreads create new
  * object shapes, which slows down every reader.
  */
-function renewed(known: Leadership, now: number): Leadership {
+function withRenewedDeadline(known: CheckQuorumPeriod, now: number): CheckQuorumPeriod {
   const { term, configuration, timeout, configuredAt, transferAt } = known;
   const dueAt = now + timeout;
   return { term, configuration, timeout, configuredAt, transferAt, dueAt };

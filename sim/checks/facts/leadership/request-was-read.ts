@@ -14,7 +14,7 @@ import { isBlockedByWrite, wasHeldUp } from '../../hold-ups.ts';
  * - `rejected`: a library with RPCs may reset its timer only for a request that it accepts, as hashicorp/raft
  *   does. That would be unsafe with leases, which a rejection extends too.
  */
-export function hearingOf(
+export function leaderRequestOutcome(
   world: World,
   server: Server,
   node: NodeView,

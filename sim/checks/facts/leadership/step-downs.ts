@@ -3,7 +3,7 @@
 import type { Endpoint } from '../../../common/endpoint.ts';
 import type { Fault } from '../../../common/fault.ts';
 import type { Server } from '../../../server/server.ts';
-import { heldUp, wasHeldUp } from '../../hold-ups.ts';
+import { holdUpExemptions, wasHeldUp } from '../../hold-ups.ts';
 
 /**
  * A follower's rejection of a request from an earlier term carries the follower's own term. So it looks like
@@ -14,30 +14,37 @@ import { heldUp, wasHeldUp } from '../../hold-ups.ts';
  * 3. One request of term 1 arrives, and n1 rejects it with term 2.
  * 4. n0 ignores that response, and steps down because no quorum has answered its requests of term 2.
  */
-export const EARLIER_REQUEST = {
+export const EARLIER_REQUEST_EXEMPTION = {
   when: 'a library may have ignored answers to requests that its leader sent before it took office',
   still: 'the recent answers to its later requests are no quorum',
 };
 
-export const LATER_TERM = {
+export const LATER_TERM_SEEN_EXEMPTION = {
   when: 'a response has shown the leader a later term, which it need not enter',
   still: 'that was within an election timeout, apart from its writes',
 };
 
 export const DISK_EXEMPTIONS = {
-  ...heldUp(['stalled-disk'], 'it has been writing for half an election timeout'),
-  ...heldUp(['storage-error'], 'it steps down once for each error, within an election timeout'),
+  ...holdUpExemptions(['stalled-disk'], 'it has been writing for half an election timeout'),
+  ...holdUpExemptions(
+    ['storage-error'],
+    'it steps down once for each error, within an election timeout',
+  ),
 };
 
 /** By node: the storage errors for which it has not stepped down yet. */
-type Errors = (number | undefined)[];
+type StorageErrorCounts = (number | undefined)[];
 
-export function noteError(errors: Errors, endpoint: Endpoint, { kind }: Fault): void {
+export function countStorageError(
+  errors: StorageErrorCounts,
+  endpoint: Endpoint,
+  { kind }: Fault,
+): void {
   if (kind === 'storage-error') errors[endpoint] = (errors[endpoint] ?? 0) + 1;
 }
 
 /** Uses up one of a node's recent storage errors to explain a step-down. Returns false if none is left. */
-export function useError(errors: Errors, server: Server): boolean {
+export function consumeStorageError(errors: StorageErrorCounts, server: Server): boolean {
   const left = wasHeldUp(server, ['storage-error']) ? (errors[server.id] ?? 0) : 0;
   errors[server.id] = Math.max(0, left - 1);
   return left > 0;

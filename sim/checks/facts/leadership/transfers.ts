@@ -2,19 +2,19 @@
 
 import type { NodeId } from '../../../../core/index.ts';
 import { isJoint, isMember, mayVote } from '../../../common/majority.ts';
-import { insideOf, type NodeView } from '../../../common/node-view.ts';
+import { internalStateOf, type NodeView } from '../../../common/node-view.ts';
 import { isRunning, type RunningServer, type Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
-import { blocksOnWrites, hasUnknownChange } from '../../design.ts';
+import { blocksOnWrites, hasUnappliedChange } from '../../design.ts';
 import { isHeldUp } from '../../hold-ups.ts';
 
-export type Obstacles = Readonly<ReturnType<typeof obstaclesOf>>;
+export type TransferObstacles = Readonly<ReturnType<typeof transferObstaclesOf>>;
 
 /**
  * What may keep a transfer that begins now from succeeding. With `isOrdered`, the TimeoutNow is already sent,
  * so only the election remains.
  */
-export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) {
+export function transferObstaclesOf(world: World, leader: NodeView, isOrdered: boolean) {
   const { id, configuration, configurationIndex, currentTerm, options } = leader;
   const { latencyMax } = world.network;
   const { max: writeTicks } = world.settings.diskLatency;
@@ -28,7 +28,7 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) 
     core.leaderId === id &&
     core.currentTerm === currentTerm &&
     isMember(configuration, core.id);
-  const ticksOf = (server: Server): number => needed + backlogOf(world, server);
+  const ticksOf = (server: Server): number => needed + writeBacklogTicks(world, server);
   return {
     configuration,
     /** Whether a membership change is in progress, or has removed or demoted the leader. */
@@ -37,7 +37,7 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) 
       configurationIndex > leader.commitIndex ||
       !mayVote(configuration, id) ||
       running.some(
-        (server) => isMember(configuration, server.id) && hasUnknownChange(world, server),
+        (server) => isMember(configuration, server.id) && hasUnappliedChange(world, server),
       ),
     /**
      * Whether messages and writes are so slow that the transfer may outlast an election timeout. This counts
@@ -57,12 +57,17 @@ export function obstaclesOf(world: World, leader: NodeView, isOrdered: boolean) 
   };
 }
 
-export function isUnopposed({ hasOpenChange, isSlow, strays, writers }: Obstacles): boolean {
+export function hasNoObstacles({
+  hasOpenChange,
+  isSlow,
+  strays,
+  writers,
+}: TransferObstacles): boolean {
   return !hasOpenChange && !isSlow && strays.length === 0 && writers.length === 0;
 }
 
 /** Whether a target was sent the whole log, and will not reject a part of it. */
-export function isUpToDate(world: World, leader: NodeView, target: NodeId): boolean {
+export function isTransferTargetUpToDate(world: World, leader: NodeView, target: NodeId): boolean {
   const { min, max } = world.network.latencyOf(leader.id, target);
   return (
     hasSentAll(world, leader, target) &&
@@ -72,7 +77,7 @@ export function isUpToDate(world: World, leader: NodeView, target: NodeId): bool
 
 function hasSentAll(world: World, leader: NodeView, target: NodeId): boolean {
   const { id, log } = leader;
-  const role = insideOf(leader)?.role;
+  const role = internalStateOf(leader)?.role;
   if (role?.kind === 'leader') {
     return role.peers[target]?.flow === 'replicate' && role.nextIndex[target] === log.lastIndex + 1;
   }
@@ -84,6 +89,6 @@ function hasSentAll(world: World, leader: NodeView, target: NodeId): boolean {
 }
 
 /** The ticks that a write still takes beyond the usual latency, because it began while the disk was slow. */
-export function backlogOf({ now, settings }: World, { disk }: Server): number {
+export function writeBacklogTicks({ now, settings }: World, { disk }: Server): number {
   return Math.max(0, (disk.pending.at(-1)?.due ?? 0) - now - settings.diskLatency.max);
 }

@@ -3,11 +3,11 @@
 import type { Entry, NodeId, RequestId } from '../../../../core/index.ts';
 import { readCommand } from '../../../common/command.ts';
 import { isSameRequest } from '../../../common/packet.ts';
-import type { Request } from '../../../listener.ts';
+import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 /** A command, with the node that applied it first. The index of its entry counts only commands. */
 export interface AppliedCommand {
@@ -17,7 +17,7 @@ export interface AppliedCommand {
 }
 
 /** A command that a node applies, or finds in a snapshot. */
-export interface Application {
+export interface CommandApplication {
   readonly entry: Entry;
   readonly isRestored: boolean;
   readonly wasProposed: boolean;
@@ -25,7 +25,7 @@ export interface Application {
   readonly first: AppliedCommand | undefined;
 }
 
-export class AppliedCommands extends Keeper {
+export class AppliedCommands extends FactTracker {
   /** The applied commands, in their order. */
   all: AppliedCommand[] = [];
   private proposed = new Set<string>();
@@ -35,7 +35,7 @@ export class AppliedCommands extends Keeper {
     return this.proposed.size;
   }
 
-  requested(packet: Request): void {
+  requested(packet: ClientOrReadRequest): void {
     if (packet.kind !== 'client-request') return;
     const { ask, request } = packet;
     if (ask.kind === 'command') this.proposed.add(keyOf(request, ask.command));

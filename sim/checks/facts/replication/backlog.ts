@@ -15,19 +15,19 @@ interface List<Item> {
 }
 
 /** The chained hashes of a log from an index on. */
-interface LogEnd {
+interface RemovedLogSuffix {
   readonly from: LogIndex;
   readonly chain: readonly number[];
 }
 
-export class Backlog {
+export class DelayedWorkTracker {
   /**
    * By node: the leaders' requests that have reached it since its disk was last idle, except those with a
    * stale term.
    */
   private requests: (List<LeaderRequest> | undefined)[] = [];
   /** By node: the log suffixes that it has removed since it started. */
-  private ends: (List<LogEnd> | undefined)[] = [];
+  private ends: (List<RemovedLogSuffix> | undefined)[] = [];
 
   delivered(world: WorldView, server: Server, item: LeaderRequest): void {
     const { id, core } = server;
@@ -54,8 +54,8 @@ export class Backlog {
     return some(this.ends[id], ({ from, chain }) => chain[index - from] === hash);
   }
 
-  copy(): Backlog {
-    const copy = new Backlog();
+  copy(): DelayedWorkTracker {
+    const copy = new DelayedWorkTracker();
     copy.requests = this.requests.slice();
     copy.ends = this.ends.slice();
     return copy;

@@ -5,25 +5,30 @@
 import type { NodeId } from '../../../../core/index.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
-import { rpcTicksOf } from '../../design.ts';
-import { hasRunSince, isHeldUp, lagsBriefly, suffersFromError } from '../../hold-ups.ts';
+import { rpcTimeoutTicks } from '../../design.ts';
+import {
+  hasRunSince,
+  isHeldUp,
+  hasNegligibleApplyLag,
+  isAffectedByStorageError,
+} from '../../hold-ups.ts';
 
 /**
  * Ticks between two checks for unanswered requests and stalled commits. Most requests end before their first
  * check.
  */
-export const INTERVAL = 4;
+export const PROGRESS_CHECK_INTERVAL = 4;
 
 /**
  * How many round trips a leader gets on a healthy link, to finish its current work and then serve a request.
  */
-const TRIPS = 3;
+const ROUND_TRIPS_ALLOWED = 3;
 
 /**
  * Whether nothing hinders a leader and a peer: both work, no message between them was lost from the
  * tick `since` on, and all with ids up to `sent` have arrived.
  */
-export function isClear(
+export function isLinkHealthy(
   world: World,
   leader: Server,
   id: NodeId,
@@ -38,8 +43,12 @@ export function isClear(
   const errorsLast = leader.core?.commitIndex !== leader.core?.log.lastIndex;
   const works = (server: Server): boolean =>
     hasRunSince(world, server, since) &&
-    !isHeldUp(world, server, lagsBriefly(world, server) ? ['write'] : ['write', 'slow-applier']) &&
-    !(errorsLast ? server.hasStorageError : suffersFromError(world, server));
+    !isHeldUp(
+      world,
+      server,
+      hasNegligibleApplyLag(world, server) ? ['write'] : ['write', 'slow-applier'],
+    ) &&
+    !(errorsLast ? server.hasStorageError : isAffectedByStorageError(world, server));
   const hasLost = (from: NodeId, to: NodeId): boolean =>
     (network.lastLoss(from, to)?.tick ?? -1) >= since;
   if (!works(leader) || !works(peer) || hasLost(leader.id, id) || hasLost(id, leader.id))
@@ -54,6 +63,10 @@ export function isClear(
 /**
  * For how many ticks the links to a quorum must be healthy before a leader is blamed for making no progress.
  */
-export function clearTicks(world: World, { options }: Server): number {
-  return options.electionTimeoutTicksMin + rpcTicksOf(world, options) + TRIPS * 2 * INTERVAL;
+export function healthyLinkGraceTicks(world: World, { options }: Server): number {
+  return (
+    options.electionTimeoutTicksMin +
+    rpcTimeoutTicks(world, options) +
+    ROUND_TRIPS_ALLOWED * 2 * PROGRESS_CHECK_INTERVAL
+  );
 }

@@ -1,16 +1,16 @@
 // The quorums by which a leader may commit, besides a majority of its configuration.
 
 import type { Configuration, ConfigurationAt, LogIndex, NodeId } from '../../../../core/index.ts';
-import { hasMajority, isJoint, quorumOf } from '../../../common/majority.ts';
+import { hasMajority, isJoint, commitQuorumTestOf } from '../../../common/majority.ts';
 import { isReported } from '../../../common/declared/model.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { Check } from '../../rule.ts';
-import type { DoubtfulCommit } from './commits.ts';
-import { stores } from './disks.ts';
+import type { CommitToVerify } from './commits.ts';
+import { hasStoredEntry } from './disks.ts';
 import type { Ledger } from '../ledger.ts';
 
-export const OTHER_QUORUMS = {
+export const OTHER_QUORUM_EXEMPTIONS = {
   'half-quorum': {
     when: 'the library declares `commitQuorum: half`',
     still: 'half of the voters count, rounded up',
@@ -41,14 +41,16 @@ export const OTHER_QUORUMS = {
  * Records the exemptions that a commit needs if its supporters, given by `counts`, are not a majority of the
  * leader's configuration.
  */
-export function waiveOtherQuorum(
-  check: Check<unknown, keyof typeof OTHER_QUORUMS>,
+export function recordQuorumExemptions(
+  check: Check<unknown, keyof typeof OTHER_QUORUM_EXEMPTIONS>,
   server: Server,
-  { configurations }: DoubtfulCommit,
+  { configurations }: CommitToVerify,
   counts: (id: NodeId) => boolean,
 ): void {
   const [own] = configurations;
-  const used = configurations.find((one) => quorumOf(check.world.raft.about)(one, counts));
+  const used = configurations.find((one) =>
+    commitQuorumTestOf(check.world.raft.about)(one, counts),
+  );
   if (used === undefined) return;
   if (!hasMajority(used, counts)) check.exempt('half-quorum');
   if (used === own) return;
@@ -61,7 +63,7 @@ export function waiveOtherQuorum(
  * The configurations whose quorum may commit `index`, on a node whose log ended at `lastIndex`. The most
  * likely is first.
  */
-export function configurationsFor(
+export function commitConfigurationsFor(
   ledger: Ledger,
   server: Server,
   node: NodeView,
@@ -74,7 +76,7 @@ export function configurationsFor(
   const offset = server.configurations.findLastIndex((at) => at.index <= lastIndex);
   return [
     server.configurations[offset]?.configuration ?? node.configuration,
-    ...neighbours(ledger, server, node, offset, index),
+    ...adjacentConfigurations(ledger, server, node, offset, index),
   ];
 }
 
@@ -105,12 +107,12 @@ function bypassedConfiguration(
     !isReported(raft.about, 'messages') ||
     evidence.termsOf(id).some((term) => evidence.acknowledgedIn(id, term, voter) >= change.index);
   const has = (voter: NodeId): boolean =>
-    voter === id || (stores(nodes[voter], change) && isHeard(voter));
-  return quorumOf(raft.about)(old.configuration, has) ? undefined : old.configuration;
+    voter === id || (hasStoredEntry(nodes[voter], change) && isHeard(voter));
+  return commitQuorumTestOf(raft.about)(old.configuration, has) ? undefined : old.configuration;
 }
 
 /** The configurations just before and after `configurations[offset]` whose quorum may also commit `index`. */
-function neighbours(
+function adjacentConfigurations(
   ledger: Ledger,
   { configurations }: Server,
   node: NodeView,
@@ -126,7 +128,7 @@ function neighbours(
   // a quorum has stored the joint one.
   const found: Configuration[] = [];
   for (let at = offset; at + 1 < configurations.length; at++) {
-    if (isOpenJoint(ledger, node, configurations[at])) break;
+    if (isJointWithoutQuorum(ledger, node, configurations[at])) break;
     found.push(configurations[at + 1].configuration);
   }
   if (previous === undefined || index > own.index) return found;
@@ -136,7 +138,7 @@ function neighbours(
   return index < own.index || isSingle ? [...found, previous.configuration] : found;
 }
 
-function isOpenJoint(
+function isJointWithoutQuorum(
   ledger: Ledger,
   { log }: NodeView,
   { index, configuration }: ConfigurationAt,
@@ -144,5 +146,5 @@ function isOpenJoint(
   const entry = log.entryAt(index);
   if (entry === undefined || index <= ledger.committedIndex || !isJoint(configuration))
     return false;
-  return !hasMajority(configuration, (id) => stores(ledger.world.nodes[id], entry));
+  return !hasMajority(configuration, (id) => hasStoredEntry(ledger.world.nodes[id], entry));
 }

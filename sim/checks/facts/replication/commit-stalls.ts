@@ -7,9 +7,9 @@ import type { PeerResponse } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { INTERVAL } from './clear-link.ts';
+import { PROGRESS_CHECK_INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 export type CommitStall = ReturnType<typeof newStall>;
@@ -28,7 +28,7 @@ function newStall({ now, lastMessageId }: World, leader: NodeView, isPaused: boo
     lastIndex: leader.log.lastIndex,
     since: now,
     /** By peer: its consecutive round trips without progress. */
-    trips: [] as (Trips | undefined)[],
+    trips: [] as (IdleRoundTrips | undefined)[],
     /**
      * By peer: the last tick in which it was still catching up, by rejecting entries or accepting only some
      * of them.
@@ -46,7 +46,7 @@ function newStall({ now, lastMessageId }: World, leader: NodeView, isPaused: boo
 }
 
 /** Consecutive round trips in which a peer accepted the request and had nothing to write. */
-interface Trips {
+interface IdleRoundTrips {
   readonly count: number;
   readonly matchIndex: LogIndex;
   /** The next round trip starts with a message whose id is above this. */
@@ -57,9 +57,9 @@ interface Trips {
  * After this many round trips without progress, either the peer has the entries or the leader is not sending
  * them.
  */
-export const IDLE_TRIPS = 3;
+export const IDLE_ROUND_TRIPS_MIN = 3;
 
-export class CommitStalls extends Keeper {
+export class CommitStalls extends FactTracker {
   /** By leader: its stall. */
   private stalls: (CommitStall | undefined)[] = this.world.nodes.map(() => undefined);
 
@@ -84,7 +84,7 @@ export class CommitStalls extends Keeper {
     const isIdle =
       known?.matchIndex === matchIndex && !isHeldUp(this.world, nodes[from], ['write']);
     const idleCount = isIdle ? known.count + 1 : 0;
-    const count = matchIndex >= stall.lastIndex ? IDLE_TRIPS : idleCount;
+    const count = matchIndex >= stall.lastIndex ? IDLE_ROUND_TRIPS_MIN : idleCount;
     stall.trips[from] = { count, matchIndex, after };
   }
 
@@ -106,7 +106,7 @@ export class CommitStalls extends Keeper {
   }
 
   tickEnded(): void {
-    if (this.world.now % INTERVAL !== 0) return;
+    if (this.world.now % PROGRESS_CHECK_INTERVAL !== 0) return;
     for (const server of this.world.nodes) {
       const { core, id } = server;
       if (core === null || !hasUncommitted(core)) {

@@ -1,17 +1,17 @@
 // Records commits in the ledger, and raises the events by which the rules check each new commit.
 
 import type { Configuration, Entry, LogIndex, NodeId } from '../../../../core/index.ts';
-import { isJoint, isMember, quorumOf } from '../../../common/majority.ts';
+import { isJoint, isMember, commitQuorumTestOf } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';
 import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import type { SafetyChecker } from '../checker.ts';
-import { configurationsFor } from './commit-quorums.ts';
-import { stores } from './disks.ts';
+import { commitConfigurationsFor } from './commit-quorums.ts';
+import { hasStoredEntry } from './disks.ts';
 import type { Ledger } from '../ledger.ts';
 
-export interface DoubtfulCommit {
+export interface CommitToVerify {
   readonly entry: Entry;
   /** The configurations whose quorum the leader may have used. The most likely is first. */
   readonly configurations: readonly Configuration[];
@@ -33,40 +33,41 @@ export function noteCommit(
   rules.commitIndexChanged(server, node, before);
   const { commitIndex, role, log } = node;
   if (commitIndex < before.commitIndex || commitIndex <= checker.committedIndex) return;
-  if (!claim.isTrusted && !followsCommitted(checker, server)) return;
+  if (!claim.isTrusted && !containsCommittedLog(checker, server)) return;
   const to = Math.min(commitIndex, log.lastIndex);
   const entry = log.entryAt(to);
-  if (entry === undefined) return record(checker, server, node, to);
-  if (isGiven(checker, node, entry)) {
+  if (entry === undefined) return recordCommitted(checker, server, node, to);
+  if (isBootstrapEntry(checker, node, entry)) {
     rules.exempt('no-leader-committed/first-entries');
-    return record(checker, server, node, to);
+    return recordCommitted(checker, server, node, to);
   }
   // A leader may have stepped down in the same call, or before its write let the commit show.
   const asLeader =
     role.kind === 'leader' || before.role === 'leader' || checker.wasElected(server.id, entry.term);
   claim.begin(server, to);
   rules.committing(server, node, entry, asLeader);
-  if (asLeader) weigh(checker, server, node, entry, before.lastIndex);
-  if (claim.end() || claim.isTrusted) return record(checker, server, node, to);
-  const by = configurationsFor(checker, server, node, to, before.lastIndex);
+  if (asLeader) verifyCommitQuorum(checker, server, node, entry, before.lastIndex);
+  if (claim.end() || claim.isTrusted) return recordCommitted(checker, server, node, to);
+  const by = commitConfigurationsFor(checker, server, node, to, before.lastIndex);
   checker.doubtedCommit[server.id] = { index: to, lastIndex: before.lastIndex, by };
 }
 
 /** Checks and records a commit that the ledger first learns of from the leaderCommit of an AppendEntries. */
-export function noteAnnounced(
+export function noteAnnouncedCommit(
   checker: SafetyChecker,
   server: Server,
   node: NodeView,
   index: LogIndex,
 ): void {
   const entry = node.log.entryAt(index);
-  if (entry === undefined || !followsCommitted(checker, server)) return;
+  if (entry === undefined || !containsCommittedLog(checker, server)) return;
   if (index > checker.givenIndex) {
     checker.rules.committing(server, node, entry, true);
-    if (checker.claim.isTrusted) weigh(checker, server, node, entry, node.log.lastIndex);
-    else weighAct(checker, server, node, entry, true);
+    if (checker.claim.isTrusted)
+      verifyCommitQuorum(checker, server, node, entry, node.log.lastIndex);
+    else verifyActedOnCommit(checker, server, node, entry, true);
   }
-  record(checker, server, node, index);
+  recordCommitted(checker, server, node, index);
 }
 
 /** Checks and records a commit that the ledger first learns of because a node applies the entry. */
@@ -77,17 +78,18 @@ export function noteApplied(
   entry: Entry,
 ): void {
   const { index, term } = entry;
-  if (!followsCommitted(checker, server)) return;
+  if (!containsCommittedLog(checker, server)) return;
   const byLeader = node.role.kind === 'leader' || checker.wasElected(server.id, term);
-  if (!isGiven(checker, node, entry)) weighAct(checker, server, node, entry, byLeader);
-  if (node.log.termAt(index) === term) record(checker, server, node, index);
+  if (!isBootstrapEntry(checker, node, entry))
+    verifyActedOnCommit(checker, server, node, entry, byLeader);
+  if (node.log.termAt(index) === term) recordCommitted(checker, server, node, index);
 }
 
 /**
  * Whether a node's log contains the whole committed log. Other rules report a node that commits or applies a
  * different entry.
  */
-function followsCommitted({ committedIndex, committed }: Ledger, { chain }: Server): boolean {
+function containsCommittedLog({ committedIndex, committed }: Ledger, { chain }: Server): boolean {
   return chain[committedIndex] === committed.chain[committedIndex];
 }
 
@@ -95,7 +97,11 @@ function followsCommitted({ committedIndex, committed }: Ledger, { chain }: Serv
  * Whether an entry is part of the bootstrap log, which needs no leader. A library may write one such
  * configuration for each initial member.
  */
-function isGiven(ledger: Ledger, { isMirror, role, log }: NodeView, entry: Entry): boolean {
+function isBootstrapEntry(
+  ledger: Ledger,
+  { isMirror, role, log }: NodeView,
+  entry: Entry,
+): boolean {
   const { index, kind } = entry;
   if (index <= ledger.givenIndex) return true;
   if (
@@ -120,7 +126,7 @@ function votersIn(entry: Entry | undefined): readonly NodeId[] | undefined {
 }
 
 /** Adds a node's entries up to `to` to those that are committed. */
-function record(
+function recordCommitted(
   checker: SafetyChecker,
   server: Server,
   { log, currentTerm }: NodeView,
@@ -145,7 +151,7 @@ function record(
  * Raises `commitInDoubt`, unless a simple majority has stored and acknowledged the entry in the leader's
  * term. `lastIndex` is the end of the leader's log before the call.
  */
-function weigh(
+function verifyCommitQuorum(
   checker: SafetyChecker,
   server: Server,
   node: NodeView,
@@ -155,16 +161,20 @@ function weigh(
   const newest = server.configurations.at(-1);
   const isPlain =
     newest !== undefined && newest.index <= lastIndex && !isJoint(newest.configuration);
-  if (isPlain && isConfirmedByMost(checker.world, node, newest.configuration.voters, entry)) return;
-  const configurations = configurationsFor(checker, server, node, entry.index, lastIndex);
-  checker.rules.commitInDoubt(server, node, doubtfulCommit(checker, entry, configurations, true));
+  if (
+    isPlain &&
+    isStoredAndAckedByMajority(checker.world, node, newest.configuration.voters, entry)
+  )
+    return;
+  const configurations = commitConfigurationsFor(checker, server, node, entry.index, lastIndex);
+  checker.rules.commitInDoubt(server, node, commitToVerify(checker, entry, configurations, true));
 }
 
 /**
  * Raises `commitInDoubt` when a node announces or applies an entry. The node may have committed it earlier,
  * so its configurations of that time count too.
  */
-function weighAct(
+function verifyActedOnCommit(
   checker: SafetyChecker,
   server: Server,
   node: NodeView,
@@ -177,16 +187,16 @@ function weighAct(
   const lastIndex = isDoubted ? doubted.lastIndex : node.log.lastIndex;
   const configurations = [
     ...(isDoubted ? doubted.by : []),
-    ...configurationsFor(checker, server, node, index, lastIndex),
+    ...commitConfigurationsFor(checker, server, node, index, lastIndex),
   ];
   // No leader's status shows when the commit happened. The entry may itself be a membership change, so the
   // configuration before it counts too.
   if (!byLeader || index > node.commitIndex)
-    configurations.push(...configurationsFor(checker, server, node, index, index - 1));
+    configurations.push(...commitConfigurationsFor(checker, server, node, index, index - 1));
   checker.rules.commitInDoubt(
     server,
     node,
-    doubtfulCommit(checker, entry, configurations, byLeader),
+    commitToVerify(checker, entry, configurations, byLeader),
   );
 }
 
@@ -194,7 +204,7 @@ function weighAct(
  * Whether a majority has stored and acknowledged an entry of the leader's term. A plain loop, because it runs
  * for every commit.
  */
-function isConfirmedByMost(
+function isStoredAndAckedByMajority(
   { nodes, evidence }: Ledger['world'],
   leader: NodeView,
   voters: readonly NodeId[],
@@ -204,20 +214,20 @@ function isConfirmedByMost(
   let count = 0;
   for (const id of voters) {
     if (id !== leader.id && evidence.acknowledged(leader, id) < entry.index) continue;
-    if (stores(nodes[id], entry) && !nodes[id].disk.wiped && 2 * ++count > voters.length)
+    if (hasStoredEntry(nodes[id], entry) && !nodes[id].disk.wiped && 2 * ++count > voters.length)
       return true;
   }
   return false;
 }
 
-function doubtfulCommit(
+function commitToVerify(
   { world: { nodes, raft } }: Ledger,
   entry: Entry,
   configurations: readonly Configuration[],
   byLeader: boolean,
-): DoubtfulCommit {
-  const isStored = (id: NodeId): boolean => stores(nodes[id], entry);
-  const isDurable = configurations.some((one) => quorumOf(raft.about)(one, isStored));
+): CommitToVerify {
+  const isStored = (id: NodeId): boolean => hasStoredEntry(nodes[id], entry);
+  const isDurable = configurations.some((one) => commitQuorumTestOf(raft.about)(one, isStored));
   return { entry, configurations, isStored, isDurable, byLeader };
 }
 

@@ -13,8 +13,8 @@ import { haveSameMembers, isJoint, mayVote } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';
 import type { Server } from '../../../server/server.ts';
-import { blockedCommit, mayBeAcknowledged } from '../../design.ts';
-import { committedIn } from './agreement.ts';
+import { commitHiddenByWrite, mayBeAcknowledged } from '../../design.ts';
+import { committedPrefixEnd } from './agreement.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
@@ -39,10 +39,10 @@ export interface AppendedChange {
   readonly isRepeat: boolean;
 }
 
-const REQUESTS_KEPT = 16;
+const MEMBERSHIP_REQUESTS_KEPT = 16;
 
 /** Records the voters that an operator's membership request asks for. */
-export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange): void {
+export function noteMembershipRequest(ledger: Ledger, node: NodeView, change: MemberChange): void {
   const { voters } = membersAfter(node.configuration, change);
   // Drop duplicates and fulfilled requests, so that retries cannot evict a request that still waits in the
   // library.
@@ -50,7 +50,7 @@ export function noteRequest(ledger: Ledger, node: NodeView, change: MemberChange
   const others = ledger.askedVoters.filter((asked) =>
     ended.every((one) => countChanged(asked, one) > 0),
   );
-  ledger.askedVoters = [...others.slice(1 - REQUESTS_KEPT), voters];
+  ledger.askedVoters = [...others.slice(1 - MEMBERSHIP_REQUESTS_KEPT), voters];
 }
 
 /** Whether a node leads, and has no membership change or write in progress. */
@@ -92,7 +92,11 @@ export function startConfigurations(
 /**
  * Records the configurations that a node has newly applied, in a library whose changes take effect on apply.
  */
-export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeView): void {
+export function recordAppliedConfigurations(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+): void {
   if (checker.world.raft.about.membersCountOn !== 'apply') return;
   for (const known of node.configurations) {
     const before = server.configurations.at(-1);
@@ -102,7 +106,8 @@ export function adoptApplied(checker: SafetyChecker, server: Server, node: NodeV
     server.configurations.push(known);
     // A node that joined with an empty configuration knows only some members until it has caught up.
     const previous = checker.configurationAt(known.index - 1)?.configuration;
-    if (before === undefined || previous === undefined || repeats(before, known)) continue;
+    if (before === undefined || previous === undefined || repeatsConfiguration(before, known))
+      continue;
     if (haveSameMembers(before.configuration, previous))
       checker.rules.configurationFollows(server, node, before, known);
   }
@@ -123,8 +128,9 @@ export function noteConfiguration(
   const { configurations } = server;
   if (index <= (configurations.at(-1)?.index ?? Infinity)) return;
   const before =
-    configurations.findLast((one, at) => at > 0 && !repeats(configurations[at - 1], one)) ??
-    configurations[0];
+    configurations.findLast(
+      (one, at) => at > 0 && !repeatsConfiguration(configurations[at - 1], one),
+    ) ?? configurations[0];
   if (configuration !== null) configurations.push({ index, configuration });
   if (!isNew || node.role.kind !== 'leader' || index <= checker.givenIndex) return;
   const unapplied = configuration === null ? changesUpTo(node, before, index) : undefined;
@@ -133,14 +139,14 @@ export function noteConfiguration(
     : unapplied?.at(-1) !== index;
   // The call that appended the entry may also have committed others, which is checked later.
   const commitIndex = Math.max(
-    committedIn(checker, server, index),
+    committedPrefixEnd(checker, server, index),
     checker.givenIndex,
     node.commitIndex,
   );
   const hiddenCommit = Math.max(
     commitIndex,
     waitingCommitOf(checker, server, node, index),
-    isJoint(before.configuration) ? blockedCommit(checker.world, node, before, index - 1) : 0,
+    isJoint(before.configuration) ? commitHiddenByWrite(checker.world, node, before, index - 1) : 0,
   );
   const earlierIndex = unapplied ? (unapplied.findLast((one) => one < index) ?? 0) : before.index;
   if (earlierIndex <= hiddenCommit && configuration !== null && !isRepeat)
@@ -179,7 +185,7 @@ function waitingCommitOf(
  * Whether a configuration has the same members as its predecessor. Some new leaders append such an entry in
  * place of a no-op.
  */
-function repeats(before: ConfigurationAt, next: ConfigurationAt): boolean {
+function repeatsConfiguration(before: ConfigurationAt, next: ConfigurationAt): boolean {
   return haveSameMembers(before.configuration, next.configuration);
 }
 

@@ -9,7 +9,7 @@ import type { Server } from '../../../server/server.ts';
  * Whether a node has stored an entry and a term at least as high. A wiped disk counts if it had the entry,
  * because its acknowledgement may still arrive.
  */
-export function stores(server: Server | undefined, entry: Entry): boolean {
+export function hasStoredEntry(server: Server | undefined, entry: Entry): boolean {
   if (server === undefined) return false;
   const { disk } = server;
   const written = disk.term < entry.term ? undefined : disk.writtenAt(entry.index);
@@ -39,7 +39,7 @@ export function provenCommit(
   for (let index = from; index <= upTo; index++) {
     const entry = log.entryAt(index);
     if (entry?.term !== currentTerm) continue;
-    return hasMajority(configuration, (id) => stores(nodes[id], entry)) ? index : 0;
+    return hasMajority(configuration, (id) => hasStoredEntry(nodes[id], entry)) ? index : 0;
   }
   return 0;
 }

@@ -6,23 +6,26 @@ import type { NodeId } from '../../../../core/index.ts';
 import type { LogWrite } from '../../../common/library.ts';
 import type { Server } from '../../../server/server.ts';
 import type { Ledger } from '../ledger.ts';
-import type { Divergence } from './logs.ts';
+import type { LogDivergence } from './logs.ts';
 
 /** The conflicting entries, from `next` on, that a node still has after installing a snapshot. */
-export interface KeptEntries extends Extract<LogWrite, { kind: 'rest-kept' }> {
+export interface EntriesKeptAfterSnapshot extends Extract<LogWrite, { kind: 'rest-kept' }> {
   readonly id: NodeId;
   /** The node's incarnation when it stored the snapshot. Each restart begins a new one. */
   readonly incarnation: number;
   /** The deferred violation of Log Matching that these entries cause. */
-  readonly divergence?: Divergence;
+  readonly divergence?: LogDivergence;
 }
 
-export function isInMemory({ snapshot, next }: KeptEntries, { core }: Server): boolean {
+export function isInMemory(
+  { snapshot, next }: EntriesKeptAfterSnapshot,
+  { core }: Server,
+): boolean {
   if (core === null) return false;
   return core.log.baseIndex >= snapshot.index && core.log.entryAt(next.index)?.term === next.term;
 }
 
-export function isOnDisk({ snapshot, next }: KeptEntries, { disk }: Server): boolean {
+export function isOnDisk({ snapshot, next }: EntriesKeptAfterSnapshot, { disk }: Server): boolean {
   return disk.base.index >= snapshot.index && disk.writtenAt(next.index)?.term === next.term;
 }
 
@@ -30,7 +33,11 @@ export function isOnDisk({ snapshot, next }: KeptEntries, { disk }: Server): boo
  * Defers a violation of Log Matching if entries kept after a snapshot cause it. Returns whether it was
  * deferred.
  */
-export function deferDivergence(ledger: Ledger, server: Server, divergence: Divergence): boolean {
+export function deferDivergence(
+  ledger: Ledger,
+  server: Server,
+  divergence: LogDivergence,
+): boolean {
   const { index } = divergence.entry;
   const kept = ledger.keptEntries.find(
     (one) => one.id === server.id && one.next.index <= index && isInMemory(one, server),

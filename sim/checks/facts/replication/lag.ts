@@ -10,7 +10,7 @@ import type { World } from '../../../world.ts';
  * Sorted facts on why a leader has not committed `index`: either a quorum has the entry, or how the voters
  * lag.
  */
-export function commitFacts(
+export function commitStallFacts(
   { nodes }: World,
   { core: leader }: Server,
   index: LogIndex,
@@ -22,11 +22,15 @@ export function commitFacts(
   const lacking = nodes.flatMap(({ id, core }) =>
     core?.currentTerm === currentTerm && mayVote(configuration, id) && !holds(id) ? core : [],
   );
-  return [...new Set(lacking.flatMap((voter) => lagOf(voter, leader, index) || []))].sort();
+  return [...new Set(lacking.flatMap((voter) => memberLagFact(voter, leader, index) || []))].sort();
 }
 
 /** The fact that says why a member has not caught up with its leader up to `target`; false if it has. */
-export function lagOf(member: NodeView, leader: NodeView, target: LogIndex): string | false {
+export function memberLagFact(
+  member: NodeView,
+  leader: NodeView,
+  target: LogIndex,
+): string | false {
   const { log, currentTerm, commitIndex } = member;
   if (currentTerm > leader.currentTerm) return 'member-in-later-term';
   if (currentTerm < leader.currentTerm) return 'member-in-earlier-term';

@@ -10,9 +10,9 @@ import type { SafetyChecker } from '../checker.ts';
 import { noteConfiguration } from './configurations.ts';
 import { deferDivergence } from './kept-entries.ts';
 import type { Ledger } from '../ledger.ts';
-import { chainAfter, type Seen } from './seen-entries.ts';
+import { chainedHashAfter, type FirstSeenEntry } from './seen-entries.ts';
 
-export interface Removal {
+export interface RemovedEntry {
   readonly index: LogIndex;
   /** The entry that replaces the removed one; undefined if the log was only truncated. */
   readonly entry: Entry | undefined;
@@ -28,10 +28,10 @@ export interface Removal {
   readonly how: 'commit-known' | 'commit-unknown' | 'by-snapshot';
 }
 
-export interface Divergence {
+export interface LogDivergence {
   /** The entry whose index and term another log had before. `first` describes that log's entry. */
   readonly entry: Entry;
-  readonly first: Seen;
+  readonly first: FirstSeenEntry;
   /** This log's entry at the first index where the two logs differ. `other` is the other log's. */
   readonly own: Entry;
   readonly other: Entry;
@@ -67,7 +67,7 @@ function findRemoval(
   let chain = server.chain[from - 1];
   for (let index = from; index <= before.lastIndex; index++) {
     const entry = node.log.entryAt(index);
-    if (entry !== undefined) chain = chainAfter(chain, entry);
+    if (entry !== undefined) chain = chainedHashAfter(chain, entry);
     if (entry !== undefined && chain === server.chain[index]) continue;
     const isKnown = index <= before.commitIndex;
     const isBelieved =
@@ -82,7 +82,7 @@ function findRemoval(
  * Raises `entryRemoved` if installing a snapshot has dropped any of the entries `from` to `to`, which it does
  * not cover.
  */
-export function noteInstalled(
+export function noteSnapshotInstalled(
   checker: SafetyChecker,
   server: Server,
   node: NodeView,
@@ -106,7 +106,7 @@ function noteRemoval(
   { promisedTerm, promisedIndex, rules, committed }: SafetyChecker,
   server: Server,
   node: NodeView,
-  removal: Pick<Removal, 'index' | 'isCommitted' | 'how'>,
+  removal: Pick<RemovedEntry, 'index' | 'isCommitted' | 'how'>,
 ): void {
   const { id } = server;
   const { index } = removal;
@@ -152,7 +152,7 @@ export function noteEntries(
     if (entry === undefined) continue;
     const previous = server.chain[index - 1];
     const known = checker.seen.sharedChain(previous, entry);
-    const chain = known ?? chainAfter(previous, entry);
+    const chain = known ?? chainedHashAfter(previous, entry);
     server.chain[index] = chain;
     const first = known ?? checker.seen.chainFirstSeen(previous, entry, chain, server.id);
     if (first !== undefined && first !== chain && !differs) {
@@ -217,6 +217,6 @@ export function isCommittedSnapshot({ committed }: Ledger, { index, term }: Snap
 }
 
 /** The fact that says whether a node has a snapshot. */
-export function originOf({ core }: Server): string {
+export function snapshotFact({ core }: Server): string {
   return (core?.snapshot ?? null) === null ? 'without-snapshot' : 'with-snapshot';
 }

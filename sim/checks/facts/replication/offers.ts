@@ -6,7 +6,7 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 
 /** What a leader has sent to one peer. Ticks are -1 for never. */
-export interface Offer {
+export interface LastSentToPeer {
   term: Term;
   /** The tick of the last AppendEntries. `entriesAt` is the tick of the last one that had entries. */
   appendAt: number;
@@ -20,16 +20,16 @@ export interface Offer {
   commitAt: number;
 }
 
-type Request = Extract<Packet, { kind: 'append-request' | 'snapshot-request' }>;
+type ReplicationRequest = Extract<Packet, { kind: 'append-request' | 'snapshot-request' }>;
 
-export class Offers {
+export class LastSentTracker {
   /** Indexed by leader, and then by peer. */
-  private offers: ((Offer | undefined)[] | undefined)[] = [];
+  private offers: ((LastSentToPeer | undefined)[] | undefined)[] = [];
 
   /** What a leader has sent to a peer in its term. */
-  of({ id, currentTerm }: NodeView, peer: NodeId): Readonly<Offer> {
+  of({ id, currentTerm }: NodeView, peer: NodeId): Readonly<LastSentToPeer> {
     const offer = this.offers[id]?.[peer];
-    return offer?.term === currentTerm ? offer : nothingIn(currentTerm);
+    return offer?.term === currentTerm ? offer : nothingSentIn(currentTerm);
   }
 
   /** The last tick in which any leader sent a node AppendEntries or a snapshot; -1 for never. */
@@ -38,7 +38,7 @@ export class Offers {
     return Math.max(-1, ...offers.flatMap(({ appendAt, snapshotAt }) => [appendAt, snapshotAt]));
   }
 
-  sentSnapshot(request: Request, now: number): void {
+  sentSnapshot(request: ReplicationRequest, now: number): void {
     this.inTermOf(request).snapshotAt = now;
   }
 
@@ -52,19 +52,19 @@ export class Offers {
     offer.commitAt = now;
   }
 
-  private inTermOf({ from, to, term }: Request): Offer {
+  private inTermOf({ from, to, term }: ReplicationRequest): LastSentToPeer {
     const byPeer = (this.offers[from] ??= []);
     const known = byPeer[to];
-    return known === undefined || known.term < term ? (byPeer[to] = nothingIn(term)) : known;
+    return known === undefined || known.term < term ? (byPeer[to] = nothingSentIn(term)) : known;
   }
 
-  copy(): Offers {
-    const copy = new Offers();
+  copy(): LastSentTracker {
+    const copy = new LastSentTracker();
     copy.offers = this.offers.map((byPeer) => byPeer?.map((offer) => offer && { ...offer }));
     return copy;
   }
 }
 
-function nothingIn(term: Term): Offer {
+function nothingSentIn(term: Term): LastSentToPeer {
   return { term, appendAt: -1, entriesAt: -1, snapshotAt: -1, commitIndex: 0, commitAt: -1 };
 }

@@ -8,7 +8,7 @@ import { foldNumber, foldText } from '../../../common/determinism/hash.ts';
  * An entry as it was in the first log that had its index and term, with the chained hashes before and after
  * it.
  */
-export interface Seen {
+export interface FirstSeenEntry {
   readonly entry: Entry;
   readonly previous: number;
   readonly chain: number;
@@ -30,14 +30,14 @@ export class SeenEntries {
   private chain: number[] = [];
   private by: NodeId[] = [];
   /** By `index@term`: the entries at an index where another entry was seen first. */
-  private others = new Map<string, Seen>();
+  private others = new Map<string, FirstSeenEntry>();
 
   /**
    * The chained hash of a log that ends with `entry`. Nodes share entry objects, so the hash is usually
    * cached.
    */
   chainOf(previous: number, entry: Entry): number {
-    return this.sharedChain(previous, entry) ?? chainAfter(previous, entry);
+    return this.sharedChain(previous, entry) ?? chainedHashAfter(previous, entry);
   }
 
   /**
@@ -75,14 +75,14 @@ export class SeenEntries {
     return known?.chain;
   }
 
-  at(index: LogIndex, term: Term): Seen | undefined {
+  at(index: LogIndex, term: Term): FirstSeenEntry | undefined {
     const entry = this.entry[index];
     if (entry?.term !== term) return this.others.get(positionName(index, term));
     return { entry, previous: this.previous[index], chain: this.chain[index], by: this.by[index] };
   }
 
   /** The last entry of the log that has the hash `chain` at `index`. Slow, and only for reports. */
-  withChain(index: LogIndex, chain: number): Seen | undefined {
+  withChain(index: LogIndex, chain: number): FirstSeenEntry | undefined {
     const first = this.at(index, this.entry[index]?.term ?? -1);
     if (first?.chain === chain) return first;
     return [...this.others.values()].find(
@@ -117,7 +117,7 @@ export class SeenEntries {
  * Extends a log's chained hash by one entry. The built-in Raft's checksums are under test, so they are not
  * used.
  */
-export function chainAfter(previous: number, entry: Entry): number {
+export function chainedHashAfter(previous: number, entry: Entry): number {
   let sum = foldNumber(previous, entry.term);
   sum = foldNumber(sum, entry.kind === 'command' ? 1 : entry.kind === 'no-op' ? 2 : 3);
   sum = foldText(sum, entry.command);

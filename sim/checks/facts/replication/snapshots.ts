@@ -6,13 +6,13 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { Keeper } from '../keeper.ts';
+import { FactTracker } from '../keeper.ts';
 
 /**
  * A fingerprint of the state of which a node took a snapshot. It has its own hash, because the snapshot's
  * checksum is under test.
  */
-interface Taken {
+interface SnapshotFingerprint {
   readonly by: Server['id'];
   readonly length: number;
   readonly hash: number;
@@ -21,12 +21,12 @@ interface Taken {
 export interface SnapshotUse {
   readonly verb: 'loads' | 'stores';
   /** The fingerprints of the snapshots that nodes have taken at the same index. */
-  readonly taken: readonly Taken[];
+  readonly taken: readonly SnapshotFingerprint[];
 }
 
-export class Snapshots extends Keeper {
+export class SnapshotTracker extends FactTracker {
   /** The fingerprints of all snapshots, by last index. After `recover`, one index may have several states. */
-  private taken = new Map<LogIndex, readonly Taken[]>();
+  private taken = new Map<LogIndex, readonly SnapshotFingerprint[]>();
   /** By node whose log is too long: its lastApplied when that began, and the limit then. */
   private excess: ({ readonly from: LogIndex; readonly limit: number } | undefined)[] = [];
 
@@ -76,7 +76,7 @@ export class Snapshots extends Keeper {
     const { lastApplied, log } = node;
     const { snapshotEvery, snapshotKeep } = this.world.settings;
     const limit = snapshotEvery + snapshotKeep;
-    const stored = newestBase(disk);
+    const stored = logBaseAfterPendingWrites(disk);
     const length = lastApplied - Math.min(log.baseIndex, stored.index);
     if (length <= limit || disk.isSpoilt) {
       this.excess[id] = undefined;
@@ -92,8 +92,8 @@ export class Snapshots extends Keeper {
     }
   }
 
-  copy(world: World, rules: RuleBook): Snapshots {
-    const copy = new Snapshots(world, rules);
+  copy(world: World, rules: RuleBook): SnapshotTracker {
+    const copy = new SnapshotTracker(world, rules);
     copy.taken = new Map(this.taken);
     copy.excess = this.excess.slice();
     return copy;
@@ -111,7 +111,7 @@ function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
 }
 
 /** Where the log of a disk begins once its writes are complete. */
-export function newestBase({ pending, base }: Server['disk']): LogBase {
+export function logBaseAfterPendingWrites({ pending, base }: Server['disk']): LogBase {
   if (pending.length === 0) return base;
   return pending.findLast((write) => write.base !== null)?.base ?? base;
 }

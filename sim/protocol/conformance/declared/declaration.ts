@@ -4,34 +4,45 @@
 import { HELLO_DEFAULTS } from '../../../index.ts';
 import { contractOf } from '../../hello.ts';
 import type { HelloAnswer } from '../../messages.ts';
-import { serverIn } from '../../server/hello.ts';
+import { serverDeclarationsOf } from '../../server/hello.ts';
 import type { ConformanceCheck } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
-import { Mismatch, shown } from '../mismatch.ts';
-import { type Fields, type Fixed, lookalikeOf, withLookalike } from './lookalikes.ts';
+import { Mismatch, toSortedJson } from '../mismatch.ts';
+import {
+  type DeclarableFields,
+  type FixedOptionValues,
+  lookalikeBugOf,
+  withLookalikeBug,
+} from './lookalikes.ts';
 
-const OF_VERSION_1: readonly string[] = ['configuration', 'applies', 'removedLeader'];
+const PROTOCOL_1_CONTRACT_FIELDS: readonly string[] = ['configuration', 'applies', 'removedLeader'];
 
 /**
  * The observed value of a declared field, with the evidence. `allows` accepts other values that fit the
  * behaviour too.
  */
-export interface Seen<Value> {
+export interface ObservedValue<Value> {
   readonly value: Value;
   readonly because: string;
   readonly allows?: (declared: Value) => boolean;
 }
 
-interface About<Value> extends Pick<ConformanceCheck, 'needs' | 'reports' | 'voters'> {
+interface DeclarationCheckSpec<Value> extends Pick<
+  ConformanceCheck,
+  'needs' | 'reports' | 'voters'
+> {
   /** What the field declares, worded to complete a sentence such as "`contract.ids` says …". */
   readonly says: string;
-  readonly watch: (cluster: ConformanceHost, newCluster: () => ConformanceHost) => Seen<Value>;
+  readonly watch: (
+    cluster: ConformanceHost,
+    newCluster: () => ConformanceHost,
+  ) => ObservedValue<Value>;
 }
 
 /** Builds the conformance check that compares a field of `contract` or `fixed` with the library's behaviour. */
-export function declaration<Field extends keyof Fields>(
+export function declarationCheck<Field extends keyof DeclarableFields>(
   field: Field,
-  { says, watch, ...rest }: About<Fields[Field]>,
+  { says, watch, ...rest }: DeclarationCheckSpec<DeclarableFields[Field]>,
 ): ConformanceCheck {
   const part = field in HELLO_DEFAULTS.fixed ? 'fixed' : 'contract';
   const name = `${part}.${field}`;
@@ -42,32 +53,40 @@ export function declaration<Field extends keyof Fields>(
     ...rest,
     concerns: (hello) =>
       // A server has its own state machine and snapshots, so its adapter declares neither of these.
-      !(serverIn(hello) !== undefined && (field === 'applies' || field === 'snapshots')) &&
+      !(
+        serverDeclarationsOf(hello) !== undefined &&
+        (field === 'applies' || field === 'snapshots')
+      ) &&
       !hello.options.some((option) => option === field) &&
-      (hello.protocol > 1 || OF_VERSION_1.includes(field) || field in statedIn(hello)),
+      (hello.protocol > 1 ||
+        PROTOCOL_1_CONTRACT_FIELDS.includes(field) ||
+        field in explicitFieldsIn(hello)),
     run(cluster, newCluster) {
       const { hello } = cluster;
-      const declared = declaredIn(hello)[field];
+      const declared = fieldsWithDefaults(hello)[field];
       const { value, because, allows } = watch(cluster, newCluster);
       if (value === declared || allows?.(declared) === true) return;
-      const stated = field in statedIn(hello) ? `is ${shown(declared)}` : 'is left out';
-      const isServer = serverIn(hello) !== undefined;
+      const stated =
+        field in explicitFieldsIn(hello) ? `is ${toSortedJson(declared)}` : 'is left out';
+      const isServer = serverDeclarationsOf(hello) !== undefined;
       if (isServer && field === 'heartbeatsPerTimeout') {
         throw new Mismatch(
-          `the adapter’s times make that ${shown(declared)} per election timeout, but ${because}`,
-          withLookalike(
+          `the adapter’s times make that ${toSortedJson(declared)} per election timeout, but ${because}`,
+          withLookalikeBug(
             'give the adapter the server’s real heartbeat interval and its shortest election timeout',
             'a leader may wait for something between its heartbeats, or send them from two timers',
           ),
         );
       }
-      const line = isServer ? `${part}: { ${field}: ${shown(value)} }` : `${name}: ${shown(value)}`;
+      const line = isServer
+        ? `${part}: { ${field}: ${toSortedJson(value)} }`
+        : `${name}: ${toSortedJson(value)}`;
       const place = isServer ? 'the adapter, beside its name' : 'the answer to `hello`';
       const advice = value === 0 ? `leave out \`${name}\`` : `declare \`${line}\``;
-      const lookalike = lookalikeOf(field, value);
+      const lookalike = lookalikeBugOf(field, value);
       throw new Mismatch(
         `it ${stated}, but ${because}`,
-        withLookalike(`${advice} in ${place}`, lookalike),
+        withLookalikeBug(`${advice} in ${place}`, lookalike),
         {
           part,
           field,
@@ -83,7 +102,10 @@ export function declaration<Field extends keyof Fields>(
  * Builds two conformance checks for a boolean option. One applies if the option is fixed, and the other if
  * tests can set it.
  */
-export function setting(option: keyof Fixed, about: About<boolean>): ConformanceCheck[] {
+export function optionChecks(
+  option: keyof FixedOptionValues,
+  about: DeclarationCheckSpec<boolean>,
+): ConformanceCheck[] {
   const { says, watch, ...rest } = about;
   const chosen: ConformanceCheck = {
     name: `options.${option}`,
@@ -99,21 +121,21 @@ export function setting(option: keyof Fixed, about: About<boolean>): Conformance
         if (value === isOn) continue;
         throw new Mismatch(
           `it was ${isOn}, but ${because}`,
-          withLookalike(
+          withLookalikeBug(
             `pass it to the library, or take it out of \`options\` and declare \`fixed.${option}: ${value}\``,
-            lookalikeOf(option, value),
+            lookalikeBugOf(option, value),
           ),
         );
       }
     },
   };
-  return [declaration(option, about), chosen];
+  return [declarationCheck(option, about), chosen];
 }
 
-function statedIn({ contract, fixed }: HelloAnswer): Partial<Fields> {
+function explicitFieldsIn({ contract, fixed }: HelloAnswer): Partial<DeclarableFields> {
   return { ...contract, ...fixed };
 }
 
-function declaredIn(hello: HelloAnswer): Fields {
+function fieldsWithDefaults(hello: HelloAnswer): DeclarableFields {
   return { ...contractOf(hello), ...HELLO_DEFAULTS.fixed, ...hello.fixed };
 }

@@ -2,11 +2,11 @@
 
 import { campaignUntil, type ConformanceCheck, ticksToCampaign, withLeader } from '../check.ts';
 import { asksForVote, type SentMessage } from '../host.ts';
-import { ensure, sameMembers, shown } from '../mismatch.ts';
-import { declaration, setting } from './declaration.ts';
+import { ensure, sameMembers, toSortedJson } from '../mismatch.ts';
+import { declarationCheck, optionChecks } from './declaration.ts';
 
 export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
-  declaration('firstEntry', {
+  declarationCheck('firstEntry', {
     says: 'whether the first nodes begin their logs with the configuration',
     reports: ['writes'],
     voters: 'any',
@@ -21,12 +21,12 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
         written.at(0)?.index === 1 &&
           written[0].kind === 'configuration' &&
           sameMembers(members, cluster.members),
-        `the answer to \`start\` writes ${shown(written)} instead of \`configuration\` entries from index 1 on that lead to the first \`members\``,
+        `the answer to \`start\` writes ${toSortedJson(written)} instead of \`configuration\` entries from index 1 on that lead to the first \`members\``,
       );
       return { value: 'members', because: 'n0 began its log with the configuration' };
     },
   }),
-  declaration('firstLeader', {
+  declarationCheck('firstLeader', {
     says: 'whether the first leader needs votes',
     reports: ['status'],
     voters: 'any',
@@ -37,7 +37,7 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
         : { value: 'elected', because: 'n0 did not lead as it started' };
     },
   }),
-  ...setting('preVote', {
+  ...optionChecks('preVote', {
     says: 'whether a node asks for pre-votes',
     reports: ['messages'],
     voters: 'any',
@@ -49,7 +49,7 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
       return { value: kind === 'pre-vote-request', because: `n0 began with a \`${kind}\`` };
     },
   }),
-  ...setting('checkQuorum', {
+  ...optionChecks('checkQuorum', {
     says: 'whether a leader steps down without a quorum',
     reports: ['status'],
     voters: 'any',
@@ -61,7 +61,7 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
         : { value: false, because: `a leader that was cut off still led after ${most} ticks` };
     }),
   }),
-  ...setting('noOp', {
+  ...optionChecks('noOp', {
     says: 'whether a new leader appends an entry by itself',
     reports: ['writes'],
     voters: 'any',
@@ -73,7 +73,7 @@ export const DECLARED_ELECTIONS: readonly ConformanceCheck[] = [
       return { value, because: `the new leader appended ${value ? 'an' : 'no'} entry` };
     }),
   }),
-  declaration('terms', {
+  declarationCheck('terms', {
     says: 'whether every candidate takes the next term',
     reports: ['messages'],
     watch(_, newCluster) {

@@ -2,12 +2,12 @@
 
 import { type ConformanceCheck, propose, withCommit } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
-import { endOf, type ConformanceNode } from '../node.ts';
-import { OFFERS_MAX, proposeAnother } from '../snapshots.ts';
-import { declaration } from './declaration.ts';
+import { storedLogEnd, type ConformanceNode } from '../node.ts';
+import { SNAPSHOT_OFFERS_MAX, proposeAnother } from '../snapshots.ts';
+import { declarationCheck } from './declaration.ts';
 
 export const DECLARED_LOG: readonly ConformanceCheck[] = [
-  declaration('commitQuorum', {
+  declarationCheck('commitQuorum', {
     says: 'how many of four voters commit an entry',
     reports: ['status'],
     voters: 4,
@@ -19,7 +19,7 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
         : { value: 'majority', because: '2 of 4 voters did not commit a command' };
     }),
   }),
-  declaration('applies', {
+  declarationCheck('applies', {
     says: 'whether a node hands out entries that it is still writing',
     reports: ['writes'],
     voters: 'any',
@@ -45,14 +45,14 @@ export const DECLARED_LOG: readonly ConformanceCheck[] = [
       };
     }),
   }),
-  declaration('snapshots', {
+  declarationCheck('snapshots', {
     says: 'whether the host or the library decides about snapshots',
     reports: ['writes'],
     voters: 'any',
     needs: ['snapshots'],
     watch: withCommit((cluster, leader) => {
       const isLibrary = cluster.leavesSnapshotsToLibrary;
-      const offers = isLibrary ? OFFERS_MAX : 10;
+      const offers = isLibrary ? SNAPSHOT_OFFERS_MAX : 10;
       for (let count = 0; count < offers; count++) {
         const refused = cluster.offerSnapshot(leader) ?? cluster.offerCompaction(leader);
         if (refused !== undefined && !isLibrary) {
@@ -80,7 +80,7 @@ function appliesEarly(
   cluster.slowDisks.add(node.id);
   cluster.call(leader.id, { call: 'propose', data: `5.${node.id + 1} slow` });
   const isEarly = cluster.runUntil(
-    () => (node.applied.at(-1)?.index ?? 0) > endOf(node.disk).index,
+    () => (node.applied.at(-1)?.index ?? 0) > storedLogEnd(node.disk).index,
   );
   cluster.slowDisks.clear();
   cluster.finishWrites(node.id);

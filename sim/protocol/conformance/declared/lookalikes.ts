@@ -5,18 +5,20 @@
 import type { Contract } from '../../hello.ts';
 import type { HelloAnswer } from '../../messages.ts';
 
-export type Fixed = Required<NonNullable<HelloAnswer['fixed']>>;
-export type Fields = Contract & Fixed;
+export type FixedOptionValues = Required<NonNullable<HelloAnswer['fixed']>>;
+export type DeclarableFields = Contract & FixedOptionValues;
 
 /** A field's possible values, as keys of a table. A number has two cases: declared, or left out (0). */
-type Cases<Value> = Value extends number
+type ValueKeys<Value> = Value extends number
   ? 'declared' | 'left-out'
   : Value extends string | boolean
     ? `${Value}`
     : never;
 
 /** For each value of each field, a bug with the same behaviour, worded to follow "a bug that looks the same:". */
-const LOOKALIKES: { readonly [Field in keyof Fields]: Record<Cases<Fields[Field]>, string> } = {
+const LOOKALIKE_BUGS: {
+  readonly [Field in keyof DeclarableFields]: Record<ValueKeys<DeclarableFields[Field]>, string>;
+} = {
   noOp: {
     true: 'a new leader may write old entries again under new indexes',
     false: 'a new leader may forget its no-op, or forget to store it',
@@ -101,16 +103,16 @@ const LOOKALIKES: { readonly [Field in keyof Fields]: Record<Cases<Fields[Field]
   },
 };
 
-export function lookalikeOf<Field extends keyof Fields>(
+export function lookalikeBugOf<Field extends keyof DeclarableFields>(
   field: Field,
-  value: Fields[Field],
+  value: DeclarableFields[Field],
 ): string {
-  const bugs: Readonly<Record<string, string>> = LOOKALIKES[field];
+  const bugs: Readonly<Record<string, string>> = LOOKALIKE_BUGS[field];
   if (typeof value !== 'number') return bugs[String(value)];
   return bugs[value === 0 ? 'left-out' : 'declared'];
 }
 
 /** Appends to an advice the warning that a bug could cause the same behaviour. */
-export function withLookalike(advice: string, lookalike: string): string {
+export function withLookalikeBug(advice: string, lookalike: string): string {
   return `${advice}, but first rule out a bug that looks the same: ${lookalike}`;
 }

@@ -4,20 +4,20 @@ import { contractOf } from '../../hello.ts';
 import {
   askForChange,
   campaignUntil,
-  change,
+  changeAndAwaitApply,
   type ConformanceCheck,
-  ensureTaken,
+  ensureAccepted,
   hasMembers,
   ticksToCampaign,
   withCommit,
-  without,
+  initialVotersWithout,
 } from '../check.ts';
 import type { ConformanceHost } from '../host.ts';
 import { ensure } from '../mismatch.ts';
-import { declaration, type Seen, setting } from './declaration.ts';
+import { declarationCheck, type ObservedValue, optionChecks } from './declaration.ts';
 
 export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
-  declaration('configuration', {
+  declarationCheck('configuration', {
     says: 'when a new configuration takes effect',
     reports: ['writes'],
     needs: ['changes'],
@@ -31,17 +31,17 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       };
     },
   }),
-  ...setting('jointConsensus', {
+  ...optionChecks('jointConsensus', {
     says: 'whether a change of one voter is joint',
     reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader, [removed]) => {
-      change(cluster, leader, without(cluster, removed));
+      changeAndAwaitApply(cluster, leader, initialVotersWithout(cluster, removed));
       const value = leader.applied.some(({ members }) => (members?.outgoing?.length ?? 0) > 0);
       return { value, because: `it removed a voter ${value ? 'with' : 'without'} a joint step` };
     }),
   }),
-  declaration('joiners', {
+  declarationCheck('joiners', {
     says: 'whether a node that joins knows the initial configuration',
     reports: ['messages', 'writes'],
     needs: ['changes'],
@@ -53,12 +53,12 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         : { value: 'first-members', because: `${started} asked the initial voters for votes` };
     },
   }),
-  declaration('removedLeader', {
+  declarationCheck('removedLeader', {
     says: 'what a leader does once its own removal is committed',
     reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader) => {
-      const members = without(cluster, leader.id);
+      const members = initialVotersWithout(cluster, leader.id);
       const hasLeft = (): boolean => leader.status.role !== 'leader';
       if (askForChange(cluster, leader, members) !== undefined) {
         return {
@@ -83,13 +83,13 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       };
     }),
   }),
-  declaration('removedNodes', {
+  declarationCheck('removedNodes', {
     says: 'whether a leader keeps trying to tell a node of its removal',
     reports: ['writes'],
     needs: ['changes'],
     watch(cluster, newCluster) {
       const { patience } = cluster;
-      if (isToldAfter(cluster, patience)) {
+      if (learnsOfRemovalAfter(cluster, patience)) {
         return {
           value: 'told',
           because: `a node that was cut off for ${patience} ticks still applied its removal`,
@@ -101,16 +101,16 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
         value: 'not-told',
         because: 'a node that was cut off during its removal never applied it',
         // A leader may give up after a while, so `told` is right if it holds for a short partition.
-        allows: () => isToldAfter(newCluster(), cluster.options.heartbeatTicks),
+        allows: () => learnsOfRemovalAfter(newCluster(), cluster.options.heartbeatTicks),
       };
     },
   }),
-  declaration('ids', {
+  declarationCheck('ids', {
     says: 'whether a removed node can be added again',
     reports: ['writes'],
     needs: ['changes'],
     watch: withCommit((cluster, leader, [id]) => {
-      change(cluster, leader, without(cluster, id));
+      changeAndAwaitApply(cluster, leader, initialVotersWithout(cluster, id));
       cluster.stop(id);
       cluster.run(cluster.patience);
       const node = cluster.start(id, {}, { joins: true });
@@ -132,12 +132,15 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
       return { value: 'reusable', because: `n${id} was added again`, allows: () => true };
     }),
   }),
-  declaration('demotions', {
+  declarationCheck('demotions', {
     says: 'whether a voter can become a learner',
     reports: ['writes'],
     needs: ['changes', 'learners'],
     watch: withCommit((cluster, leader, [id]) => {
-      const refusal = askForChange(cluster, leader, { ...without(cluster, id), learners: [id] });
+      const refusal = askForChange(cluster, leader, {
+        ...initialVotersWithout(cluster, id),
+        learners: [id],
+      });
       return refusal === undefined
         ? { value: 'possible', because: `the leader agreed to make n${id} a learner` }
         : { value: 'impossible', because: `the leader rejected that for n${id}: ${refusal}` };
@@ -146,16 +149,16 @@ export const DECLARED_MEMBERS: readonly ConformanceCheck[] = [
 ];
 
 const configurationAtLeader = withCommit(
-  (cluster, leader, [removed, away]): Seen<'append' | 'apply'> => {
+  (cluster, leader, [removed, away]): ObservedValue<'append' | 'apply'> => {
     const before = leader.last.index;
     // The two connected nodes are a majority of the old voters, but not of the new ones.
     cluster.isolate(away);
-    const refusal = askForChange(cluster, leader, without(cluster, removed));
+    const refusal = askForChange(cluster, leader, initialVotersWithout(cluster, removed));
     if (leader.last.index > before) {
       return { value: 'apply', because: 'a majority of the old voters alone committed a change' };
     }
     const entry = leader.disk.entries.find(({ index }) => index > before);
-    if (entry === undefined) ensureTaken(refusal);
+    if (entry === undefined) ensureAccepted(refusal);
     ensure(entry?.kind === 'configuration', 'the leader wrote no `configuration` entry');
     const { protocol } = cluster.hello;
     const { configuration } = contractOf(cluster.hello);
@@ -178,7 +181,7 @@ const isElectedByOldVoters = withCommit((cluster, leader, [removed, id]) => {
     follower.disk.entries.some(({ index, kind }) => index > before && kind === 'configuration');
   cluster.loses = ({ from, to }) =>
     from === removed || to === removed || (from === id && hasEntry());
-  askForChange(cluster, leader, without(cluster, removed));
+  askForChange(cluster, leader, initialVotersWithout(cluster, removed));
   if (!hasEntry() || follower.last.index > before) return false;
   cluster.stop(leader.id);
   cluster.heal();
@@ -186,11 +189,11 @@ const isElectedByOldVoters = withCommit((cluster, leader, [removed, id]) => {
 });
 
 /** Whether a node learns of its removal, if it is cut off until `ticks` after the commit. */
-function isToldAfter(cluster: ConformanceHost, ticks: number): boolean {
+function learnsOfRemovalAfter(cluster: ConformanceHost, ticks: number): boolean {
   return withCommit((_, leader, [id]) => {
-    const members = without(cluster, id);
+    const members = initialVotersWithout(cluster, id);
     cluster.isolate(id);
-    change(cluster, leader, members);
+    changeAndAwaitApply(cluster, leader, members);
     cluster.run(ticks);
     cluster.heal();
     return cluster.runUntil(() => hasMembers(cluster.node(id), members));

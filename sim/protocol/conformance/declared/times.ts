@@ -2,44 +2,46 @@
 // must cover what the library takes, and must not be far more generous than that.
 
 import { contractOf } from '../../hello.ts';
-import { serverIn } from '../../server/hello.ts';
+import { serverDeclarationsOf } from '../../server/hello.ts';
 import { type ConformanceCheck, propose, withCommit } from '../check.ts';
 import { isFromLeader, type ConformanceHost, type SentMessage } from '../host.ts';
 import { ensure } from '../mismatch.ts';
-import { declaration } from './declaration.ts';
+import { declarationCheck } from './declaration.ts';
 
 /**
  * A minimum election timeout that is long enough to count heartbeats in. The next two are the intervals to
  * try.
  */
 const LONG_TIMEOUT = 100;
-const OFTEN = 2;
-const SELDOM = 30;
+const SHORT_HEARTBEAT_TICKS = 2;
+const LONG_HEARTBEAT_TICKS = 30;
 /** The highest `rpcTimeout` that the protocol allows. */
 export const RPC_TIMEOUT_MAX = 100;
 
 export const DECLARED_TIMES: readonly ConformanceCheck[] = [
-  declaration('heartbeatsPerTimeout', {
+  declarationCheck('heartbeatsPerTimeout', {
     says: 'how often a leader sends heartbeats, if `heartbeatTicks` does not decide that',
     reports: ['messages'],
     voters: 'any',
     watch({ hello }, newCluster) {
-      const [often, seldom] = [OFTEN, SELDOM].map((ticks) => longestSilence(newCluster(), ticks));
+      const [often, seldom] = [SHORT_HEARTBEAT_TICKS, LONG_HEARTBEAT_TICKS].map((ticks) =>
+        longestSilence(newCluster(), ticks),
+      );
       const longest = Math.max(often, seldom);
-      const because = serverIn(hello)
+      const because = serverDeclarationsOf(hello)
         ? `a leader was silent for up to ${(100 * longest) / LONG_TIMEOUT}% of an election timeout`
-        : `with \`heartbeatTicks\` ${OFTEN} and ${SELDOM} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
+        : `with \`heartbeatTicks\` ${SHORT_HEARTBEAT_TICKS} and ${LONG_HEARTBEAT_TICKS} and an election timeout of ${LONG_TIMEOUT}, a leader was silent for up to ${often} and ${seldom} ticks`;
       const count = Math.floor(LONG_TIMEOUT / longest);
       // A timer that does not count in ticks can fire one tick late.
-      const isInTime = often <= OFTEN + 1 && seldom <= SELDOM + 1;
+      const isInTime = often <= SHORT_HEARTBEAT_TICKS + 1 && seldom <= LONG_HEARTBEAT_TICKS + 1;
       const allows = (declared: number) =>
         declared * (longest - 1) <= LONG_TIMEOUT && 2 * declared >= count;
-      if (isInTime && seldom >= SELDOM - 1) return { value: 0, because };
+      if (isInTime && seldom >= LONG_HEARTBEAT_TICKS - 1) return { value: 0, because };
       ensure(count >= 2, `${because}, which is more than half of the timeout`);
       return { value: isInTime ? 0 : count, because, allows };
     },
   }),
-  declaration('rpcTimeout', {
+  declarationCheck('rpcTimeout', {
     says: 'how long a node waits for a response, if it waits',
     reports: ['messages'],
     voters: 'any',

@@ -1,16 +1,21 @@
 // The checks of a server's adapter. Each relies on those before it, and all other checks rely on them.
 
-import { ENTRY_FIELDS, REJECTIONS, VALUES } from './clients.ts';
-import { RPCS } from './rpcs.ts';
-import { IDS, INDEXES, ROLES, SNAPSHOT_FIELDS } from './view.ts';
+import { ENTRY_FIELDS_CHECK, REJECTIONS_CHECK, GET_AND_STORE_CHECK } from './clients.ts';
+import { RPC_NAMES_CHECK } from './rpcs.ts';
+import {
+  NODE_IDS_CHECK,
+  INDEXES_CHECK,
+  ROLE_AND_TERM_CHECK,
+  SNAPSHOT_FIELDS_CHECK,
+} from './view.ts';
 
 export const VIEW_CHECKS = [
-  ROLES,
-  IDS,
-  INDEXES,
-  ENTRY_FIELDS,
-  VALUES,
-  REJECTIONS,
-  SNAPSHOT_FIELDS,
-  RPCS,
+  ROLE_AND_TERM_CHECK,
+  NODE_IDS_CHECK,
+  INDEXES_CHECK,
+  ENTRY_FIELDS_CHECK,
+  GET_AND_STORE_CHECK,
+  REJECTIONS_CHECK,
+  SNAPSHOT_FIELDS_CHECK,
+  RPC_NAMES_CHECK,
 ];

@@ -1,13 +1,13 @@
 // Checks a server adapter's `put`, `get` and `delete`, and how its view shows the entries that they append.
 
 import type { KitItem } from '../../schema/server.ts';
-import { withLookalike } from '../declared/lookalikes.ts';
-import { ensure, shown } from '../mismatch.ts';
+import { withLookalikeBug } from '../declared/lookalikes.ts';
+import { ensure, toSortedJson } from '../mismatch.ts';
 import { type ServerCluster, viewCheck } from './cluster.ts';
 
-const ENTRY = '`entry` (in Go, each item of `Log`)';
+const ENTRY_FUNCTION_TEXT = '`entry` (in Go, each item of `Log`)';
 
-export const ENTRY_FIELDS = viewCheck(
+export const ENTRY_FIELDS_CHECK = viewCheck(
   'entries',
   'an entry shows its term, the value of a put, and the key of a delete',
   (cluster) => {
@@ -15,21 +15,21 @@ export const ENTRY_FIELDS = viewCheck(
     const { result: put, items } = appendedBy(cluster, () => cluster.put());
     if (items === undefined) return;
     const item = items.find(({ value }) => value?.includes(put.value));
-    const seen = `a put of the value "${put.value}" appended ${shown(items)}`;
+    const seen = `a put of the value "${put.value}" appended ${toSortedJson(items)}`;
     ensure(
       item !== undefined,
       seen,
-      withLookalike(
-        `${ENTRY} must give a \`value\` that contains that text, such as the whole command; decode it if the server encodes it`,
+      withLookalikeBug(
+        `${ENTRY_FUNCTION_TEXT} must give a \`value\` that contains that text, such as the whole command; decode it if the server encodes it`,
         'the server may change or drop the value before it appends the entry',
       ),
     );
-    ensure(!item.deletes, seen, `${ENTRY} must give \`deletes\` only for a delete`);
+    ensure(!item.deletes, seen, `${ENTRY_FUNCTION_TEXT} must give \`deletes\` only for a delete`);
     ensure(
       item.term === cluster.view().term,
       `while \`term\` in the view was ${cluster.view().term}, ${seen}`,
-      withLookalike(
-        `${ENTRY} must give the entry’s own \`term\`, and the view the server’s \`currentTerm\``,
+      withLookalikeBug(
+        `${ENTRY_FUNCTION_TEXT} must give the entry’s own \`term\`, and the view the server’s \`currentTerm\``,
         'a leader may give its entries the wrong term',
       ),
     );
@@ -46,15 +46,15 @@ function ensureDeleteShows(cluster: ServerCluster, key: string): void {
   );
   ensure(
     items?.some(({ deletes }) => deletes === key) !== false,
-    `a delete of the key "${key}" appended ${shown(items)}`,
-    withLookalike(
-      `for a delete, ${ENTRY} must give just the key as \`deletes\``,
+    `a delete of the key "${key}" appended ${toSortedJson(items)}`,
+    withLookalikeBug(
+      `for a delete, ${ENTRY_FUNCTION_TEXT} must give just the key as \`deletes\``,
       'the server may delete a key without an entry',
     ),
   );
 }
 
-export const VALUES = viewCheck(
+export const GET_AND_STORE_CHECK = viewCheck(
   'get and store',
   '`get` and the view’s `store` have exactly the value that was put, and nothing for a missing key',
   (cluster) => {
@@ -66,24 +66,24 @@ export const VALUES = viewCheck(
     ensure(
       result === value,
       `${after}, \`get\` returned ${result || 'nothing'}`,
-      withLookalike('let `get` take the bare value out of the server’s response', lookalike),
+      withLookalikeBug('let `get` take the bare value out of the server’s response', lookalike),
     );
     const { store } = cluster.view();
     ensure(
       store === undefined || store[key] === value,
-      `${after}, \`store\` is ${shown(store)}`,
+      `${after}, \`store\` is ${toSortedJson(store)}`,
       'return a map from each key to its bare value as `store` in the view, or leave that field out',
     );
     ensure(
       items?.some((item) => Boolean(item.deletes) || item.value?.includes(value)) !== true,
-      `a get appended ${shown(items)}, which Whitewater takes for a write`,
-      `for a get, ${ENTRY} must give only the \`term\``,
+      `a get appended ${toSortedJson(items)}, which Whitewater takes for a write`,
+      `for a get, ${ENTRY_FUNCTION_TEXT} must give only the \`term\``,
     );
     const missing = cluster.ask(cluster.leader(), { op: 'get', key: 'missing' }) ?? { request: '' };
     ensure(
       missing.error === undefined && !missing.value,
       `for a key that was never put, \`get\` ${missing.error === undefined ? 'returned' : 'failed with:'} ${missing.error ?? missing.value ?? ''}`,
-      withLookalike(
+      withLookalikeBug(
         'let `get` return nothing (in Go, "" and no error) if the server says that the key is missing',
         'the server may not handle a missing key',
       ),
@@ -91,7 +91,7 @@ export const VALUES = viewCheck(
   },
 );
 
-export const REJECTIONS = viewCheck(
+export const REJECTIONS_CHECK = viewCheck(
   'errors',
   '`put` and `get` fail unless the server confirms the request',
   (cluster) => {
@@ -106,7 +106,7 @@ export const REJECTIONS = viewCheck(
     ensure(
       put === undefined || put.error !== undefined,
       `\`put\` succeeded on n${id}, a follower that was cut off from all other nodes`,
-      withLookalike(advice('put'), 'the server may confirm a put before it is committed'),
+      withLookalikeBug(advice('put'), 'the server may confirm a put before it is committed'),
     );
     if (cluster.server.reads === 'local') return;
     const get = cluster.ask(id, { op: 'get', key }, ticks);
@@ -114,8 +114,8 @@ export const REJECTIONS = viewCheck(
     // stale reads.
     ensure(
       get === undefined || get.error !== undefined || get.value === value,
-      `\`get\` returned ${shown(get?.value)} instead of "${value}" on n${id}, a follower that was cut off from all other nodes`,
-      withLookalike(advice('get'), 'a follower may answer reads from a stale store'),
+      `\`get\` returned ${toSortedJson(get?.value)} instead of "${value}" on n${id}, a follower that was cut off from all other nodes`,
+      withLookalikeBug(advice('get'), 'a follower may answer reads from a stale store'),
     );
   },
 );

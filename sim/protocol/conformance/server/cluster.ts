@@ -2,26 +2,26 @@
 // of those answers is bypassed, because it relies on the declarations that these checks test.
 
 import { AdapterFailure } from '../../connection.ts';
-import type { KitOutput, KitView, Operation, ServerHello } from '../../schema/server.ts';
-import { serverIn } from '../../server/hello.ts';
+import type { KitOutput, KitView, ServerOperation, ServerHello } from '../../schema/server.ts';
+import { serverDeclarationsOf } from '../../server/hello.ts';
 import type { KitAnswer } from '../../server/requests.ts';
 import { requestCall } from '../../server/twins.ts';
-import { operationOf } from '../../server/values.ts';
-import { readView, shiftOf } from '../../server/views.ts';
+import { keyValueOperationOf } from '../../server/values.ts';
+import { readView, logIndexOffsetOf } from '../../server/views.ts';
 import type { ConformanceCheck } from '../check.ts';
-import { withLookalike } from '../declared/lookalikes.ts';
+import { withLookalikeBug } from '../declared/lookalikes.ts';
 import type { ConformanceHost } from '../host.ts';
 import { electionTicks } from '../leaders.ts';
 import { ensure, Mismatch, StepNotReached } from '../mismatch.ts';
 import { BeyondStage } from '../stages.ts';
 import type { Exchange } from '../transcript.ts';
 
-type Put = Extract<Operation, { op: 'put' }>;
+type Put = Extract<ServerOperation, { op: 'put' }>;
 
 /** The prefix of the names of the checks that test a server's view. */
-export const VIEW_PREFIX = 'the adapter’s ';
+export const VIEW_CHECK_NAME_PREFIX = 'the adapter’s ';
 /** How often a request is tried, because a new leader may reject the first ones. */
-const ATTEMPTS = 3;
+const REQUEST_ATTEMPTS = 3;
 /** How many puts should trigger a server's own snapshot, if its adapter has no function `snapshot`. */
 const PUTS_FOR_SNAPSHOT = 110;
 
@@ -32,17 +32,17 @@ export function viewCheck(
   concerns: (server: ServerHello) => boolean = () => true,
 ): ConformanceCheck {
   return {
-    name: `${VIEW_PREFIX}${subject}`,
+    name: `${VIEW_CHECK_NAME_PREFIX}${subject}`,
     required,
     section: 'status',
     voters: 'any',
     isOfView: true,
     concerns(hello) {
-      const server = serverIn(hello);
+      const server = serverDeclarationsOf(hello);
       return server !== undefined && concerns(server);
     },
     run(host, _, { exchanges }) {
-      const server = serverIn(host.hello);
+      const server = serverDeclarationsOf(host.hello);
       if (server !== undefined) run(new ServerCluster(host, server, exchanges));
     },
   };
@@ -56,7 +56,7 @@ export function wholeView(before: KitView | undefined, given: KitView): KitView 
 }
 
 /** Runs `read`, and turns an `AdapterFailure` into a `Mismatch`, so that only the current check fails. */
-export function orMismatch<Result>(read: () => Result): Result {
+export function withFailureAsMismatch<Result>(read: () => Result): Result {
   try {
     return read();
   } catch (error) {
@@ -102,8 +102,10 @@ export class ServerCluster {
 
   /** The role and the log's bounds that Whitewater derives from a view, in the server's own indexes. */
   read(view: KitView) {
-    const read = orMismatch(() => readView({ ...view, vote: '', log: [] }, undefined, this.server));
-    const shift = shiftOf(this.server);
+    const read = withFailureAsMismatch(() =>
+      readView({ ...view, vote: '', log: [] }, undefined, this.server),
+    );
+    const shift = logIndexOffsetOf(this.server);
     const logStart = read.logStart - shift;
     return {
       role: read.role,
@@ -126,7 +128,7 @@ export class ServerCluster {
     throw new StepNotReached(
       'an election',
       `after ${electionTicks(host)} ticks and ${host.sent.length} messages, ${states.join(', ')}`,
-      withLookalike(
+      withLookalikeBug(
         'return the server’s current role as `role` in the view, and start each node with its own id and the addresses of its peers',
         'the server’s elections may never end with one leader',
       ),
@@ -161,7 +163,7 @@ export class ServerCluster {
   }
 
   nextPut(): Put {
-    return operationOf(`1.${(this.sequence += 1)} a`) as Put;
+    return keyValueOperationOf(`1.${(this.sequence += 1)} a`) as Put;
   }
 
   put(): Put {
@@ -172,19 +174,19 @@ export class ServerCluster {
    * Sends an operation to the leader until it succeeds. Each attempt is a new request, because a server may
    * have sessions.
    */
-  confirmed<Made extends Operation>(make: () => Made): { operation: Made; value: string } {
+  confirmed<Made extends ServerOperation>(make: () => Made): { operation: Made; value: string } {
     for (let attempt = 1; ; attempt++) {
       const operation = make();
       const leader = this.leader();
       const answer = this.ask(leader, operation);
       if (answer !== undefined && answer.error === undefined)
         return { operation, value: answer.value ?? '' };
-      if (attempt === ATTEMPTS) {
+      if (attempt === REQUEST_ATTEMPTS) {
         const outcome = answer ? `fails with: ${answer.error ?? ''}` : 'does not return';
         throw new StepNotReached(
           `a confirmed \`${operation.op}\``,
           `on n${leader}, which leads a healthy cluster, \`${operation.op}\` ${outcome}`,
-          withLookalike(
+          withLookalikeBug(
             `make \`${operation.op}\` send what a real client sends`,
             'the server may never commit or answer such a request',
           ),
@@ -195,7 +197,7 @@ export class ServerCluster {
   }
 
   /** Sends an operation to a node, and waits for the answer. Undefined if none comes within `ticks`. */
-  ask(id: number, operation: Operation, ticks?: number): KitAnswer | undefined {
+  ask(id: number, operation: ServerOperation, ticks?: number): KitAnswer | undefined {
     const { host } = this;
     if (!host.has('clients')) throw new BeyondStage();
     const { length } = this.outputs(id);

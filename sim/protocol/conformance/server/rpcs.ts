@@ -1,34 +1,34 @@
 // Checks that an adapter's `rpcs` names the right RPCs and fields, and otherwise suggests names that fit.
 
-import { harmless } from '../../../index.ts';
+import { sanitizedLine } from '../../../index.ts';
 import { AdapterFailure } from '../../connection.ts';
 import type { KitRpc, KitView, RpcNames } from '../../schema/server.ts';
-import { describeRequest, Fields, fieldsOf } from '../../server/rpcs.ts';
-import { withLookalike } from '../declared/lookalikes.ts';
+import { describeRequest, RpcFieldReader, rpcFieldReaderOf } from '../../server/rpcs.ts';
+import { withLookalikeBug } from '../declared/lookalikes.ts';
 import { ensure, Mismatch } from '../mismatch.ts';
-import { orMismatch, type ServerCluster, viewCheck } from './cluster.ts';
+import { withFailureAsMismatch, type ServerCluster, viewCheck } from './cluster.ts';
 import { kindOf, type RpcSample, type SampledKind, samplesOf } from './rpc-samples.ts';
 
-const EFFECTS: Readonly<Record<SampledKind, string>> = {
+const RPC_EFFECT_TEXTS: Readonly<Record<SampledKind, string>> = {
   vote: 'grants its vote',
   append: 'appends entries',
   snapshot: 'installs a snapshot',
 };
 const RESPONSE_FIELDS = ['replyTerm', 'voteGranted', 'success'];
-const SOME = 'a list with entries';
+const NON_EMPTY_LIST = 'a list with entries';
 
 /**
  * The values that an RPC's field may have according to the nodes' views, the usual one first. Empty if
  * unknown.
  */
-type Expected = readonly (number | boolean | typeof SOME)[];
+type ExpectedFieldValues = readonly (number | boolean | typeof NON_EMPTY_LIST)[];
 
-export const RPCS = viewCheck(
+export const RPC_NAMES_CHECK = viewCheck(
   'rpcs',
   '`rpcs` has the name of each RPC, and of each field that the server does not name as the paper does',
   (cluster) => {
     const { server } = cluster;
-    exercise(cluster);
+    produceVariedRpcs(cluster);
     const all = samplesOf(cluster);
     const kinds = (['vote', 'append', 'snapshot'] as const).flatMap((kind) => {
       const names = server.rpcs?.[kind];
@@ -37,7 +37,7 @@ export const RPCS = viewCheck(
     });
     for (const named of kinds) ensureName(cluster, named, all);
     for (const named of kinds) ensureFields(cluster, named);
-    for (const { request } of all) orMismatch(() => describeRequest(request, server));
+    for (const { request } of all) withFailureAsMismatch(() => describeRequest(request, server));
   },
   ({ rpcs = {} }) => Object.keys(rpcs).length > 0,
 );
@@ -52,7 +52,7 @@ interface NamedRpc {
  * Produces RPCs whose fields can be told apart. Many fields are equal in the first term, so this changes the
  * leader several times, and lets the old leaders catch up.
  */
-function exercise(cluster: ServerCluster): void {
+function produceVariedRpcs(cluster: ServerCluster): void {
   const { host } = cluster;
   const put = (count: number): void => {
     for (let left = host.has('clients') ? count : 0; left > 0; left--) cluster.put();
@@ -91,12 +91,12 @@ function ensureName(
     'the nodes elected a leader, but the kit recognised no RPC in their messages',
     'leave out `rpcs`, which is only for HTTP, gRPC and Go’s net/rpc; the view and the answers are still checked',
   );
-  const isNamed = ({ request }: RpcSample) => fieldsOf(request, server)?.kind === kind;
+  const isNamed = ({ request }: RpcSample) => rpcFieldReaderOf(request, server)?.kind === kind;
   if (samples.length > 0 ? samples.some(isNamed) : kind === 'snapshot' || all.some(isNamed)) return;
-  const seen = [...new Set(all.map(({ request }) => `"${harmless(request.name, 80)}"`))];
+  const seen = [...new Set(all.map(({ request }) => `"${sanitizedLine(request.name, 80)}"`))];
   const right = samples.at(0)?.request.name;
   const problem = right
-    ? `a node ${EFFECTS[kind]} when it gets "${right}"`
+    ? `a node ${RPC_EFFECT_TEXTS[kind]} when it gets "${right}"`
     : 'no such RPC was sent';
   throw new Mismatch(
     `\`rpcs.${kind}\` has the name "${names.name}", but ${problem}; the names seen are ${seen.slice(0, 10).join(', ')}`,
@@ -111,7 +111,9 @@ function ensureName(
  * report shows both of two swapped names.
  */
 function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: NamedRpc): void {
-  const named = samples.filter(({ request }) => fieldsOf(request, cluster.server)?.kind === kind);
+  const named = samples.filter(
+    ({ request }) => rpcFieldReaderOf(request, cluster.server)?.kind === kind,
+  );
   if (named.length === 0) return;
   let names = given;
   const wrong: { field: string; seen: string; right: string | undefined }[] = [];
@@ -122,7 +124,9 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
       return rpc === undefined || expected.length === 0 ? [] : [{ rpc, expected }];
     });
     const misfits = (tried: RpcNames) =>
-      cases.filter(({ rpc, expected }) => !fits(new Fields(rpc, kind, tried), field, expected));
+      cases.filter(
+        ({ rpc, expected }) => !fits(new RpcFieldReader(rpc, kind, tried), field, expected),
+      );
     const failed = misfits(names);
     const last = failed.at(-1);
     if (last === undefined) continue;
@@ -134,7 +138,7 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
     if (right === undefined && 2 * failed.length <= cases.length) continue;
     const { rpc, expected } = last;
     const name = names[field] ?? (field === 'replyTerm' ? (names.term ?? 'term') : field);
-    const seen = `by the views, \`${field}\` is ${expected[0]} in this ${rpc.response === true ? 'response' : 'request'} of ${harmless(rpc.name, 80)}, but Whitewater reads it from "${name}": ${harmless(rpc.fields, 300)}`;
+    const seen = `by the views, \`${field}\` is ${expected[0]} in this ${rpc.response === true ? 'response' : 'request'} of ${sanitizedLine(rpc.name, 80)}, but Whitewater reads it from "${name}": ${sanitizedLine(rpc.fields, 300)}`;
     wrong.push({ field, seen, right });
     if (right !== undefined) names = { ...names, [field]: right };
   }
@@ -145,7 +149,7 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
   const hasNoTerm = wrong.some(({ field, right }) => field === 'replyTerm' && right === undefined);
   throw new Mismatch(
     wrong[0].seen,
-    withLookalike(
+    withLookalikeBug(
       `in \`rpcs.${kind}\`, beside \`name\`, write ${lines.join(' and ')}${hasNoTerm ? ' (`replyTerm: "term?"` if responses have no term)' : ''}`,
       `the server may send a wrong \`${wrong[0].field}\``,
     ),
@@ -157,12 +161,12 @@ function expectedOf(
   kind: SampledKind,
   names: RpcNames,
   { request, sender, before, after }: RpcSample,
-): Record<string, Expected> {
+): Record<string, ExpectedFieldValues> {
   const { firstIndex = 1 } = cluster.server;
   // Expect no particular index before the first entry, where servers send either 0 or -1.
   const real = (index: number | undefined) =>
     index === undefined || index < firstIndex ? [] : [index];
-  const termAt = (view: KitView, index: number | undefined): Expected =>
+  const termAt = (view: KitView, index: number | undefined): ExpectedFieldValues =>
     real(index).flatMap((at) => {
       const { logStart, snapshotIndex } = cluster.read(view);
       if (at === snapshotIndex) return view.snapshotTerm ?? [];
@@ -179,11 +183,13 @@ function expectedOf(
     const lastIncludedTerm = termAt(after, snapshotIndex);
     return { ...terms, lastIncludedIndex: [snapshotIndex], lastIncludedTerm };
   }
-  const count = unlessFaulty(() => new Fields(request, kind, names).count('entries'));
+  const count = undefinedIfUnreadable(() =>
+    new RpcFieldReader(request, kind, names).count('entries'),
+  );
   const previous = count ? lastIndex - count : undefined;
   return {
     ...terms,
-    entries: [SOME],
+    entries: [NON_EMPTY_LIST],
     prevLogIndex: real(previous),
     prevLogTerm: termAt(sender, previous),
     // The leader may commit more before the request leaves, or send no more than the follower can use.
@@ -192,17 +198,17 @@ function expectedOf(
   };
 }
 
-function fits(fields: Fields, field: string, expected: Expected): boolean {
+function fits(fields: RpcFieldReader, field: string, expected: ExpectedFieldValues): boolean {
   const [usual] = expected;
   const isRight = (): boolean => {
-    if (usual === SOME) return fields.count(field) > 0;
+    if (usual === NON_EMPTY_LIST) return fields.count(field) > 0;
     if (typeof usual === 'boolean') return fields.flag(field) === usual;
     return expected.includes(fields.number(field, field === 'replyTerm' ? usual : 0));
   };
-  return unlessFaulty(isRight) ?? false;
+  return undefinedIfUnreadable(isRight) ?? false;
 }
 
-function unlessFaulty<Result>(read: () => Result): Result | undefined {
+function undefinedIfUnreadable<Result>(read: () => Result): Result | undefined {
   try {
     return read();
   } catch (error) {
@@ -216,7 +222,9 @@ function unlessFaulty<Result>(read: () => Result): Result | undefined {
  * unrelated field, such as an id, can equal a term by chance.
  */
 function candidatesFor(field: string, rpcs: readonly KitRpc[]): string[] {
-  const contents = rpcs.map(({ fields }) => unlessFaulty((): unknown => JSON.parse(fields)));
+  const contents = rpcs.map(({ fields }) =>
+    undefinedIfUnreadable((): unknown => JSON.parse(fields)),
+  );
   const words = field.split(/(?=[A-Z])/).map((word) => word.toLowerCase());
   const likeness = (path: string) =>
     words.filter((word) => path.toLowerCase().includes(word)).length;

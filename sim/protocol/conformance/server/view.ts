@@ -3,11 +3,11 @@
 import { NOBODY } from '../../../../core/index.ts';
 import type { KitView } from '../../schema/server.ts';
 import { readView } from '../../server/views.ts';
-import { withLookalike } from '../declared/lookalikes.ts';
-import { ensure, Mismatch, shown } from '../mismatch.ts';
-import { orMismatch, type ServerCluster, viewCheck } from './cluster.ts';
+import { withLookalikeBug } from '../declared/lookalikes.ts';
+import { ensure, Mismatch, toSortedJson } from '../mismatch.ts';
+import { withFailureAsMismatch, type ServerCluster, viewCheck } from './cluster.ts';
 
-export const ROLES = viewCheck(
+export const ROLE_AND_TERM_CHECK = viewCheck(
   'role and term',
   'the view shows a leader and its followers, and each election raises `term`',
   (cluster) => {
@@ -18,7 +18,7 @@ export const ROLES = viewCheck(
       ensure(
         term > before,
         `\`term\` was ${before} before n${leader} was elected, and is ${term} afterwards`,
-        withLookalike(
+        withLookalikeBug(
           'return the server’s `currentTerm` as `term` in the view',
           'a candidate may not increment its term',
         ),
@@ -27,8 +27,8 @@ export const ROLES = viewCheck(
       const follows = (id: number) => cluster.read(cluster.view(id)).role === 'follower';
       ensure(
         round > 0 || cluster.host.runUntil(() => others.some(follows)),
-        `n${leader} leads, but the others have the roles ${shown(others.map((id) => cluster.view(id).role))}`,
-        withLookalike(
+        `n${leader} leads, but the others have the roles ${toSortedJson(others.map((id) => cluster.view(id).role))}`,
+        withLookalikeBug(
           'correct how the view translates `role`',
           'a candidate may not step down when it hears from a leader',
         ),
@@ -39,31 +39,35 @@ export const ROLES = viewCheck(
   },
 );
 
-export const IDS = viewCheck('ids', '`vote` in a candidate’s view names that node', (cluster) => {
-  for (let round = 0; round < 2; round++) {
-    const id = cluster.leader();
-    const views = cluster.outputs(id).flatMap(({ raft }) => raft ?? []);
-    const view = views.findLast((one) => cluster.read(one).role === 'candidate');
-    ensureOwnVote(cluster, id, view ?? cluster.view(id));
-    cluster.suspend(id);
-  }
-});
+export const NODE_IDS_CHECK = viewCheck(
+  'ids',
+  '`vote` in a candidate’s view names that node',
+  (cluster) => {
+    for (let round = 0; round < 2; round++) {
+      const id = cluster.leader();
+      const views = cluster.outputs(id).flatMap(({ raft }) => raft ?? []);
+      const view = views.findLast((one) => cluster.read(one).role === 'candidate');
+      ensureOwnVote(cluster, id, view ?? cluster.view(id));
+      cluster.suspend(id);
+    }
+  },
+);
 
 function ensureOwnVote({ server }: ServerCluster, id: number, view: KitView): void {
-  const { vote } = orMismatch(() => readView({ ...view, log: [] }, undefined, server));
+  const { vote } = withFailureAsMismatch(() => readView({ ...view, log: [] }, undefined, server));
   if (vote === id) return;
-  const seen = `n${id} won term ${view.term}, but as a candidate it had the \`vote\` ${shown(view.vote)}`;
+  const seen = `n${id} won term ${view.term}, but as a candidate it had the \`vote\` ${toSortedJson(view.vote)}`;
   const lookalike = 'a candidate may not record its vote for itself';
   ensure(
     vote !== NOBODY,
     seen,
-    withLookalike('return the server’s `votedFor` as `vote` in the view', lookalike),
+    withLookalikeBug('return the server’s `votedFor` as `vote` in the view', lookalike),
   );
   const rule = view.vote === String(id + 1) ? ', as `n + 1` does' : '';
   throw new Mismatch(
     `${seen}, which Whitewater takes for n${vote}`,
-    withLookalike(
-      `Whitewater counts nodes from 0, so declare the function \`id\` (in Go, \`ID\`), and let it return ${shown(view.vote)} for node ${id}${rule}`,
+    withLookalikeBug(
+      `Whitewater counts nodes from 0, so declare the function \`id\` (in Go, \`ID\`), and let it return ${toSortedJson(view.vote)} for node ${id}${rule}`,
       lookalike,
     ),
   );
@@ -73,7 +77,7 @@ function ensureOwnVote({ server }: ServerCluster, id: number, view: KitView): vo
  * At rest, a leader has committed its whole log, so `commit` is the server's index of the last item. With
  * the list [sentinel, a, b] and `commit` 2, the list starts at index 0, and the first entry has index 1.
  */
-export const INDEXES = viewCheck(
+export const INDEXES_CHECK = viewCheck(
   'indexes',
   '`firstIndex` and the view’s `logStart`, `commit` and `applied` count entries as the server does',
   (cluster) => {
@@ -84,11 +88,11 @@ export const INDEXES = viewCheck(
     const view = cluster.atRest();
     if (cluster.read(view).hasSnapshot) return;
     ensureGrowth(before, view);
-    ensureStart(cluster, view, sentinels);
+    ensureLogStart(cluster, view, sentinels);
     ensure(
       (view.applied ?? view.commit) === view.commit,
-      `an idle leader has \`commit\` ${view.commit}, but \`applied\` ${shown(view.applied)}`,
-      withLookalike(
+      `an idle leader has \`commit\` ${view.commit}, but \`applied\` ${toSortedJson(view.applied)}`,
+      withLookalikeBug(
         'return the index of the last applied entry as `applied` in the view, or leave that field out',
         'the server may not apply each committed entry',
       ),
@@ -101,7 +105,7 @@ function ensureGrowth(before: KitView, view: KitView): void {
   ensure(
     view.log.length > before.log.length,
     seen,
-    withLookalike(
+    withLookalikeBug(
       'return the server’s current list of entries as `log` in the view, with `snapshotIndex` if it takes snapshots',
       'the server may confirm a put without appending it',
     ),
@@ -109,14 +113,14 @@ function ensureGrowth(before: KitView, view: KitView): void {
   ensure(
     view.commit - before.commit === view.log.length - before.log.length,
     `${seen}, but \`commit\` from ${before.commit} to ${view.commit}`,
-    withLookalike(
+    withLookalikeBug(
       'return the server’s `commitIndex` as `commit` in the view',
       'the leader may confirm a put that it never commits',
     ),
   );
 }
 
-function ensureStart(cluster: ServerCluster, view: KitView, sentinels: number): void {
+function ensureLogStart(cluster: ServerCluster, view: KitView, sentinels: number): void {
   const { firstIndex: declared = 1 } = cluster.server;
   const logStart = view.commit - view.log.length + 1;
   const firstIndex = logStart + sentinels;
@@ -125,7 +129,7 @@ function ensureStart(cluster: ServerCluster, view: KitView, sentinels: number): 
   ensure(
     firstIndex === 0 || firstIndex === 1,
     seen,
-    withLookalike(
+    withLookalikeBug(
       'return the index of the last committed entry as `commit` in the view, and all entries as `log`',
       lookalike,
     ),
@@ -133,7 +137,7 @@ function ensureStart(cluster: ServerCluster, view: KitView, sentinels: number): 
   ensure(
     firstIndex === declared,
     `${seen}, so its first entry has index ${firstIndex}, and not ${declared}`,
-    withLookalike(
+    withLookalikeBug(
       `declare \`firstIndex: ${firstIndex}\` (in Go, \`ZeroBased: ${firstIndex === 0}\`)`,
       lookalike,
     ),
@@ -146,7 +150,7 @@ function ensureStart(cluster: ServerCluster, view: KitView, sentinels: number): 
   );
 }
 
-export const SNAPSHOT_FIELDS = viewCheck(
+export const SNAPSHOT_FIELDS_CHECK = viewCheck(
   'snapshot fields',
   'if the server cuts its log, `snapshotIndex`, `snapshotTerm` and `logStart` say where',
   (cluster) => {
@@ -164,7 +168,7 @@ export const SNAPSHOT_FIELDS = viewCheck(
     ensure(
       hasSnapshot && snapshotIndex >= logStart - 1 && snapshotIndex <= commit,
       `${seen}, but \`snapshotIndex\` is ${view.snapshotIndex ?? 'left out'}`,
-      withLookalike(
+      withLookalikeBug(
         'return the index of the snapshot’s last entry as `snapshotIndex` in the view',
         lookalike,
       ),
@@ -172,7 +176,7 @@ export const SNAPSHOT_FIELDS = viewCheck(
     ensure(
       assumed === logStart,
       `${seen}, and not ${assumed}`,
-      withLookalike(
+      withLookalikeBug(
         `return the index of \`log[0]\` as \`logStart\` in the view: that is ${logStart} when \`snapshotIndex\` is ${snapshotIndex}`,
         lookalike,
       ),
@@ -180,7 +184,7 @@ export const SNAPSHOT_FIELDS = viewCheck(
     ensure(
       snapshotTerm === term || snapshotIndex <= cluster.read(first).lastIndex,
       `the snapshot ends with an entry of term ${term}, but \`snapshotTerm\` is ${snapshotTerm}`,
-      withLookalike(
+      withLookalikeBug(
         'return the term of the snapshot’s last entry as `snapshotTerm` in the view',
         'the server may give its snapshot the wrong term',
       ),
