@@ -3,7 +3,7 @@
 // generated from `commands`.
 
 export { currentName, OLD_NAMES } from './run/random/old-names.ts';
-export { causesFault, excludedFaultOf } from './run/needs/departures.ts';
+export { causesFault, excludedFaultOf } from './run/needs/excluded-faults.ts';
 export { reachableStatements } from './syntax/each-statement.ts';
 export { explores } from './run/shows.ts';
 export {

@@ -158,7 +158,7 @@ export {
 } from './trace/event-line.ts';
 export { type Divergence, divergenceOf, type Ending, type Step, stepsTo } from './trace/chain.ts';
 export * as faults from './faults/index.ts';
-export { recordStallExemption } from './liveness/excused.ts';
+export { recordStallExemption } from './liveness/stall-exemptions.ts';
 export { drawIsolatedQuorum, checkIsolatedQuorum } from './liveness/isolated-quorum.ts';
 export {
   CannotContinue,
@@ -340,7 +340,7 @@ export { reportOverrun, catchUpDeliveries } from './bounds.ts';
 export { HOST_EVENT_KINDS, type NodeEvent, type NodeEventKind } from './server/node-events.ts';
 export { presumedLeader } from './server/presumed-leader.ts';
 export * from './same-bug/index.ts';
-export { mergeNonFatalFindings } from './tolerance.ts';
+export { mergeNonFatalFindings } from './non-fatal-violations.ts';
 export {
   type SuggestedReport,
   suggestNextReport,

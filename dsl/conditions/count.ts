@@ -24,7 +24,7 @@ import {
 import { count as number, name, set } from '../syntax/values.ts';
 import { COUNTED_PLURALS, COUNTED_ROLES, STATES } from '../syntax/vocabulary.ts';
 import { syntaxAfterHas } from './has.ts';
-import { hasCommandAtStage } from './possession.ts';
+import { hasCommandAtStage } from './has-command.ts';
 import { unanimousResult, negatedIf, type Truth } from './truth.ts';
 import { namesOf, EXPLAINED_NODES_MAX } from './paths.ts';
 import { comparisonHolds } from './readings.ts';

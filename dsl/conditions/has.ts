@@ -12,7 +12,7 @@ import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { optionalBeforeValue, type FieldsOf, oneOf, phrase } from '../syntax/parts.ts';
 import { selector, value } from '../syntax/values.ts';
 import { namesOf, EXPLAINED_NODES_MAX, noMatchSentence } from './paths.ts';
-import { hasCommandAtStage } from './possession.ts';
+import { hasCommandAtStage } from './has-command.ts';
 import { unanimousResult, combineTruths, negatedIf, type Truth } from './truth.ts';
 import { predicate } from './predicate-kind.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';

@@ -21,7 +21,7 @@ import { statementKinds } from '../statements/kinds.ts';
 import type { Action, Statement } from '../syntax/ast.ts';
 import { parseStatement } from '../syntax/parse-file.ts';
 import type { TestCase } from '../syntax/test-case.ts';
-import { excludedFaultOf, excludedFaultOfUserLine } from './needs/departures.ts';
+import { excludedFaultOf, excludedFaultOfUserLine } from './needs/excluded-faults.ts';
 import {
   skipReasonFor,
   whyGeneratedUnsupported,

@@ -17,7 +17,7 @@ import {
 import { reachableStatements } from './each-statement.ts';
 import { NODE_OR_COUNT_CODE } from './node-words.ts';
 import { AMBIGUOUS_LINE_CODE, SINGULAR_ROLE_CODE } from './operand-checker.ts';
-import type { RejectingEditionFlag } from './review/suspicion.ts';
+import type { RejectingEditionFlag } from './review/ambiguity-rule.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
 
 /** An ambiguous line. The edition of its test later decides whether it is an error or a warning. */

@@ -9,7 +9,7 @@ import { isReserved, statementKinds } from '../statements/kinds.ts';
 import { type Diagnostic, DiagnosticSink } from './diagnostics.ts';
 import { KEEP_SPELLING } from './grammar-values.ts';
 import { DEFAULT_LIMITS } from './limits.ts';
-import { type LineReadResult, LineReader } from './forgiving.ts';
+import { type LineReadResult, LineReader } from './line-reader.ts';
 import { repairOldFailureFile } from './old-recordings.ts';
 import { lineText, type ParsedLine, parseLine } from './parser.ts';
 import { canonicalName } from '../conditions/properties.ts';

@@ -6,7 +6,7 @@ import type { Action, Definition, Statement } from './ast.ts';
 import { nestBlocks } from './blocks.ts';
 import type { ReportDiagnostic, DiagnosticSink, Span } from './diagnostics.ts';
 import { editionProblems, grouped, NEWEST_EDITION } from '../../sim/index.ts';
-import { LineReader } from './forgiving.ts';
+import { LineReader } from './line-reader.ts';
 import type { Limits } from './limits.ts';
 import type { ParsedLine } from './parser.ts';
 import { linesOf, NOWHERE } from './tokens.ts';

@@ -36,7 +36,7 @@ import { Evidence } from './facts/evidence.ts';
 import { CheckQuorumTracker } from './facts/leadership/leaderships.ts';
 import { LeasePromises } from './facts/clients/lease-promises.ts';
 import { LeaseAssumptions } from './facts/clients/leases.ts';
-import { LastSentTracker } from './facts/replication/offers.ts';
+import { LastSentTracker } from './facts/replication/last-sent.ts';
 import { ReadConfirmationTracker } from './facts/clients/reads.ts';
 import { VoterAndTimerTracker } from './facts/elections/receivers.ts';
 import { UnansweredRequestTracker } from './facts/clients/requests.ts';

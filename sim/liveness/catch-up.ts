@@ -10,7 +10,11 @@ import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
-import { recordStallExemption, stallExemptionFor, copyWithBetterTiming } from './excused.ts';
+import {
+  recordStallExemption,
+  stallExemptionFor,
+  copyWithBetterTiming,
+} from './stall-exemptions.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
 import { adoptViolationsOfCopy } from './trials.ts';
 import { whyUnrecoverable } from './unrecoverable.ts';

@@ -14,11 +14,15 @@ import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { Server } from '../server/server.ts';
-import { mergeExemptionsAndWaivers } from '../tolerance.ts';
+import { mergeExemptionsAndWaivers } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
 import { builtInClusterWithSameTiming } from './built-in-twin.ts';
 import { liveServers } from './electable.ts';
-import { recordStallExemption, stallExemptionFor, copyWithBetterTiming } from './excused.ts';
+import {
+  recordStallExemption,
+  stallExemptionFor,
+  copyWithBetterTiming,
+} from './stall-exemptions.ts';
 import { freezeOthers, silenceOthers, adoptViolationsOfCopy, unlessCrashed } from './trials.ts';
 import { lostTermRaceExemption } from './term-race.ts';
 import { phasesOf, type RunningPhase } from './phases.ts';

@@ -2,7 +2,7 @@
 // it needs, and returns when it is done. `Convergence` moves the world in between.
 
 import { excludesFault } from '../common/declared/stage.ts';
-import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../tolerance.ts';
+import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
 import type { ConvergenceState } from './convergence.ts';
 import { Deadline } from './deadline.ts';

@@ -14,7 +14,7 @@ import { isReported } from '../common/declared/model.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
 import type { Server } from '../server/server.ts';
-import { mergeNonFatalFindings } from '../tolerance.ts';
+import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
 import { clientsWaitingFor } from './deadline.ts';
 import { liveServers } from './electable.ts';

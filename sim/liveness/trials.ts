@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../core/index.ts';
 import { ImplementationFailure } from '../common/declared/implementation.ts';
-import { mergeNonFatalFindings } from '../tolerance.ts';
+import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
 import { endpointCodes, endpointNames, WORLD } from '../common/endpoint.ts';
 import { crashNode } from '../server/server-lifecycle.ts';

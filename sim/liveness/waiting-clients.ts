@@ -10,7 +10,7 @@ import { RecentTraffic } from './traffic.ts';
 import type { World } from '../world.ts';
 import { catchUpTicks, longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
-import { stallExemptionFor, copyWithBetterTiming } from './excused.ts';
+import { stallExemptionFor, copyWithBetterTiming } from './stall-exemptions.ts';
 import { isReported } from '../common/declared/model.ts';
 import { liveServers } from './electable.ts';
 import { copyWithoutProgressRules, runUntil, adoptViolationsOfCopy } from './trials.ts';

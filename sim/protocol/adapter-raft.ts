@@ -39,7 +39,7 @@ import {
 } from '../index.ts';
 import type { Adapter } from './adapter.ts';
 import type { CallTrigger } from './agenda.ts';
-import { isWipedNodeFrozen } from './former-names.ts';
+import { isWipedNodeFrozen } from './wiped-nodes.ts';
 import { callFor, proposeCallOf, readCallOf, workAhead } from './look-ahead.ts';
 import { processAnswers } from './mirror/answers.ts';
 import { ClusterExtent } from './mirror/extent.ts';
@@ -48,7 +48,7 @@ import type { MirroredNode } from './mirror/mirror.ts';
 import { standInsOf } from './mirror/stand-ins.ts';
 import { countInput, countWriteInRow } from './mirror/writes-in-row.ts';
 import { compactTo } from './mirror/writes.ts';
-import { type NodeCall, type CallHistory, WRITTEN_CALL } from './past.ts';
+import { type NodeCall, type CallHistory, WRITTEN_CALL } from './call-history.ts';
 import {
   changeRefusalOf,
   impossibleTransfer,

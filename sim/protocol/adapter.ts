@@ -8,9 +8,9 @@ import { AdapterFailure, type Connection } from './connection.ts';
 import { GuessBudget } from './guess-budget.ts';
 import { implementationOf } from './hello.ts';
 import { type Call, type HelloAnswer, PROTOCOL } from './messages.ts';
-import { CachedCallHistory, type CallHistory, EMPTY_CALL_HISTORY } from './past.ts';
+import { CachedCallHistory, type CallHistory, EMPTY_CALL_HISTORY } from './call-history.ts';
 import { withServerTranslation } from './server/connection.ts';
-import { WriteStatisticsByPacket } from './write-habits.ts';
+import { WriteStatisticsByPacket } from './write-statistics.ts';
 
 /** The cache of answers is cleared when it takes about this much memory. */
 const ANSWER_CACHE_BYTES_MAX = 100 * 2 ** 20;

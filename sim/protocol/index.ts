@@ -13,7 +13,7 @@ export {
   PROTOCOL,
   type TickAnswer,
 } from './messages.ts';
-export { EMPTY_OUTPUT } from './past.ts';
+export { EMPTY_OUTPUT } from './call-history.ts';
 export {
   type ConformanceResult,
   type Exchange,

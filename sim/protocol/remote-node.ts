@@ -17,8 +17,8 @@ import {
   type CallHistory,
   EMPTY_CALL_HISTORY,
   WRITTEN_CALL,
-} from './past.ts';
-import type { WriteStatistics } from './write-habits.ts';
+} from './call-history.ts';
+import type { WriteStatistics } from './write-statistics.ts';
 
 /** The most calls that one guess adds to a call history: the call itself, and the confirmations of its writes. */
 const CALLS_PER_GUESS = 6;

@@ -10,9 +10,9 @@ import {
   type NodeCall,
   EMPTY_OUTPUT,
   WRITTEN_CALL,
-} from './past.ts';
+} from './call-history.ts';
 import type { RemoteNode } from './remote-node.ts';
-import type { WriteStatistics } from './write-habits.ts';
+import type { WriteStatistics } from './write-statistics.ts';
 
 /**
  * While a test can intervene between events, guesses fail so often that they pay only for nodes with at most

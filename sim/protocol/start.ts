@@ -14,7 +14,7 @@ import type { ClusterExtent } from './mirror/extent.ts';
 import { adoptMembers } from './mirror/members.ts';
 import { Mirror, type MirroredNode } from './mirror/mirror.ts';
 import { WrittenLog } from './mirror/written-log.ts';
-import { type CallHistory, EMPTY_CALL_HISTORY } from './past.ts';
+import { type CallHistory, EMPTY_CALL_HISTORY } from './call-history.ts';
 import { RemoteNode } from './remote-node.ts';
 import { optionsInSteps, stepsPerTickOf } from './steps.ts';
 import {

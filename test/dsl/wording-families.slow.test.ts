@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseFile, printStatements, runTest, type TestResult } from '../../dsl/index.ts';
 import { IGNORE_DIAGNOSTICS } from '../../dsl/syntax/diagnostics.ts';
-import { LineReader } from '../../dsl/syntax/forgiving.ts';
+import { LineReader } from '../../dsl/syntax/line-reader.ts';
 import { DEFAULT_LIMITS } from '../../dsl/syntax/limits.ts';
 import { linesOf } from '../../dsl/syntax/tokens.ts';
 import type { PhraseReading } from '../../dsl/syntax/wordings/matcher.ts';

@@ -12,7 +12,7 @@ import {
 } from '../../../sim/index.ts';
 import type { Action } from '../../syntax/ast.ts';
 import type { TestCase } from '../../syntax/test-case.ts';
-import { causesFault } from './departures.ts';
+import { causesFault } from './excluded-faults.ts';
 
 /** What keeps a whole test from running at the stage of an implementation. */
 export function whyTestExceedsStage(test: TestCase, about: Implementation): Lack | undefined {

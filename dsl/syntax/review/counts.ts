@@ -1,7 +1,7 @@
 // Ambiguity rules for numbers that can be a node, a count, a tick or an index, and for lists that can be one
 // group or several.
 
-import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
 const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
 const mayBeNodeId = (number: string, { context }: PhraseInContext): boolean =>

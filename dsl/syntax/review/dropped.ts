@@ -1,7 +1,7 @@
 // Ambiguity rules for words that the standard form drops although they can matter, such as `random` in
 // `crash a random follower`.
 
-import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
 /** Whether the statement takes its node out of service, so that the next `a follower` picks another node. */
 const disablesItsNode = ({ step }: PhraseInContext): boolean =>

@@ -1,7 +1,7 @@
 // Ambiguity rules for wordings that get a second meaning once nodes join or leave, or writes are queued.
 // Edition 1.1 rejects them, and older editions warn.
 
-import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
 const MEMBERS = '{voters learners}';
 const CHANGES_VOTERS = /(?:^|: )(?:add|promote|demote|remove|replace|reconfigure) /;

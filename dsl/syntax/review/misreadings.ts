@@ -3,9 +3,13 @@
 // meanings apart.
 
 import { nodeProperty } from '../../conditions/properties.ts';
-import { estimateFaultHistory, mayCrashAfterCommand, NEW_LEADER_CONDITION } from './course.ts';
+import {
+  estimateFaultHistory,
+  mayCrashAfterCommand,
+  NEW_LEADER_CONDITION,
+} from './fault-history.ts';
 import { learnersAsMembersAmbiguity } from './dropped.ts';
-import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 import { pastTenseAmbiguity } from './tenses.ts';
 
 /** Faults that disable the leader, so that any leader that hears a quorum afterwards must be a new one. */

@@ -5,7 +5,7 @@ import type { Statement } from '../ast.ts';
 import { printStatements } from '../printer.ts';
 import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../vocabulary.ts';
 import { isKnownWord } from '../wordings/readings.ts';
-import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
 const textOf = (request: Statement | undefined): string =>
   request === undefined ? '' : printStatements([request])[0];

@@ -18,7 +18,7 @@ import {
 import type { LineReading } from '../wordings/readings.ts';
 import { rejectWithChoices } from '../wordings/wording.ts';
 import { NUMBER_AMBIGUITY_RULES } from './counts.ts';
-import { UNKNOWN_STATEMENT } from './course.ts';
+import { UNKNOWN_STATEMENT } from './fault-history.ts';
 import { DROPPED_WORD_RULES } from './dropped.ts';
 import { GROUP_AMBIGUITY_RULES } from './groups.ts';
 import { MISLEADING_WORDING_RULES } from './misreadings.ts';
@@ -30,7 +30,7 @@ import type {
   TranslatedWords,
   PhraseInContext,
   AmbiguityRule,
-} from './suspicion.ts';
+} from './ambiguity-rule.ts';
 import { TENSE_AMBIGUITY_RULES } from './tenses.ts';
 
 /** All ambiguity rules. The first match wins, so rules that are errors in more editions come first. */

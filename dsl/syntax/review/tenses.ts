@@ -1,7 +1,7 @@
 // Ambiguity rules for tenses, such as `check 0 stays leader`: the words are about the past or future, but the
 // statement evaluates its condition at another time.
 
-import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './suspicion.ts';
+import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambiguity-rule.ts';
 
 const NEGATION_WORD = /\b(?:not|no|nobody|none|neither|cannot|never|leaderless)\b|n't\b/;
 const hasNegation = ({ words }: { readonly words: string }): boolean => NEGATION_WORD.test(words);

@@ -8,7 +8,7 @@ import type {
 } from '../../../core/index.ts';
 import { clientEndpoint, endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint, isMember } from '../../common/majority.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { rule } from '../rule.ts';
 
 export const changeNotCommitted = rule({

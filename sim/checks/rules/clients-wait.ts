@@ -1,7 +1,7 @@
 import { clientName, WORLD } from '../../common/endpoint.ts';
 import { grouped } from '../../common/text/grouped.ts';
 import { rule } from '../rule.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 
 export const clientsWait = rule({
   property: 'convergence',

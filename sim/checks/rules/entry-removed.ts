@@ -3,7 +3,7 @@ import { positionName } from '../../common/endpoint.ts';
 import { hasMajority } from '../../common/majority.ts';
 import type { Server } from '../../server/server.ts';
 import type { RemovedEntry } from '../facts/replication/logs.ts';
-import { lostWriteHeadline } from '../facts/harm.ts';
+import { lostWriteHeadline } from '../facts/report-texts.ts';
 import { type Check, like, rule } from '../rule.ts';
 
 const HEADLINE = 'Committed entry removed';

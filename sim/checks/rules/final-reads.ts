@@ -1,6 +1,6 @@
 import { endpointName } from '../../common/endpoint.ts';
 import type { UnservedRead } from '../../liveness/fresh-reads.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { type Check, reportNotRecovered, rule } from '../rule.ts';
 
 const FINAL_READ_RULE_FIELDS = {

@@ -1,6 +1,6 @@
 import { endpointNames } from '../../common/endpoint.ts';
 import { EXEMPTION_REASONS } from '../../common/findings/gaps.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { reportNotRecovered, rule } from '../rule.ts';
 
 export const idleMemberBehind = rule({

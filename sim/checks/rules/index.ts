@@ -47,7 +47,7 @@ export * from './old-leader-obeyed.ts';
 export * from './answers-below-vote.ts';
 export * from './too-few-pre-votes.ts';
 export * from './candidate-stays.ts';
-export * from './patience.ts';
+export * from './early-timeouts.ts';
 export * from './rejection-restarts-timer.ts';
 export * from './read-without-quorum.ts';
 export * from './read-before-commit-in-term.ts';

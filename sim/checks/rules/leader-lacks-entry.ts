@@ -4,7 +4,7 @@ import type { Server } from '../../server/server.ts';
 import { firstDifference } from '../facts/replication/agreement.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { logText } from '../facts/replication/logs.ts';
-import { lostWriteHeadline } from '../facts/harm.ts';
+import { lostWriteHeadline } from '../facts/report-texts.ts';
 import { type Check, rule } from '../rule.ts';
 
 export const leaderLacksEntry = rule({

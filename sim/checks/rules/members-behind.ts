@@ -1,5 +1,5 @@
 import { endpointNames } from '../../common/endpoint.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { like, reportNotRecovered, rule } from '../rule.ts';
 import { excludesFault } from '../../common/declared/stage.ts';
 

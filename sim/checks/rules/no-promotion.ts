@@ -5,7 +5,7 @@ import { endpointName, endpointNames } from '../../common/endpoint.ts';
 import { isJoint } from '../../common/majority.ts';
 import { internalStateOf } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { reportNotRecovered, rule } from '../rule.ts';
 import type { Server } from '../../server/server.ts';
 import { isFaultless, isHeldUp } from '../hold-ups.ts';

@@ -1,4 +1,4 @@
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { like, reportNotRecovered, rule } from '../rule.ts';
 
 export const noLeader = rule({

@@ -13,7 +13,7 @@ import {
 import type { CommitToVerify } from '../facts/replication/commits.ts';
 import type { Ledger } from '../facts/ledger.ts';
 import { electableWithoutEntry } from '../facts/elections/rivals.ts';
-import { supportText } from '../facts/harm.ts';
+import { supportText } from '../facts/report-texts.ts';
 import { rule } from '../rule.ts';
 
 export const notAcknowledged = rule({

@@ -1,4 +1,4 @@
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { reportNotRecovered, rule } from '../rule.ts';
 
 export const peerBehind = rule({

@@ -6,7 +6,7 @@ import { mayVote, commitQuorumTestOf } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { World } from '../../world.ts';
 import type { ReadStart } from '../facts/clients/reads.ts';
-import { supportText } from '../facts/harm.ts';
+import { supportText } from '../facts/report-texts.ts';
 import { decisiveMiscount, type ReadQuorumMistake } from '../facts/clients/miscounts.ts';
 import { rule } from '../rule.ts';
 

@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from '../../../core/index.ts';
 import { requestName } from '../../common/endpoint.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { snapshotFact } from '../facts/replication/logs.ts';
 import type { Server } from '../../server/server.ts';
 import { type Breach, rule } from '../rule.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority } from '../../common/majority.ts';
-import { supportText } from '../facts/harm.ts';
+import { supportText } from '../facts/report-texts.ts';
 import { rule } from '../rule.ts';
 import { TOLD_TO_CAMPAIGN_EXEMPTION } from '../facts/elections/orders.ts';
 

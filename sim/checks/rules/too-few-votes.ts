@@ -6,7 +6,7 @@ import { otherQuorumDetails } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
 import { quorumFacts } from '../facts/replication/commits.ts';
 import { LATE_LEADER_EXEMPTION } from '../facts/elections/leaders.ts';
-import { falseLeaderBreach } from '../facts/elections/pretence.ts';
+import { falseLeaderBreach } from '../facts/elections/false-leaders.ts';
 import { rule } from '../rule.ts';
 
 export const tooFewVotes = rule({

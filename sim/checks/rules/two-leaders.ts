@@ -2,7 +2,7 @@ import { endpointName } from '../../common/endpoint.ts';
 import { mayVote } from '../../common/majority.ts';
 import { newerCommittedConfigurationInLog } from '../facts/causes.ts';
 import { DEPOSED_DURING_WRITE } from '../facts/claim.ts';
-import { falseLeaderBreach } from '../facts/elections/pretence.ts';
+import { falseLeaderBreach } from '../facts/elections/false-leaders.ts';
 import { rule } from '../rule.ts';
 
 export const twoLeaders = rule({

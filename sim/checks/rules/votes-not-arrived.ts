@@ -2,7 +2,7 @@ import type { NodeId } from '../../../core/index.ts';
 import { configurationText } from '../../common/text/describe-requests.ts';
 import { hasMajority, mayVote } from '../../common/majority.ts';
 import { otherQuorumDetails } from '../facts/causes.ts';
-import { supportText } from '../facts/harm.ts';
+import { supportText } from '../facts/report-texts.ts';
 import { LATE_LEADER_EXEMPTION } from '../facts/elections/leaders.ts';
 import { rule } from '../rule.ts';
 

@@ -1,5 +1,5 @@
 import { WORLD } from '../../common/endpoint.ts';
-import { finalCheckExemptions } from '../excuses.ts';
+import { finalCheckExemptions } from '../final-check-exemptions.ts';
 import { rule } from '../rule.ts';
 
 export const staleRead = rule({

@@ -2,7 +2,7 @@
 
 import type { LogIndex, Message, Output } from '../../../core/index.ts';
 import { sanitizedLine, isVoteRequestOfOldIdentity } from '../../index.ts';
-import { isFormerSoleVoter } from '../former-names.ts';
+import { isFormerSoleVoter } from '../wiped-nodes.ts';
 import type { AdapterEntry, AdapterMessage, AdapterOutput } from '../messages.ts';
 import type { DerivedOutput } from '../server/output.ts';
 import { configurationFrom, fromAdapterEntry, parseRequestId } from '../translate.ts';
@@ -16,7 +16,7 @@ import { flagUnreportedEntries, flagRevertedTerm } from './queue-signs.ts';
 import { noteResponses } from './responses.ts';
 import { takeCommitIndex, takeProgress, takeStatus } from './status.ts';
 import { takeViolations } from './violations.ts';
-import { processDiagnostics } from './words.ts';
+import { processDiagnostics } from './diagnostics.ts';
 import { applyMemoryChange, takeWrite } from './writes.ts';
 
 /**

@@ -7,7 +7,7 @@ import { adapterFault } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import { undeclaredIn } from '../reports.ts';
 import type { Mirror, MirroredNode } from './mirror.ts';
-import { withLastLines } from './words.ts';
+import { withLastLines } from './diagnostics.ts';
 
 /** Errors: throws if an answer has a field that is not declared, or says that the adapter has failed. */
 export function checkFields(node: MirroredNode, output: AdapterOutput): void {

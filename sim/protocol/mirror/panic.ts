@@ -4,7 +4,7 @@ import { blamedFrames, namelessFrames, ownFramesFirst, type Panic } from '../../
 import { AdapterFailure, truncateMessage } from '../connection.ts';
 import type { AdapterOutput } from '../messages.ts';
 import type { MirroredNode } from './mirror.ts';
-import { withLastLines } from './words.ts';
+import { withLastLines } from './diagnostics.ts';
 
 /** Builds the failure to throw for a node's panic, and ends the adapter or its nodes. */
 export function failureOfPanic(

@@ -18,7 +18,7 @@ import { leasesAllReads } from '../../../common/declared/implementation.ts';
 import type { Listener } from '../../../listener.ts';
 import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';
-import { type HistoryRequest, staleReadHeadline } from '../harm.ts';
+import { type HistoryRequest, staleReadHeadline } from '../report-texts.ts';
 import { withServerSemantics } from './server-history.ts';
 
 /** The budget of the linearizability search for one test. Beyond it, the history is reported as not checked. */

@@ -14,7 +14,7 @@ import type { Before } from '../../../server/before.ts';
 import type { PendingRead, Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 /** A configuration that was in effect on a node until the tick `until`. */
 interface FormerConfiguration {

@@ -28,7 +28,7 @@ import {
   UNKNOWN_WAIT,
   type RequestWait,
 } from './request-waits.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 type Response = Extract<Packet, { kind: 'client-response' | 'read-response' }>;
 

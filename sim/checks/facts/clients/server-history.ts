@@ -2,7 +2,7 @@
 
 import { requestName } from '../../../common/endpoint.ts';
 import type { World } from '../../../world.ts';
-import type { HistoryRequest } from '../harm.ts';
+import type { HistoryRequest } from '../report-texts.ts';
 
 /**
  * A local read may be stale. And without sessions, each attempt at a write is an operation of its own:

@@ -9,7 +9,7 @@ import type { Before } from '../../../server/before.ts';
 import type { Server } from '../../../server/server.ts';
 import { isInBlockedCall } from '../../design.ts';
 import type { SafetyChecker } from '../checker.ts';
-import { sendsAsLeaderInOtherRole } from './pretence.ts';
+import { sendsAsLeaderInOtherRole } from './false-leaders.ts';
 import { noteVote } from './votes.ts';
 
 /**

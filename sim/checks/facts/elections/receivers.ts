@@ -13,7 +13,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { leaderRequestOutcome } from '../leadership/request-was-read.ts';
 import { newElectionTimer, LONG_AGO, type ElectionTimer } from './election-timer.ts';
 import { isHeldUp, UNFINISHED_WORK_HOLD_UPS } from '../../hold-ups.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 type VoteOrPreVoteRequest = Extract<Packet, { kind: 'vote-request' | 'pre-vote-request' }>;
 type VoteOrPreVoteResponse = Extract<Packet, { kind: 'vote-response' | 'pre-vote-response' }>;

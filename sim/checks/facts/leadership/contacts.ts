@@ -26,7 +26,7 @@ import {
 } from './contact-record.ts';
 import { leaderRequestOutcome } from './request-was-read.ts';
 import { isBlockedByWrite, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 /** How a node came to a new term. */
 export interface TermRaise {

@@ -10,7 +10,7 @@ import type { World } from '../../../world.ts';
 import { blocksOnWrites } from '../../design.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { diskIdleAt, isFaultless, isHeldUp, wasHeldUp } from '../../hold-ups.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 /** The hold-ups during which the leader of a blocking library cannot read its peers' responses. */
 export const RESPONSE_BLOCKING_HOLD_UPS = ['write', 'withheld-entries'] as const;

@@ -7,7 +7,7 @@ import type { ClientOrReadRequest } from '../../../listener.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 /** A command, with the node that applied it first. The index of its entry counts only commands. */
 export interface AppliedCommand {

@@ -9,7 +9,7 @@ import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from './clear-link.ts';
 import { isHeldUp } from '../../hold-ups.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 /** A time in which a leader has entries of its own term to commit, and commits none. */
 export type CommitStall = ReturnType<typeof newStall>;

@@ -6,7 +6,7 @@ import type { NodeView } from '../../../common/node-view.ts';
 import type { Server } from '../../../server/server.ts';
 import type { World } from '../../../world.ts';
 import type { RuleBook } from '../../rule-book.ts';
-import { FactTracker } from '../keeper.ts';
+import { FactTracker } from '../fact-tracker.ts';
 
 /**
  * A fingerprint of the state of which a node took a snapshot. It has its own hash, because the snapshot's

@@ -7,7 +7,7 @@ import { isReported } from '../common/declared/model.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-import { EXEMPTION_CONDITIONS } from '../checks/excuses.ts';
+import { EXEMPTION_CONDITIONS } from '../checks/final-check-exemptions.ts';
 import type { NodeId } from '../../core/index.ts';
 import { lostTermRaces } from './term-race.ts';
 import { copyWithoutProgressRules, runUntil } from './trials.ts';

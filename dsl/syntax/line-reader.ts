@@ -29,11 +29,11 @@ import { operandText } from './operands.ts';
 import { type DefinitionNames, lineText, type ParsedLine, parseLine } from './parser.ts';
 import { printStatements } from './printer.ts';
 import * as t from './tokens.ts';
-import { placeholderForInvalidLine, withoutDefinitionName } from './unread-line.ts';
+import { placeholderForInvalidLine, withoutDefinitionName } from './error-recovery.ts';
 import { nodeIndex } from './vocabulary.ts';
 import { withCommandQuoted } from './warnings.ts';
 import type { WordingContext, PhraseReading } from './wordings/matcher.ts';
-import { copySourcePositions } from './wordings/places.ts';
+import { copySourcePositions } from './wordings/source-positions.ts';
 import {
   correctionsOf,
   formsStartingWith,
