@@ -163,7 +163,11 @@ export class ServerMemoryTracker {
   /** Whether the server has done only one of a compaction's two steps: see `areEntriesShifted`. */
   private isCompacting(view: ServerView, log: ReconstructedLog): boolean {
     if (this.view === undefined) return false;
-    const hasLostApplied = log.last.agreedIndex(this.log.last) < (view.applied ?? view.commit);
+    const applied = view.applied ?? view.commit;
+    // A follower's log also shrinks when it takes its leader's entries, which it may apply in the same step.
+    const isRepaired =
+      log.last.index >= applied && this.peerHistories.some((peer) => peer.startsWith(log.last));
+    const hasLostApplied = !isRepaired && log.last.agreedIndex(this.log.last) < applied;
     const isCut =
       view.logStart === this.view.logStart && view.items.length < this.view.items.length;
     return (
