@@ -20,7 +20,7 @@ export function withShapeOptions(command: Command) {
     .option('--clients <count>', 'number of concurrent clients')
     .option('--keys <count>', 'number of keys that clients use')
     .option('--ticks <count>', 'how long to inject faults before the cluster must recover')
-    .option('--gap <ticks>', 'mean time between faults or operations')
+    .option('--gap <ticks>', 'typical time between faults or operations')
     .addOption(pace.choices(['steady', 'stepwise'] as const))
     .option('--unrestricted', 'allow more data loss than the cluster can recover from');
 }
