@@ -10,7 +10,7 @@ import { type NodeSelector, valueWord } from './words.ts';
 const AGAIN = 'retries';
 
 /** What clients need to know of their cluster. */
-export interface Asked {
+export interface ClientCluster {
   readonly world: World;
   statement(text: string): void;
   awaitAnswer(name: string, hasEnded: () => boolean, within: number): void;
@@ -28,9 +28,9 @@ export interface Destination {
 /** One client. Reports call it `c1`, after its number. */
 export class ClientHandle {
   readonly number: number;
-  private readonly cluster: Asked;
+  private readonly cluster: ClientCluster;
 
-  constructor(cluster: Asked, number: number) {
+  constructor(cluster: ClientCluster, number: number) {
     this.cluster = cluster;
     this.number = number;
   }
@@ -87,7 +87,7 @@ export class ClientHandle {
 }
 
 /** Carries out a statement, and finds the request that it makes. */
-export function requestMadeBy(cluster: Asked, statement: string): RequestHandle {
+export function requestMadeBy(cluster: ClientCluster, statement: string): RequestHandle {
   const { clients } = cluster.world;
   const before = new Map([...clients.values()].map((client) => [client.number, asked(client)]));
   const ended = new Map([...clients.values()].map(({ number, ended }) => [number, ended.length]));
@@ -112,12 +112,12 @@ function asked({ ended, outstanding, queue }: Client): number {
 export class RequestHandle {
   /** Its name in reports: `c1.3`, or `operator.1` for a membership change. */
   readonly name: string;
-  private readonly cluster: Asked;
+  private readonly cluster: ClientCluster;
   private readonly request: RequestId;
   /** Requests of its client that had ended before it was made. */
   private readonly before: number;
 
-  constructor(cluster: Asked, request: RequestId, before: number) {
+  constructor(cluster: ClientCluster, request: RequestId, before: number) {
     this.cluster = cluster;
     this.request = request;
     this.before = before;

@@ -240,8 +240,8 @@ export function isTextWithinLimits(
     accept('file-too-large', NOWHERE, message, hint);
     return false;
   }
-  // eslint-disable-next-line no-control-regex -- binary data is recognised by its control characters
   const controlCharacters =
+    // eslint-disable-next-line no-control-regex -- binary data is recognised by its control characters
     text.slice(0, 65_536).match(/[\u0000-\u0008\u000e-\u001f\ufffd]/g)?.length ?? 0;
   if (text.includes('\u0000') || controlCharacters * 10 > Math.min(text.length, 65_536)) {
     const message = 'this is not a text file';

@@ -36,7 +36,7 @@ import { operandText } from './operands.ts';
 import type { TestTemplate } from './test-case.ts';
 
 /** The most distinct values of one parameter that are validated before the run. */
-const PARAMETER_VALUES_MAX = 64;
+const VALIDATED_VALUES_MAX = 64;
 
 /** A definition that the test calls, with the distinct values that each parameter gets. */
 interface CalledDefinition {
@@ -261,7 +261,7 @@ export class TestValidator {
       if (known === undefined || argument === undefined) continue;
       for (const value of check.valuesOf(argument)) {
         const key = `${value.kind} ${operandText(value)}`;
-        if (known.has(key) || known.size >= PARAMETER_VALUES_MAX) continue;
+        if (known.has(key) || known.size >= VALIDATED_VALUES_MAX) continue;
         known.set(key, value);
         grew = true;
       }

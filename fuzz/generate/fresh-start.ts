@@ -7,7 +7,7 @@ import { checkRecoveryWithoutLeader, electingLeaderFirst } from './fault-sequenc
 import { nonMembersOf } from './operations.ts';
 
 /** Runs a fault sequence, often after repairing the cluster and electing a leader. */
-export function afterClusterRepair(
+export function withLeaderAndOptionalRepair(
   context: GeneratorContext,
   sequence: FaultGenerator,
 ): GeneratorStep {

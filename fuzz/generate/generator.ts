@@ -29,7 +29,7 @@ import {
 import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
-import { afterClusterRepair } from './fresh-start.ts';
+import { withLeaderAndOptionalRepair } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
 import { repairNetwork } from './network-faults.ts';
@@ -401,7 +401,7 @@ export class Generator implements RandomStream {
       if (name === 'strained-leases' && !world.nodes[0].options.leaseReads) continue;
       const hasFreshStarts = profile.freshStartPercent !== undefined;
       const isFresh = hasFreshStarts && isSequence === true && !this.hasOverlapped;
-      const steps = isFresh ? afterClusterRepair(context, choose) : choose(context);
+      const steps = isFresh ? withLeaderAndOptionalRepair(context, choose) : choose(context);
       if (steps === null || steps === false) continue;
       if (isFaultSupported(world, name, steps)) this.onFault(name);
       // Redraw an unsupported fault, but keep the last try, so that the report lists it as skipped.

@@ -18,7 +18,7 @@ export function electionFacts(
   if (electable.length === 0) return ['no-node-can-win', whyNoNodeCanWin(world, live)];
   if (!hasNoElectionActivity(world, electable))
     return ['possible-winner-loses', whyPossibleWinnersLose(electable, live, traffic)];
-  const isLeaving = !electable.some((server) => countsAsVoter(server, server.id));
+  const isLeaving = !electable.some((server) => isVoterInConfigurationOf(server, server.id));
   return ['possible-winner-does-not-campaign', isLeaving ? 'its-removal-is-open' : 'it-is-a-voter'];
 }
 
@@ -33,7 +33,7 @@ function whyNoNodeCanWin({ checker }: World, live: readonly Server[]): string {
   const best = voters.filter((voter) => !voters.some((other) => hasMoreUpToDateLog(other, voter)));
   if (best.every(({ core }) => (core?.configurationIndex ?? 0) >= index))
     return 'members-are-known';
-  const willing = best.filter((voter) => countsAsVoter(voter, voter.id));
+  const willing = best.filter((voter) => isVoterInConfigurationOf(voter, voter.id));
   if (willing.length === 0) return 'new-voter-does-not-know';
   const runs = (id: NodeId): boolean => live.some((server) => server.id === id);
   return willing.some((voter) => hasQuorum(voter, runs))
@@ -47,11 +47,13 @@ function whyPossibleWinnersLose(
   live: readonly Server[],
   traffic: RecentTraffic,
 ): string {
-  const voters = electable.filter((server) => countsAsVoter(server, server.id));
+  const voters = electable.filter((server) => isVoterInConfigurationOf(server, server.id));
   if (voters.length === 0) return 'its-removal-is-open';
   const isKnown = (candidate: Server): boolean =>
     hasQuorum(candidate, (id) => {
-      const knows = live.some((voter) => voter.id === id && countsAsVoter(voter, candidate.id));
+      const knows = live.some(
+        (voter) => voter.id === id && isVoterInConfigurationOf(voter, candidate.id),
+      );
       return knows && wouldSupport(id, candidate, live);
     });
   const isIgnored = ({ id, core }: Server): boolean =>
@@ -70,7 +72,7 @@ function whyPossibleWinnersLose(
   return requests.includes('pre-vote-request') ? 'lacks-pre-votes' : 'asks-no-voter';
 }
 
-function countsAsVoter({ core }: Server, id: NodeId): boolean {
+function isVoterInConfigurationOf({ core }: Server, id: NodeId): boolean {
   return core !== null && mayVote(core.configuration, id);
 }
 

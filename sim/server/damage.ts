@@ -20,7 +20,7 @@ export type DamageKind = 'changed' | 'zeroed' | 'stale';
 
 type TermAndVote = Pick<DurableState, 'term' | 'votedFor'>;
 
-const ZEROED_TERM: TermAndVote = { term: 0, votedFor: NOBODY };
+const ZEROED_TERM_AND_VOTE: TermAndVote = { term: 0, votedFor: NOBODY };
 
 const ZEROED_ENTRY: Entry = {
   index: 0,
@@ -51,7 +51,7 @@ export class Damage {
   entries: readonly (readonly [LogIndex, Entry])[] = [];
 
   /** What the latest writes replaced. Stale records come from here. */
-  private formerTerm = ZEROED_TERM;
+  private formerTerm = ZEROED_TERM_AND_VOTE;
   private formerVote = NOBODY;
   private formerSnapshot: Snapshot | null = null;
   formerEntries: readonly Entry[] = [];
@@ -78,7 +78,7 @@ export class Damage {
   /** Damages the term. `zeroed` and `stale` also replace the vote. Returns false if the term would not change. */
   damageTerm({ term, votedFor }: TermAndVote, kind: DamageKind): boolean {
     const changed = { term: term ^ 1, votedFor };
-    const read = { changed, zeroed: ZEROED_TERM, stale: this.formerTerm }[kind];
+    const read = { changed, zeroed: ZEROED_TERM_AND_VOTE, stale: this.formerTerm }[kind];
     if (read.term === term) return false;
     this.termAndVote = read;
     return true;

@@ -10,7 +10,7 @@ import { NIGHTLY_WORKFLOW, PUSH_WORKFLOW } from '../../apps/cli/init/workflows.t
 import { PROJECT_FILE, projectFileText } from '../../apps/system/project-file.ts';
 import { blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { withBug } from './commands.ts';
-import { type Action, Job, type Step, workflowIn } from './runner.ts';
+import { type Action, Job, type WorkflowStep, workflowIn } from './runner.ts';
 import { programsOf, type Shell } from './shell.ts';
 
 const WORKFLOWS = [PUSH_WORKFLOW, NIGHTLY_WORKFLOW];
@@ -67,7 +67,7 @@ export async function checkAction(shell: Shell): Promise<void> {
   );
   let count = 0;
   const newJob = (matrix = {}): Job => new Job(project, shell.in(`job-${++count}`), matrix);
-  const using = (inputs: object, { action } = push): Step[] => [
+  const using = (inputs: object, { action } = push): WorkflowStep[] => [
     { ...action, with: { ...action.with, build: 'true', runs: RUNS, ...inputs } },
   ];
 

@@ -10,7 +10,7 @@ import type { Shell } from './shell.ts';
 
 type Values = Readonly<Record<string, string>>;
 
-export interface Step {
+export interface WorkflowStep {
   readonly id?: string;
   readonly if?: string;
   readonly run?: string;
@@ -23,7 +23,7 @@ export interface Step {
 export interface Action {
   readonly inputs: Readonly<Record<string, { readonly default?: string }>>;
   readonly outputs: Readonly<Record<string, { readonly value: string }>>;
-  readonly runs: { readonly steps: readonly Step[] };
+  readonly runs: { readonly steps: readonly WorkflowStep[] };
 }
 
 export interface Cache {
@@ -35,15 +35,15 @@ export interface Workflow {
   readonly events: readonly string[];
   readonly mayFail: boolean;
   /** The steps before the action. */
-  readonly install: readonly Step[];
-  readonly action: Step;
+  readonly install: readonly WorkflowStep[];
+  readonly action: WorkflowStep;
 }
 
 /** Reads a workflow with one job, whose last step is the action. */
 export function workflowIn(text: string): Workflow {
   const { on, jobs } = parse(text) as {
     on: object;
-    jobs: Record<string, { steps: Step[]; 'continue-on-error'?: boolean }>;
+    jobs: Record<string, { steps: WorkflowStep[]; 'continue-on-error'?: boolean }>;
   };
   const [{ steps, 'continue-on-error': mayFail = false }] = Object.values(jobs);
   const [install, action] = [steps.slice(0, -1), steps[steps.length - 1]];
@@ -84,14 +84,14 @@ export class Job {
     return existsSync(file) ? readFileSync(file, 'utf8') : '';
   }
 
-  async run(steps: readonly Step[]): Promise<this> {
+  async run(steps: readonly WorkflowStep[]): Promise<this> {
     await this.runSteps(steps, {});
     return this;
   }
 
   /** Returns what fills in expressions after the last step. */
   private async runSteps(
-    steps: readonly Step[],
+    steps: readonly WorkflowStep[],
     inputs: Values,
     action?: string,
   ): Promise<(values: Values) => Values> {

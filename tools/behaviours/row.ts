@@ -13,7 +13,7 @@ export type Fault =
   /** Node 0 crashes and restarts. */
   | 'reboot';
 
-export type Step =
+export type RowStep =
   /** The name of a function of the program. */
   | string
   | { readonly fault: Fault }
@@ -27,7 +27,7 @@ export interface Row {
   /** All that the last step may return. A kit must produce each of them with some seed. */
   readonly outcomes: readonly string[];
   /** By default, the one function that is named like the row. */
-  readonly steps?: readonly Step[];
+  readonly steps?: readonly RowStep[];
   /** A crash is a power cut, for which POSIX decides. Natively it is still `kill -9`. */
   readonly powerCuts?: true;
 }
@@ -54,14 +54,14 @@ export interface Program {
   readonly prepare: (folder: string) => Commands;
 }
 
-export const row = (id: string, does: string, outcomes: string[], ...steps: Step[]): Row => ({
+export const row = (id: string, does: string, outcomes: string[], ...steps: RowStep[]): Row => ({
   id,
   does,
   outcomes,
   ...(steps.length > 0 && { steps }),
 });
 
-export const stepsOf = ({ id, steps = [id] }: Row): readonly Step[] => steps;
+export const stepsOf = ({ id, steps = [id] }: Row): readonly RowStep[] => steps;
 
 export const rowsOf = ({ common, own }: Program): readonly Row[] => [...common, ...own];
 

@@ -11,7 +11,7 @@ import { counted, printable } from '../../../sim/view/index.ts';
 import { codeChecksumOf, identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
 import type { VariantSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
-import { type Asked, threadsFor, workersOn } from '../fuzz/threads/workers.ts';
+import { type TaskRequest, threadsFor, workersOn } from '../fuzz/threads/workers.ts';
 import { type Job, problemInJob, queueOf, type Result, VERSION } from './jobs.ts';
 import { patienceOf, type TypedQueueOptions } from '../fuzz/queue-options.ts';
 
@@ -30,7 +30,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   const note = (text: string): void => host.err.write(`${printable(text)}\n`);
   const say = (text: string, object: object): void =>
     json ? writeJson(host.out, object) : host.out.write(`${printable(text)}\n`);
-  const pools = [0, 1].map(() => new ProcessPool<Asked, never>(threadsFor(subject.tested)));
+  const pools = [0, 1].map(() => new ProcessPool<TaskRequest, never>(threadsFor(subject.tested)));
   const stop = (): void => pools.forEach((pool) => pool.stop());
   signal.addEventListener('abort', stop, { once: true });
   const done = { runs: 0, shrunk: 0 };

@@ -29,7 +29,7 @@ interface Place {
   readonly round: number;
 }
 
-interface Asked extends Place {
+interface RequestedRun extends Place {
   readonly inputs: string;
   /** Undefined if the thread gave none. */
   readonly answer: Promise<SuiteAnswer | undefined>;
@@ -45,7 +45,7 @@ export class Lookahead {
   private readonly tests: TestCase[] = [];
   private workers: Workers | undefined;
   /** In the order of the runs, from the current one on. */
-  private asked: Asked[] = [];
+  private asked: RequestedRun[] = [];
   private next: Place = { test: 0, round: 0 };
   private unanswered = 0;
   /** Undefined until all tests are read. */
@@ -89,7 +89,7 @@ export class Lookahead {
   }
 
   /** The command has come to a run, so the threads work from there on. */
-  private reach(test: TestCase, seed: string): Asked | undefined {
+  private reach(test: TestCase, seed: string): RequestedRun | undefined {
     const place = {
       test: this.tests.findIndex(({ file, index }) => file === test.file && index === test.index),
       round: this.options.seeds === undefined ? 0 : Number(seed) - this.options.seeds.first,

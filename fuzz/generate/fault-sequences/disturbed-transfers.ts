@@ -18,7 +18,7 @@ import {
 import { tuningOf } from '../tuning.ts';
 
 /** Ticks to wait for the transfer, often until it is aborted; -1 waits for a settled cluster. */
-const TRANSFER_WAITS: readonly number[] = [-1, 3, 12, 25, 25, 45];
+const OBSTRUCTED_TRANSFER_TICKS: readonly number[] = [-1, 3, 12, 25, 25, 45];
 
 export function disturbedTransfers(context: GeneratorContext): GeneratorStep {
   const { dice } = context;
@@ -48,7 +48,7 @@ export function disturbedTransfers(context: GeneratorContext): GeneratorStep {
     obstacle,
     `transfer leadership to ${target}`,
     dice.chance(30) && drawSomeWrites(context),
-    drawWait(context, TRANSFER_WAITS),
+    drawWait(context, OBSTRUCTED_TRANSFER_TICKS),
     dice.chance(50) && `isolate ${leader.id}`,
     dice.chance(30) && [election(others, 85), drawWait(context, [0, 1, 5])],
     obstacle === `hold ${message}` && delivery,

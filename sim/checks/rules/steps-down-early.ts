@@ -6,7 +6,7 @@ import type { Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { commitHiddenByWrite, rpcTimeoutTicks } from '../design.ts';
 import { deferForNewerLeader, termAfterPendingWrites } from '../facts/elections/hidden-terms.ts';
-import { isUndisturbedSince } from '../facts/leadership/leaderships.ts';
+import { isClusterFaultFreeSince } from '../facts/leadership/leaderships.ts';
 import {
   DISK_EXEMPTIONS,
   EARLIER_REQUEST_EXEMPTION,
@@ -165,7 +165,9 @@ function quorumCheckFailure(
   if (wasShort || lacks(leaderships.confirmedBy(id, recently))) return undefined;
   if (lacks(leaderships.readBy(id, recently))) return 'during-write';
   const mayIgnore = mayBeShort && !hadQuorum && rpcTimeoutTicks(world, options) > 0;
-  return mayIgnore && !isUndisturbedSince(world, world.now - timeout) ? 'late-answers' : undefined;
+  return mayIgnore && !isClusterFaultFreeSince(world, world.now - timeout)
+    ? 'late-answers'
+    : undefined;
 }
 
 function halfTimeoutAgo({ ownTicks, options }: Server): number {

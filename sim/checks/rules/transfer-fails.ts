@@ -3,7 +3,7 @@ import { hasMajority, mayVote } from '../../common/majority.ts';
 import { isRunning, type Server } from '../../server/server.ts';
 import type { World } from '../../world.ts';
 import { rpcTimeoutTicks } from '../design.ts';
-import { isUndisturbedSince } from '../facts/leadership/leaderships.ts';
+import { isClusterFaultFreeSince } from '../facts/leadership/leaderships.ts';
 import {
   hasNoObstacles,
   isTransferTargetUpToDate,
@@ -204,7 +204,7 @@ function checkTransfer(
     transfer.isIgnored === true &&
     core?.currentTerm === term &&
     isFaultless(world, world.node(target), since);
-  if (isInTime || !isUndisturbedSince(world, isIgnored ? startedAt - 1 : since)) return;
+  if (isInTime || !isClusterFaultFreeSince(world, isIgnored ? startedAt - 1 : since)) return;
   if (hasLed) return check.exempt(obstacles.isSlow ? 'slow-messages' : 'backlog');
   if (isEarly === true && core?.currentTerm === term) return;
   const exemption = failedTransferExemption(check, server, transfer);

@@ -158,7 +158,7 @@ export interface StageSuggestion {
   readonly observed: string;
 }
 
-/** Whether a crash message comes from unwritten code, such as "not implemented" or "todo". */
+/** Whether a crash message comes from unwritten code, such as "not implemented". */
 export function isNotImplementedMessage(words: string): boolean {
   return /not ?(yet )?implemented|unimplemented|\btodo\b|propose is not a function/i.test(words);
 }

@@ -498,7 +498,7 @@ export class ConformanceHost {
   }
 
   private ensureOffered({ id }: ConformanceNode, written: AdapterSnapshot): void {
-    // A server takes its own snapshots.
+    // A whole server takes its own snapshots, so the one that it wrote need not match an offer.
     if (serverDeclarationsOf(this.hello) !== undefined) return;
     const offer = this.offers.find(({ index }) => index === written.index);
     const wrote = `n${id} wrote the snapshot ${toSortedJson(written)}`;

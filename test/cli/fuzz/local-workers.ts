@@ -5,7 +5,7 @@ import { onTestFinished, vi } from 'vitest';
 import { fuzzCommand } from '../../../apps/cli/fuzz-command.ts';
 import {
   type AnswerOf,
-  type Asked,
+  type TaskRequest,
   doTask,
   type OrderOf,
   type Setup,
@@ -82,7 +82,7 @@ class LocalWorkers implements Workers {
     }
     const taken = this.before(task, order);
     if (taken !== undefined) return taken;
-    const asked: Asked = { task, order, tested: {} };
+    const asked: TaskRequest = { task, order, tested: {} };
     const answer = (await doTask(modules, asked, this.pulse)) as AnswerOf<Name>;
     return { kind: 'answer', answer: structuredClone(answer) };
   }

@@ -8,7 +8,7 @@ import {
   faultOf,
   type Members,
   type Start,
-  type Step,
+  type TracedStep,
   termsAt,
   type Told,
   type TracedCluster,
@@ -25,7 +25,7 @@ type Property = (
   name: string,
 ) => Told<PropertyValue | typeof UNSET>;
 /** Whether the event is among a node's steps of one tick. */
-type Event = (steps: readonly Step[], cluster: TracedCluster) => Told<boolean>;
+type Event = (steps: readonly TracedStep[], cluster: TracedCluster) => Told<boolean>;
 
 /** The value of a key that a running node does not have. Undefined means unknown. */
 export const UNSET = null;
@@ -214,7 +214,7 @@ export function clusterValue(
 }
 
 const some =
-  (is: (step: Step) => boolean): Event =>
+  (is: (step: TracedStep) => boolean): Event =>
   (steps) =>
     steps.some(is);
 const sends =
@@ -503,7 +503,7 @@ function machineValue(
   return values.get(key) ?? UNSET;
 }
 
-function truncated({ event, before, after }: Step): readonly TracedEntry[] {
+function truncated({ event, before, after }: TracedStep): readonly TracedEntry[] {
   return event.kind === 'truncate' ? before.entries.slice(after.entries.length) : [];
 }
 
@@ -511,11 +511,11 @@ function hasUnappliedChange({ entries, applied, commit }: TracedNode): boolean {
   return entries.slice(applied === UNTOLD ? 0 : applied, commit).some(({ members }) => members);
 }
 
-function isElection({ before, after }: Step): boolean {
+function isElection({ before, after }: TracedStep): boolean {
   return before.state !== 'leader' && after.state === 'leader';
 }
 
-function isFromLeader(step: Step, term: number): boolean {
+function isFromLeader(step: TracedStep, term: number): boolean {
   const packet = got(step);
   return (
     (packet?.kind === 'append-request' || packet?.kind === 'snapshot-request') &&
@@ -523,7 +523,7 @@ function isFromLeader(step: Step, term: number): boolean {
   );
 }
 
-function losesLeader(step: Step): boolean {
+function losesLeader(step: TracedStep): boolean {
   const { before, after, event } = step;
   return (
     !before.isUp ||
@@ -532,14 +532,14 @@ function losesLeader(step: Step): boolean {
   );
 }
 
-function sent({ event }: Step): Packet | null {
+function sent({ event }: TracedStep): Packet | null {
   return event.kind === 'send' ? event.message : null;
 }
 
-function got({ event }: Step): Packet | null {
+function got({ event }: TracedStep): Packet | null {
   return event.kind === 'deliver' ? event.message : null;
 }
 
-function noteOf({ event: { change } }: Step): string | undefined {
+function noteOf({ event: { change } }: TracedStep): string | undefined {
   return change?.kind === 'core' ? change.event.kind : undefined;
 }

@@ -44,7 +44,7 @@ export interface TracedNode {
 }
 
 /** One event at a node. */
-export interface Step {
+export interface TracedStep {
   readonly event: TraceEvent;
   readonly before: TracedNode;
   readonly after: TracedNode;
@@ -67,7 +67,7 @@ export class TracedCluster {
   readonly isBuiltIn: boolean;
   readonly nodes: TracedNode[];
   /** By node, all of its steps so far. */
-  readonly steps: Step[][];
+  readonly steps: TracedStep[][];
   /** The command of each entry that changed a state machine when it was applied. */
   readonly commands = new Map<TracedEntry, string>();
   /** The configuration that the cluster began with, or that the last recovery imposed. */

@@ -19,14 +19,14 @@ export type OrderOf<Name extends TaskName> = Parameters<Tasks[Name]>[1];
 export type AnswerOf<Name extends TaskName> = Awaited<ReturnType<Tasks[Name]>>;
 
 /** A task with its order, and what is tested. Plain data. */
-export interface Asked {
+export interface TaskRequest {
   readonly task: TaskName;
   readonly order: unknown;
   readonly tested: EngineOptions;
 }
 
 /** Only has a thread load the engine and start its adapter, as every task does first. */
-export type Prepare = Pick<Asked, 'tested'>;
+export type Prepare = Pick<TaskRequest, 'tested'>;
 
 /** Threads, or what stands for them. */
 export interface Workers {
@@ -60,7 +60,11 @@ export const THREADS: Setup = {
   loadModules,
   usefulJobs,
   openWorkers(jobs, tested, signal, workload = 'long') {
-    const pool = new WorkerPool<Asked | Prepare, never>({ ...threadsFor(tested), jobs, workload });
+    const pool = new WorkerPool<TaskRequest | Prepare, never>({
+      ...threadsFor(tested),
+      jobs,
+      workload,
+    });
     signal.addEventListener('abort', () => pool.stop(), { once: true });
     if (tested.adapter !== undefined) void pool.run({ tested });
     return workersOn(pool, tested);
@@ -78,7 +82,7 @@ export function threadsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
 
 /** All workers on one pool must test the same, but they can have different known findings. */
 export function workersOn(
-  pool: Pick<WorkerPool<Asked, never>, 'run' | 'stop' | 'close'>,
+  pool: Pick<WorkerPool<TaskRequest, never>, 'run' | 'stop' | 'close'>,
   tested: EngineOptions,
 ): Workers {
   return {
@@ -99,7 +103,11 @@ export function spareWorker(setup: Setup, tested: EngineOptions, signal: AbortSi
 }
 
 /** Does a task on the thread that calls. */
-export function doTask(modules: Modules, { task, order }: Asked, heartbeat: Heartbeat): unknown {
+export function doTask(
+  modules: Modules,
+  { task, order }: TaskRequest,
+  heartbeat: Heartbeat,
+): unknown {
   // `Workers.ask` makes sure that task and order belong together.
   const work = TASKS[task] as (modules: Modules, order: unknown, heartbeat: Heartbeat) => unknown;
   return work(modules, order, heartbeat);

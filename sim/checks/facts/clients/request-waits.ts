@@ -115,7 +115,7 @@ export function healthyLinksWait(
 }
 
 /** Why a leader could have confirmed a read by now; undefined while it may still be waiting. */
-export function whyHealthyLinksWaitEnded(
+export function whyReadIsOverdueOnHealthyLinks(
   world: World,
   server: Server,
   node: NodeView,

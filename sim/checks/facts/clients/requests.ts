@@ -19,7 +19,7 @@ import { currentHoldUpExemption, hasNegligibleApplyLag } from '../../hold-ups.ts
 import {
   healthyLinksWait,
   waitEndedOnArrival,
-  whyHealthyLinksWaitEnded,
+  whyReadIsOverdueOnHealthyLinks,
   leadsTerm,
   updateCommandWait,
   type UnansweredRequest,
@@ -279,7 +279,7 @@ export class UnansweredRequestTracker extends FactTracker {
         return isConfirmed ? 'a quorum has confirmed that it leads' : undefined;
       }
       case 'clear-links':
-        return whyHealthyLinksWaitEnded(this.world, server, core, open, wait);
+        return whyReadIsOverdueOnHealthyLinks(this.world, server, core, open, wait);
       default:
         return undefined;
     }

@@ -228,7 +228,7 @@ function withRenewedDeadline(known: CheckQuorumPeriod, now: number): CheckQuorum
 }
 
 /** Whether there has been no fault since a tick. Links may differ in their latency. */
-export function isUndisturbedSince(world: World, tick: number): boolean {
+export function isClusterFaultFreeSince(world: World, tick: number): boolean {
   return (
     world.lastFaultAt <= tick &&
     world.chaos === null &&

@@ -8,7 +8,11 @@ import type { Ledger } from '../ledger.ts';
  * The last index, at most `upTo`, up to which a node's log equals the committed log. A deposed leader can
  * have other entries at committed indexes.
  */
-export function committedPrefixEnd(ledger: Ledger, server: Server, upTo: LogIndex): LogIndex {
+export function lastIndexMatchingCommittedLog(
+  ledger: Ledger,
+  server: Server,
+  upTo: LogIndex,
+): LogIndex {
   const last = Math.min(ledger.committedIndex, upTo);
   if (server.chain[last] === ledger.committed.chain[last]) return last;
   return firstDifference(ledger, server, last) - 1;

@@ -14,7 +14,7 @@ import type { NodeView } from '../../../common/node-view.ts';
 import { writtenMembersOf } from '../../../common/written-members.ts';
 import type { Server } from '../../../server/server.ts';
 import { commitHiddenByWrite, mayBeAcknowledged } from '../../design.ts';
-import { committedPrefixEnd } from './agreement.ts';
+import { lastIndexMatchingCommittedLog } from './agreement.ts';
 import type { SafetyChecker } from '../checker.ts';
 import type { Ledger } from '../ledger.ts';
 import { isHeldUp } from '../../hold-ups.ts';
@@ -139,7 +139,7 @@ export function noteConfiguration(
     : unapplied?.at(-1) !== index;
   // The call that appended the entry may also have committed others, which is checked later.
   const commitIndex = Math.max(
-    committedPrefixEnd(checker, server, index),
+    lastIndexMatchingCommittedLog(checker, server, index),
     checker.givenIndex,
     node.commitIndex,
   );
