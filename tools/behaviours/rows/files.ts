@@ -1,6 +1,6 @@
 // Each row begins in a folder with only the real files `seed.txt`, `term.txt`, `settings.env` and `data/log`.
 
-import { row, type Row, type Step } from '../row.ts';
+import { row, type Row, type RowStep } from '../row.ts';
 
 export const FILES = [
   row('file-append', 'Writes `a`, reopens the file to append `b`, and reads it.', ['ab']),
@@ -47,7 +47,7 @@ const REBOOT = { fault: 'reboot' } as const;
 
 // `save-old` writes `old` to the file `state`, and syncs the file and its folder.
 // `read-state` returns the content if that is `old`, `new` or `oldnew`, and otherwise `missing`, `empty` or `torn`.
-const kill = (id: string, does: string, outcomes: string[], ...steps: Step[]): Row =>
+const kill = (id: string, does: string, outcomes: string[], ...steps: RowStep[]): Row =>
   row(id, does, outcomes, 'save-old', ...steps, 'read-state');
 const cut = (...values: Parameters<typeof kill>): Row => ({ ...kill(...values), powerCuts: true });
 
