@@ -69,6 +69,9 @@ async function bundle(options: BuildOptions): Promise<Bundle> {
     format: 'iife',
     target: 'es2022',
     loader: { '.raft': 'text' },
+    // Without workers, `self` is a message port. lodash would then look for the global object with
+    // `Function`, which the page's content security policy forbids.
+    define: { global: 'globalThis', ...options.define },
     // tools/build/licences.ts collects the full texts.
     legalComments: 'none',
     logLevel: 'error',
