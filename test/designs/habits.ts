@@ -8,7 +8,7 @@ import { type Answerer, createAdapter, type Switch } from '../../tools/designs/r
 type NodeAnswerer = (call: Call) => AdapterOutput;
 type Write = NonNullable<AdapterOutput['write']>;
 
-/** Wraps the calls to one node, anew at each start. Ticks come one at a time. */
+/** Wraps the calls to one node, again at each start. Ticks come one at a time. */
 export type Habit = (inner: NodeAnswerer, start: Call<'start'>) => NodeAnswerer;
 
 export function libraryWith(
