@@ -21,7 +21,7 @@ const command = new Command('npm run designs --')
     '--suite [pattern]',
     'run the suite instead, or its files that match; --first is the seed',
   )
-  .option('--cases', 'run the suite in edition 1.0, which must reach each case of the protocol')
+  .option('--cases', 'run the suite, which must reach each case of the protocol')
   .parse();
 const { runs, first, out, cases, suite = cases } = command.opts();
 const chosen =
@@ -42,9 +42,7 @@ for (const [name, batch] of TEMPLATES) {
 }
 
 const tests =
-  suite === undefined
-    ? []
-    : suiteTests(new RegExp(suite === true ? '' : suite), cases ? '1.0' : NEWEST_EDITION);
+  suite === undefined ? [] : suiteTests(new RegExp(suite === true ? '' : suite), NEWEST_EDITION);
 if (suite !== undefined && tests.length === 0)
   command.error(`no file of the suite matches ${suite}`);
 
