@@ -11,7 +11,7 @@ inputs:
     description: Your own .raft files, folders or globs, separated by spaces (default is `scenarios`, if it exists)
     default: ''
   known:
-    description: A list of known findings, which do not fail the job (default is the one in `whitewater.config.json` if there is no input `adapter`, or else `known.json`, if it exists)
+    description: A list of known bugs, which do not fail the job (default is the one in `whitewater.config.json` if there is no input `adapter`, or else `known.json`, if it exists)
     default: ''
   fail-on:
     description: The weakest evidence that fails the job, which is outcome, act or convention (default is what the adapter asks for)

@@ -44,9 +44,9 @@ export interface EngineOptions extends TestTargetOptions {
   /** See `Taps.sharesCore`. By default, all threads but the main one, which starts the others. */
   readonly sharesCore?: boolean;
   readonly updateKnown?: boolean | undefined;
-  /** Whether the command verifies known findings itself, as its results rely on them. Otherwise all are verified first. */
+  /** Whether the command verifies known bugs itself, as its results rely on them. Otherwise all are verified first. */
   readonly verifiesLater?: boolean | undefined;
-  /** For a thread: the known findings that count, so that it does not read the list again. */
+  /** For a thread: the known bugs that count, so that it does not read the list again. */
   readonly patterns?: readonly KnownPattern[] | undefined;
 }
 
@@ -174,7 +174,7 @@ export async function loadModules(
   if (failOn !== undefined) modules = withOptions(modules, () => ({ failOn }));
   if (stage !== undefined) modules = withOptions(modules, () => ({ stage }));
   modules = await knowing(modules, options, folder, signal);
-  // Only now, because a known finding is not fixed by a waiver.
+  // Only now, because a known bug is not fixed by a waiver.
   if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
   const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
     const edition = editionFor(options, resolve(folder, path), text);
@@ -218,7 +218,7 @@ function withKnown(modules: Modules, patterns: readonly KnownPattern[], folder: 
   return { ...withOptions(modules, shared), patterns };
 }
 
-/** The known findings that a run gets. A random run has no test. */
+/** The known bugs that a run gets. A random run has no test. */
 export function knownIn(
   patterns: readonly KnownPattern[],
   folder: string,

@@ -1,4 +1,4 @@
-// Modules whose runs all have some options, such as the known findings. Every command gets its runs from here, so none
+// Modules whose runs all have some options, such as the known bugs. Every command gets its runs from here, so none
 // can forget them.
 
 import type { RunOptions, TestCase } from '../../dsl/index.ts';

@@ -37,7 +37,7 @@ test('a file outside the repository is named in the text', async () => {
   expect(annotation).toMatch(/^::error title=[^:]*::lib\.raft:3%0A/);
 });
 
-slow.test('there is none elsewhere, for a pass, or for a known finding', async () => {
+slow.test('there is none elsewhere, for a pass, or for a known bug', async () => {
   expect(await annotations('run a,b.raft', null)).toEqual([]);
   expect(await annotations('run good.raft')).toEqual([]);
   const root = folderWith(FILES);

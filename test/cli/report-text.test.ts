@@ -51,7 +51,7 @@ describe('Markdown', () => {
 
       > Cut for GitHub's limit of 1 MiB: 1 line of results and 163 lines of the list below. \`--reporter text\` prints all.
 
-      <details><summary>0 things not tested in some runs, 200 known findings, 0 stale cases</summary>
+      <details><summary>0 things not tested in some runs, 200 known bugs, 0 stale cases</summary>
 
 
       </details>

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Built } from '../../apps/cli/lab/build.ts';
-import { sightingsIn } from '../../apps/cli/lab/sightings.ts';
+import { observationsIn } from '../../apps/cli/lab/observations.ts';
 import { storyOf } from '../../apps/cli/lab/story.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
@@ -19,12 +19,12 @@ const TEXT =
 test('a finding has no scenario if another one ends its run first, but names that one and has a timeline', async () => {
   const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'quorum-too-small'))));
   const whole = runTest(parseFile('a.raft', TEXT).tests[0], { raft, failOn: 'outcome' });
-  const [sighting] = sightingsIn(whole).filter(({ key }) => key === 'two-leaders');
+  const [observation] = observationsIn(whole).filter(({ key }) => key === 'two-leaders');
   const { warnings: all = [] } = whole;
   const storyWith = async (warnings: typeof all) => {
     const example = {
       index: 1,
-      sighting,
+      observation,
       result: { ...whole, warnings },
       text: TEXT,
       isSmall: true,
@@ -39,7 +39,7 @@ test('a finding has no scenario if another one ends its run first, but names tha
   expect(alone.happened.join()).not.toContain('no scenario');
 
   // A rule that ends the run in the same step is not among those.
-  const hidden = await storyWith(all.filter(({ rule }) => rule === sighting.rule));
+  const hidden = await storyWith(all.filter(({ rule }) => rule === observation.rule));
   expect(hidden.scenario).toEqual([]);
   expect(hidden.timeline.map(({ text }) => text)).toContain('n0 becomes leader of term 1');
   expect(hidden.happened.at(-1)).toMatchInlineSnapshot(

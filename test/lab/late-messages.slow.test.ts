@@ -67,7 +67,7 @@ async function findingAfter(lines: string, isSmall = true) {
     { runs: 1, examples: [{ ...example, isSmall }] },
     raft,
   );
-  expect(key).toBe(example.sighting.key);
+  expect(key).toBe(example.observation.key);
   return { needsPause, text: scenario?.text };
 }
 

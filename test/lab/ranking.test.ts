@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { type Bug, foundIn, withExample } from '../../apps/cli/lab/found.ts';
 import { type FindingItem, LabReport, type Summary } from '../../apps/cli/lab/report.ts';
-import { sightingsIn } from '../../apps/cli/lab/sightings.ts';
+import { observationsIn } from '../../apps/cli/lab/observations.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { findRule, levelOf } from '../../sim/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
@@ -30,10 +30,10 @@ function findingsAfter(counts: Record<string, number>): string[] {
   let bugs: Bug[] = [];
   for (const [index, [code, runs]] of Object.entries(counts).entries()) {
     const result = resultOf(code);
-    const [sighting] = sightingsIn(result);
-    bugs = withExample(bugs, { index, sighting, result, text: 'cluster of 3\n' }, runs);
+    const [observation] = observationsIn(result);
+    bugs = withExample(bugs, { index, observation, result, text: 'cluster of 3\n' }, runs);
   }
-  return foundIn(bugs, 100).map(({ runs, examples }) => `${examples[0].sighting.key} ${runs}`);
+  return foundIn(bugs, 100).map(({ runs, examples }) => `${examples[0].observation.key} ${runs}`);
 }
 
 test('wrong data comes before a panic, a stall, a broken invariant and a warning', () => {

@@ -7,7 +7,7 @@ import { filesIn, resultOf } from '../cli/shards/sharded.ts';
 import { folderWith } from '../cli/surroundings.ts';
 import { coreProgram, started, startedRedis, worker } from './fleet.ts';
 
-test('with an adapter, findings, coverage, known findings, --bail and every reporter', async () => {
+test('with an adapter, findings, coverage, known bugs, --bail and every reporter', async () => {
   const redis = await startedRedis();
   const tested = ['--adapter', coreProgram('faulty')];
   const working = worker(redis, ...tested);

@@ -1,4 +1,4 @@
-// The libraries on the pages. Their commands stand here, because a list of known findings never names a program.
+// The libraries on the pages. Their commands stand here, because a list of known bugs never names a program.
 
 /** A program that runs a library. */
 export interface Program {

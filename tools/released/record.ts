@@ -35,7 +35,7 @@ const OVERRIDES: readonly Whitewater.Overrides[] = [
   { ticks: 300, branches: [{ tick: 100, seed: 'b' }] },
 ];
 
-/** What builds etcd's adapter, and the lists of known findings. Go fetches the library. */
+/** What builds etcd's adapter, and the lists of known bugs. Go fetches the library. */
 const ADAPTER_FILES = [
   'adapters/{etcd,go,go/folder,go/protocol}/{*.go,go.mod,go.sum}',
   'adapters/{etcd,raft-rs}/findings/*.raft',

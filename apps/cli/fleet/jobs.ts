@@ -40,7 +40,7 @@ const HeadSchema = closed({
   /** A checksum of the project's `sources` and libraries, if it has them. */
   sources: optional(Text),
   ...SearchSchema.properties,
-  /** The known findings, without the files that show them. */
+  /** The known bugs, without the files that show them. */
   patterns: Type.Array(
     closed({
       ...FindingSchema.properties,

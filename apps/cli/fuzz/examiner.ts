@@ -40,7 +40,7 @@ export interface Examiner {
   ): Promise<{ outcome: SavedOutcome | null; signature: string }>;
   /** Writes the page of a failure, if pages are wanted. */
   withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
-  /** The scenarios of known findings that have run, and have ended in a user-visible failure that is not known. */
+  /** The scenarios of known bugs that have run, and have ended in a user-visible failure that is not known. */
   listed(): Promise<readonly SavedOutcome[]>;
   /** With `--update-known`, lists these failures. Returns whether all are known now. */
   list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;

@@ -74,7 +74,7 @@ export async function replayCommand(
     typed.anyway === true && modules.raft === undefined && named.includes(':on=')
       ? replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder)
       : named;
-  // A trace cannot be taken back, so the known findings that the run relies on are verified first.
+  // A trace cannot be taken back, so the known bugs that the run relies on are verified first.
   await modules.known?.settled(
     () => runToEnd(new modules.RandomRun(spec, { raft: modules.raft }), host.interrupted, {}),
     host.interrupted,

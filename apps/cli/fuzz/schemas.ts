@@ -113,7 +113,7 @@ const FuzzSessionSchema = closed({
   bug: orNull(Type.String({ pattern: '^[\\w-]+$' })),
   /** Name and version of the implementation, unless it is the built-in Raft. */
   implementation: Type.Optional(Text),
-  /** A checksum of the known findings that count, if there is a list. */
+  /** A checksum of the known bugs that count, if there is a list. */
   known: Type.Optional(Checksum),
   /** Absent for `convention`, whatever the adapter asks for. */
   failOn: optional(oneOf(EVIDENCE_KINDS)),
@@ -231,7 +231,7 @@ const TotalsSchema = closed({
   failed: Count,
   /** Runs that the implementation cannot make. */
   skipped: Count,
-  /** Runs that ended with a known finding. They are not among those that failed. */
+  /** Runs that ended with a known bug. They are not among those that failed. */
   accepted: Count,
   /** Runs that broke a known rule or expectation, and then passed. They are not among those that passed. */
   continued: Count,
@@ -239,11 +239,11 @@ const TotalsSchema = closed({
   appliedWrite: optional(Type.Literal(true)),
   /** If tests are repeated: the moments whose last fault is among these runs. */
   moments: optional(Count),
-  /** By entry of the known findings: the runs that showed it. */
+  /** By entry of the known bugs: the runs that showed it. */
   seen: Type.Unsafe<Record<string, number>>(
     Type.Record(Type.Integer(), Count, { additionalProperties: false }),
   ),
-  /** By signature of the known findings: the runs that showed it, and the first. Absent without a list, and before 0.8.0. */
+  /** By signature of the known bugs: the runs that showed it, and the first. Absent without a list, and before 0.8.0. */
   signatures: optional(Type.Record(Text, closed({ runs: Count, first: Count }))),
   /** Known panics whose message or function is not the listed one. Absent if there are none. */
   inexact: optional(Type.Array(closed({ entry: Count, message: Text, index: Count }))),

@@ -162,7 +162,7 @@ export class FuzzSessionFolder extends FailureFolder {
 /** The files of a failed run, named after what broke and which run it was. */
 export function filesOf(run: FailedRun, { seed, known }: FuzzSession): BugFiles {
   const check = run.ticket.slice(run.ticket.lastIndexOf(':') + 1);
-  // With another list of known findings, the same run ends in another failure.
+  // With another list of known bugs, the same run ends in another failure.
   const list = known === undefined ? '' : `-${known.slice(0, 4)}`;
   return filesNamed(`${run.property}-${seed}.${run.index}-${check}${list}`);
 }

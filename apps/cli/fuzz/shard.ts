@@ -41,7 +41,7 @@ export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefi
   }
   if (typed.updateKnown) {
     throw new UsageError(
-      'a shard cannot update the known findings, because it sees only a part of them',
+      'a shard cannot update the known bugs, because it sees only a part of them',
       `add --update-known to ${commandName()} merge instead`,
     );
   }

@@ -1,4 +1,4 @@
-// What a fuzz session tests: the built-in Raft, a planted bug or an adapter, with a list of known findings.
+// What a fuzz session tests: the built-in Raft, a planted bug or an adapter, with a list of known bugs.
 
 import { basename, resolve } from 'node:path';
 import {
@@ -36,7 +36,7 @@ export function codeChecksumOf({ sources, libraries }: Subject): string | undefi
   return libraries === undefined ? sources : checksumOf([sources, libraries]);
 }
 
-/** What threads test, without the known findings. It begins the file for standard error. */
+/** What threads test, without the known bugs. It begins the file for standard error. */
 export function givenIn(options: EngineOptions, { folder }: Host): EngineOptions {
   const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
   const stderrOut = beginStderrFile(options, folder);

@@ -19,10 +19,10 @@ export class Budget {
   private left: number;
 
   constructor(searched: Searched, found: readonly Found[]) {
-    const runs = found.map(({ examples: [{ text, result, sighting }] }) => ({
+    const runs = found.map(({ examples: [{ text, result, observation }] }) => ({
       ticks: result.ticks,
       statements: statementsIn(text),
-      finding: sighting.symptom.finding,
+      finding: observation.symptom.finding,
     }));
     const shares = allotShrinkBudgets(searched, runs);
     const scale = sumOf(allotShrinkBudgets(searched, runs.slice(0, 1))) / sumOf(shares);

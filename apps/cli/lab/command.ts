@@ -20,7 +20,7 @@ import type { LabOptions } from './options.ts';
 import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
 import { Results } from './results.ts';
 import { Search, searchText, type Tools } from './search.ts';
-import { topicIn } from './sightings.ts';
+import { topicIn } from './observations.ts';
 import { storyOf, titleOf } from './story.ts';
 import { chooseGo } from './toolchain.ts';
 import { trialFindings } from './trials.ts';
@@ -102,7 +102,7 @@ async function test(lab: Lab) {
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
   const { found } = search;
-  const met = new Set(found.map(({ examples }) => examples[0].sighting.key));
+  const met = new Set(found.map(({ examples }) => examples[0].observation.key));
   const inTrials = trialFindings(lab.built, [...met].map(topicIn));
   const isBack = (key: string): boolean =>
     met.has(key) || inTrials.some(({ id }) => id === topicIn(key));
@@ -115,7 +115,7 @@ async function test(lab: Lab) {
   }
   // An edit has moved its place in the code, so it is saved under another key.
   for (const [key, answer] of gone) if (answer === 'still-fails') results.remove(key);
-  const levels = [...inTrials, ...found.map(({ examples }) => examples[0].sighting)].map(
+  const levels = [...inTrials, ...found.map(({ examples }) => examples[0].observation)].map(
     ({ level }) => level,
   );
   for (const item of inTrials) report.add(item);

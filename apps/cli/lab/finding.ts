@@ -11,9 +11,9 @@ import { isForeign } from './course-lines.ts';
 import type { Example, Found } from './found.ts';
 import { withLateMessages } from './late-messages.ts';
 import type { Tools } from './search.ts';
-import { CLAIM, type Sighting, sightingsIn } from './sightings.ts';
+import { CLAIM, type Observation, observationsIn } from './observations.ts';
 
-export interface Finding extends Sighting {
+export interface Finding extends Observation {
   /** How many tests and random runs have shown it. */
   readonly runs: number;
   /** A run that shows it; traced if there is a scenario or `hiddenBy`, unless the command was interrupted. */
@@ -39,8 +39,8 @@ const SHORT = 15;
 const LATE_MESSAGE_LINES_MAX = 40;
 
 /** Whether a finding gets a scenario that is shrunk. */
-export function isShrinkable({ examples: [{ sighting }] }: Found): boolean {
-  return sighting.level === 'bug' && sighting.topic !== CLAIM;
+export function isShrinkable({ examples: [{ observation }] }: Found): boolean {
+  return observation.level === 'bug' && observation.topic !== CLAIM;
 }
 
 export async function findingOf(found: Found, tools: Shrinking): Promise<Finding> {
@@ -48,8 +48,8 @@ export async function findingOf(found: Found, tools: Shrinking): Promise<Finding
   const isInterrupted = (): boolean => tools.host.interrupted.aborted;
   const work = tools.budget.begin(found);
   for (const example of examples) {
-    const { sighting, result } = example;
-    if (sighting.level === 'warning' || sighting.topic === CLAIM) break;
+    const { observation, result } = example;
+    if (observation.level === 'warning' || observation.topic === CLAIM) break;
     const whole = endingAt(example);
     const simpler = example.isSmall ? [] : simplerTexts(whole, tools.raft.about);
     const text = simpler.find((one) => shows(one, example, tools)) ?? whole;
@@ -62,27 +62,28 @@ export async function findingOf(found: Found, tools: Shrinking): Promise<Finding
     const isWhole = small === text && !example.isSmall;
     const kept = isWhole ? withRemarks(text, { unfinished: 'interrupted' }) : small;
     const [test] = language.parseFile('scenario.raft', kept).tests;
-    return { ...sighting, runs, result, scenario: { text: kept, test } };
+    return { ...observation, runs, result, scenario: { text: kept, test } };
   }
-  const [{ sighting, result, inSuite }] = examples;
-  return { ...sighting, runs, result, inSuite, ...hiderOf(examples[0], tools) };
+  const [{ observation, result, inSuite }] = examples;
+  return { ...observation, runs, result, inSuite, ...hiderOf(examples[0], tools) };
 }
 
 /** A run can go on past two rules that break in one step, but a scenario ends at the first. Both have the same timeline. */
 function hiderOf(example: Example, tools: Tools): Partial<Finding> {
-  const { level, wasTolerated, key } = example.sighting;
+  const { level, wasTolerated, key } = example.observation;
   const ran = level === 'bug' && wasTolerated ? run(endingAt(example), true, tools) : undefined;
-  const hider = ran && sightingsIn(ran.result).find((one) => !one.wasTolerated && one.key !== key);
+  const hider =
+    ran && observationsIn(ran.result).find((one) => !one.wasTolerated && one.key !== key);
   return ran && hider ? { hiddenBy: hider.key, hidingTest: ran.test, result: ran.result } : {};
 }
 
 /** The scenario of an example. If its run went on past the rule, this one ends there. */
-function endingAt({ text, sighting, result, isSmall }: Example): string {
-  if (!sighting.wasTolerated || (isSmall && text.includes('fail on convention'))) return text;
+function endingAt({ text, observation, result, isSmall }: Example): string {
+  if (!observation.wasTolerated || (isSmall && text.includes('fail on convention'))) return text;
   const { warnings = [] } = result;
   const before = warnings.slice(
     0,
-    warnings.findIndex(({ rule }) => rule === sighting.rule),
+    warnings.findIndex(({ rule }) => rule === observation.rule),
   );
   const waive = before.flatMap(({ rule }) => (language.waiverMistake(rule) ? [] : rule));
   const lines = language.strictnessLines({ failOn: 'convention', waive });
@@ -179,16 +180,16 @@ function traced(text: string, example: Example, tools: Tools): Omit<Finding, 'ru
   const ran = run(text, true, tools);
   const same = ran && sameIn(ran.result, example);
   if (ran === undefined || same === undefined) return undefined;
-  const { key, level } = example.sighting;
+  const { key, level } = example.observation;
   return { ...same, key, level, result: ran.result, scenario: { text, test: ran.test } };
 }
 
 /** The shrinker keeps the bug, which may then show at another line of the student's code. */
-function sameIn(result: language.TestResult, { sighting }: Example): Sighting | undefined {
-  return sightingsIn(result).find(
+function sameIn(result: language.TestResult, { observation }: Example): Observation | undefined {
+  return observationsIn(result).find(
     ({ key, symptom, wasTolerated }) =>
       !wasTolerated &&
-      (key === sighting.key || bugIdOfSymptom(symptom) === bugIdOfSymptom(sighting.symptom)),
+      (key === observation.key || bugIdOfSymptom(symptom) === bugIdOfSymptom(observation.symptom)),
   );
 }
 

@@ -5,13 +5,13 @@ import type { TestResult } from '../../../dsl/index.ts';
 import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
 import { familiesOf, isCommon } from '../../system/failures/ranking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
-import type { Sighting } from './sightings.ts';
+import type { Observation } from './observations.ts';
 
 /** A run that shows a mistake. */
 export interface Example {
   /** Counts the runs that showed a mistake. */
   readonly index: number;
-  readonly sighting: Sighting;
+  readonly observation: Observation;
   readonly result: TestResult;
   /** A scenario that does the same. */
   readonly text: string;
@@ -39,11 +39,11 @@ export function withExample(bugs: readonly Bug[], example: Example, runs: number
 
 /** In the order of the report: what fails many of the `total` runs, the other failures with the worst first, and warnings. */
 export function foundIn(bugs: readonly Bug[], total: number): Found[] {
-  const failing = bugs.filter(({ smallest }) => smallest.sighting.level !== 'warning');
+  const failing = bugs.filter(({ smallest }) => smallest.observation.level !== 'warning');
   const keys = new Set(failing.map(findingKeyOf));
   const [failures, warnings] = [failing, bugs.filter((bug) => !keys.has(findingKeyOf(bug)))].map(
     (some) =>
-      familiesOf(some, ({ smallest }) => smallest.sighting.symptom, findingKeyOf).map(joined),
+      familiesOf(some, ({ smallest }) => smallest.observation.symptom, findingKeyOf).map(joined),
   );
   const common = failures
     .filter(({ runs }) => isCommon(runs, total, 'library'))
@@ -60,12 +60,16 @@ function joined(bugs: readonly Bug[]): Found {
 }
 
 function findingKeyOf({ smallest }: Bug): string {
-  return smallest.sighting.key;
+  return smallest.observation.key;
 }
 
 /** The suite's examples of a bug are kept apart from the others, so that there is a spare one. */
-function nameOf({ first: { sighting, inSuite } }: Bug): string {
-  return JSON.stringify([bugIdOfSymptom(sighting.symptom), sighting.level, inSuite === undefined]);
+function nameOf({ first: { observation, inSuite } }: Bug): string {
+  return JSON.stringify([
+    bugIdOfSymptom(observation.symptom),
+    observation.level,
+    inSuite === undefined,
+  ]);
 }
 
 /** Roughly how long it takes to shrink. */

@@ -14,7 +14,7 @@ import { paintFor } from '../paint.ts';
 import type { Built } from './build.ts';
 import { type NotChecked, notCheckedLine } from './not-checked.ts';
 import { type LabOptions, type Part, PARTS } from './options.ts';
-import type { Sighting } from './sightings.ts';
+import type { Observation } from './observations.ts';
 import type { Story } from './story.ts';
 
 export type Item =
@@ -31,7 +31,7 @@ export type Item =
   | FindingItem
   | Summary;
 
-export interface FindingItem extends Story, Pick<Sighting, 'level' | 'place'> {
+export interface FindingItem extends Story, Pick<Observation, 'level' | 'place'> {
   readonly type: 'finding';
   readonly id: string;
   /** The simulator's rule. */

@@ -37,7 +37,7 @@ import { isInSuite, placeOf } from '../suite/score.ts';
 import { DRILLS } from './drills.ts';
 import { type Bug, type Example, type Found, foundIn, withExample } from './found.ts';
 import { SCENARIO_LINES_MAX } from './report.ts';
-import { failedClaim, NEVER_SETTLES, sightingsIn, SILENT } from './sightings.ts';
+import { failedClaim, NEVER_SETTLES, observationsIn, SILENT } from './observations.ts';
 
 export interface Tools {
   readonly engine: Engine;
@@ -75,7 +75,9 @@ export class Search {
 
   /** Every further run would wait as long. */
   get isStuck(): boolean {
-    return this.bugs.some(({ first }) => [SILENT, 'endless-loop'].includes(first.sighting.topic));
+    return this.bugs.some(({ first }) =>
+      [SILENT, 'endless-loop'].includes(first.observation.topic),
+    );
   }
 
   private get hasStopped(): boolean {
@@ -91,7 +93,8 @@ export class Search {
   ): Promise<Recheck<TestCase>> {
     const { raft, host } = this.tools;
     const { key, rate } = remarksIn(text);
-    const sameIn = (result: TestResult) => sightingsIn(result).find((one) => one.topic === topic);
+    const sameIn = (result: TestResult) =>
+      observationsIn(result).find((one) => one.topic === topic);
     let scenario = { text, isSmall: isShrunk(text) };
     const answer = await recheck({
       rule: key === undefined ? ruleOfTopic(topic, raft.about) : ruleIn(key),
@@ -115,8 +118,8 @@ export class Search {
       signal: host.interrupted,
     });
     const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
-    const sighting = result && sameIn(result);
-    if (result && sighting) this.keep({ sighting, result, ...scenario }, 0);
+    const observation = result && sameIn(result);
+    if (result && observation) this.keep({ observation, result, ...scenario }, 0);
     return answer;
   }
 
@@ -158,7 +161,7 @@ export class Search {
     if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually'))
       return;
     this.counts.failed += 1;
-    this.keep({ sighting: failedClaim(result, failure), result, text, inSuite }, 1);
+    this.keep({ observation: failedClaim(result, failure), result, text, inSuite }, 1);
   }
 
   private async countPlan(text: string, inSuite?: string): Promise<void> {
@@ -243,12 +246,12 @@ export class Search {
   }
 
   private async count(result: TestResult, textOf: () => string, inSuite?: string): Promise<void> {
-    const sightings = sightingsIn(result);
-    if (sightings.length === 0) return;
+    const observations = observationsIn(result);
+    if (observations.length === 0) return;
     const text = textOf();
-    for (const sighting of sightings) this.keep({ sighting, result, text, inSuite }, 1);
-    if (sightings.some(({ level }) => level === 'bug')) this.counts.failed += 1;
-    else if (sightings.some(({ rule }) => rule === NEVER_SETTLES) && /^settle\b/m.test(text))
+    for (const observation of observations) this.keep({ observation, result, text, inSuite }, 1);
+    if (observations.some(({ level }) => level === 'bug')) this.counts.failed += 1;
+    else if (observations.some(({ rule }) => rule === NEVER_SETTLES) && /^settle\b/m.test(text))
       await this.countPlan(text.replace(/^settle\b.*/gm, 'tick 4'), inSuite);
   }
 

@@ -6,7 +6,7 @@ import { stacksOf } from '../../../sim/view/index.ts';
 import type { Built } from './build.ts';
 import type { Finding } from './finding.ts';
 import { LOCKING_RULE, pauseStories } from './pauses.ts';
-import { CLAIM, SILENT, topicIn } from './sightings.ts';
+import { CLAIM, SILENT, topicIn } from './observations.ts';
 import { type Moment, timelineOf } from './timeline.ts';
 import { TOPICS } from './topics.ts';
 import { Wording } from './wording.ts';

@@ -1,4 +1,4 @@
-// What a pass does not say: warnings, known findings, the status of each rule, and what was not checked.
+// What a pass does not say: warnings, known bugs, the status of each rule, and what was not checked.
 
 import { findRule, type RuleCoverage } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
@@ -45,7 +45,7 @@ export function knownSection({ knownFindings: known }: Account): Section {
     ...others.map((text) => markup`<li><p>${prose(text)}</p></li>`),
   ];
   return {
-    title: 'Known findings',
+    title: 'Known bugs',
     count:
       seen.length + stale.length + (known?.fixed?.length ?? 0) + (known?.undecided?.length ?? 0),
     body: [markup`<p>From <code>${known?.file}</code>.</p>`, card(rows, 'narrow')],

@@ -23,13 +23,13 @@ function endingOf(outcome: TestOutcome): Pick<Test, 'status' | 'note'> {
   if (result.verdict === 'interrupted') return { status: 'interrupted' };
   if (isFailure(outcome)) return { status: 'failed', note: titleOf(outcome) };
   if (isAccepted(outcome))
-    return { status: 'known', note: `Known finding: ${known?.reasons.at(-1) ?? ''}` };
+    return { status: 'known', note: `Known bug: ${known?.reasons.at(-1) ?? ''}` };
   if (isUndecided(outcome))
     return { status: 'inconclusive', note: `Inconclusive: ${inconclusiveText(outcome) ?? ''}` };
   if (result.skipped !== undefined)
     return { status: 'skipped', note: `Skipped: ${result.skipped.reason}` };
   const notes = [
-    ...(known?.reasons ?? []).map((reason) => `Went on past a known finding: ${reason}`),
+    ...(known?.reasons ?? []).map((reason) => `Went on past a known bug: ${reason}`),
     ...(result.warnings ?? []).map(({ rule }) => `Warning: ${rule}`),
   ];
   return { status: 'passed', note: notes.length === 0 ? undefined : notes.join(' · ') };

@@ -1,4 +1,4 @@
-// What a pass does not say: what was skipped, waived or not checked, and which known findings came
+// What a pass does not say: what was skipped, waived or not checked, and which known bugs came
 // up. All reporters of `run` and `fuzz` print the same sentences.
 
 import type { TestResult } from '../../../dsl/index.ts';
@@ -132,7 +132,7 @@ export function accountSentences(account: Account): string[] {
   ];
 }
 
-/** A sentence for each used waiver, each gap, each known finding and each note. */
+/** A sentence for each used waiver, each gap, each known bug and each note. */
 export function accountLines(account: Account): string[] {
   const { gaps, waivers = [], knownFindings, optionNotes = [], nextStep } = account;
   return [

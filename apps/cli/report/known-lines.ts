@@ -1,4 +1,4 @@
-// What reports say about a list of known findings.
+// What reports say about a list of known bugs.
 
 import {
   commandName,

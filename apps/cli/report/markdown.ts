@@ -88,7 +88,7 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   const title = property === undefined ? test : `${property.name}: ${property.statement}`;
   const level = failure.level === undefined ? '' : `${failure.level}, `;
   const after = failure.after?.map((known) => known.message).join('; ');
-  const facts = { 'after a known finding': after, observed: observed.split('\n')[0], why: why[0] };
+  const facts = { 'after a known bug': after, observed: observed.split('\n')[0], why: why[0] };
   const told = [
     ...reportTimelineOf(failure).map(stepLine),
     ...stacksOf(failure).flatMap(stackLines),

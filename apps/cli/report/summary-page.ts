@@ -90,7 +90,7 @@ function folded(account: Account, items: readonly string[]): string[] {
     ...(waivers.length === 0 ? [] : [`${counted(waivers.length, 'waiver')} used`]),
     `${counted(gaps.length, 'thing')} not tested in some runs`,
     ...(known
-      ? [counted(known.seen.length, 'known finding'), counted(stale.length, 'stale case')]
+      ? [counted(known.seen.length, 'known bug'), counted(stale.length, 'stale case')]
       : []),
     ...(fixed.length === 0 ? [] : [`${fixed.length} fixed`]),
     ...(known?.undecided?.length ? [`${known.undecided.length} undecided`] : []),

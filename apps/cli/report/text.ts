@@ -176,7 +176,7 @@ export class TextReporter implements Reporter {
     const isKnown = isAccepted(outcome);
     const known = isKnown
       ? [acceptedText(outcome)]
-      : (outcome.known?.reasons ?? []).map((reason) => `went on past a known finding: ${reason}`);
+      : (outcome.known?.reasons ?? []).map((reason) => `went on past a known bug: ${reason}`);
     details.push(
       ...known.flatMap((text) => wrappedWithHangingIndent(printable(text), columns - 4)),
     );

@@ -1,4 +1,4 @@
-// The scenario of a known finding that now ends in an unlisted, user-visible failure is reported like any failed test.
+// The scenario of a known bug that now ends in an unlisted, user-visible failure is reported like any failed test.
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';

@@ -221,7 +221,7 @@ class Run {
     return atStage(this.tools.engine.implementation ?? CORE.about, stage);
   }
 
-  /** Saves the list of known findings if that is wanted, and reports its scenarios that have come to fail. */
+  /** Saves the list of known bugs if that is wanted, and reports its scenarios that have come to fail. */
   private async endList(): Promise<void> {
     const { known, engine, host } = this.tools;
     const { updateKnown, isSuite, topics, grep, json, reporter } = this.options;

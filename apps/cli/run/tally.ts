@@ -52,7 +52,7 @@ export class Tally {
     interrupted: 0,
   };
   readonly updated = new Set<string>();
-  /** By entry of the known findings: the runs that showed it. */
+  /** By entry of the known bugs: the runs that showed it. */
   readonly seen: Record<number, number> = {};
   private gaps: readonly CountedGap[] = [];
   private waived: RuleCounts['waived'] = {};

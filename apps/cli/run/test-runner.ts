@@ -158,7 +158,7 @@ export class TestRunner {
     return turn;
   }
 
-  /** Runs a test, and again if that changes which known findings count. */
+  /** Runs a test, and again if that changes which known bugs count. */
   private async execute(test: TestCase, listener: RunListener): Promise<TestResult> {
     const { engine, host, known } = this.tools;
     const { settings } = this;

@@ -131,7 +131,7 @@ function factsOf(whole: Whole): Map<string, string> {
     ['shards', counted(whole.shards, 'shard')],
     ['tests', tests === undefined ? 'random runs' : `the tests ${tests.checksum}`],
     ...options,
-    ...(known === undefined ? [] : [['--known', `the known findings ${known}`] as const]),
+    ...(known === undefined ? [] : [['--known', `the known bugs ${known}`] as const]),
   ]);
 }
 

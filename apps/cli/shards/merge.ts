@@ -118,7 +118,7 @@ async function lackingFor(
   const hint = `give it what the shards had: ${needed || 'no --adapter, --bug or --known'}`;
   if (!isSame)
     throw new UsageError(`the shards tested ${theirs}, but this command tests ${ours}`, hint);
-  throw new UsageError('the shards had other known findings than this command', hint);
+  throw new UsageError('the shards had other known bugs than this command', hint);
 }
 
 function refuseOtherCode(

@@ -1,4 +1,4 @@
-// The file of known findings, which docs/reference/files.md describes. It names scenarios, and never a program.
+// The file of known bugs, which docs/reference/files.md describes. It names scenarios, and never a program.
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
@@ -130,7 +130,7 @@ export function readKnownFile(path: string, shown: string): KnownFile {
   const data = parsed(read.text, shown);
   const { format, version } = (data ?? {}) as Record<string, unknown>;
   if (format !== FORMAT.format)
-    throw new UsageError(`${shown} is not a list of known findings`, CREATE);
+    throw new UsageError(`${shown} is not a list of known bugs`, CREATE);
   if (typeof version === 'number' && version > FORMAT.version) {
     throw new UsageError(
       `${shown} has version ${version} of the format, but this Whitewater reads version ${FORMAT.version}`,

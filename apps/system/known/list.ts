@@ -1,4 +1,4 @@
-// `--known` and `--update-known`: a list of known findings, as commands use it.
+// `--known` and `--update-known`: a list of known bugs, as commands use it.
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -222,7 +222,7 @@ export class KnownFindings {
     return { ...test, suite: { knownLines } };
   }
 
-  /** The known findings of a test from a file, with their reasons. A test that the user wrote must be given. */
+  /** The known bugs of a test from a file, with their reasons. A test that the user wrote must be given. */
   match(result: TestResult, test?: TestCase): KnownMatch {
     const where = test
       ? placeOfTest(test, this.folder)

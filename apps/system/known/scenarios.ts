@@ -1,4 +1,4 @@
-// The scenarios of a list of known findings: where they are, and what they show today.
+// The scenarios of a list of known bugs: where they are, and what they show today.
 
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';

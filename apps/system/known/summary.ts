@@ -1,4 +1,4 @@
-// What a command has to say about its list of known findings. Plain data.
+// What a command has to say about its list of known bugs. Plain data.
 
 import type { InexactPanicMatch } from '../../../sim/index.ts';
 import type { Checked } from '../failures/recheck.ts';

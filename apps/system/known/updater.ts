@@ -28,7 +28,7 @@ import { testAt } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';
 
 /** What a test has shown. */
-interface Sighting {
+interface Observation {
   readonly reference: Reference;
   readonly place: TestBeingMatched;
   readonly findings: readonly Finding[];
@@ -88,34 +88,34 @@ export class Updater {
     }
     verifier.refresh();
     for (const { one, entry, result } of trials) {
-      const sighting = this.sightingOf(referenceOf(one), result);
+      const observation = this.observationOf(referenceOf(one), result);
       const acceptors = acceptingPatternsOf(
-        patternsApplyingIn(before, sighting.place),
-        sighting.findings,
+        patternsApplyingIn(before, observation.place),
+        observation.findings,
       );
       for (const [at, some] of acceptors.entries()) {
         const own = some.filter((pattern) => pattern.entry === entry);
-        const isCovered = own.length === 0 && this.acceptors(sighting, at).length > 0;
+        const isCovered = own.length === 0 && this.acceptors(observation, at).length > 0;
         const model = own.at(0) ?? some.at(0);
         if (model === undefined || isCovered) continue;
         // If another entry no longer accepts the finding, it has another cause: that of this scenario.
-        this.widen(sighting.findings[at], entry);
-        this.cover(entry, sighting, at, model);
+        this.widen(observation.findings[at], entry);
+        this.cover(entry, observation, at, model);
       }
     }
   }
 
   /** Makes the list accept the failure of a test. */
   add(reference: Reference, result: TestResult, place?: TestBeingMatched): void {
-    const sighting = { ...this.sightingOf(reference, result), ...(place && { place }) };
-    const last = sighting.findings.length - 1;
-    const finding = sighting.findings[last];
-    if (this.acceptors(sighting, last, true).length === 0) this.widen(finding);
-    const unnamed = this.acceptors(sighting, last, true).at(0);
+    const observation = { ...this.observationOf(reference, result), ...(place && { place }) };
+    const last = observation.findings.length - 1;
+    const finding = observation.findings[last];
+    if (this.acceptors(observation, last, true).length === 0) this.widen(finding);
+    const unnamed = this.acceptors(observation, last, true).at(0);
     const old = unnamed === undefined ? this.takeStale(finding, reference) : undefined;
     const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result, finding);
     const after = isOfLine(finding) ? [] : finding.after;
-    this.cover(entry, sighting, last, { after, ignoring: old?.one.ignoring ?? [] });
+    this.cover(entry, observation, last, { after, ignoring: old?.one.ignoring ?? [] });
   }
 
   /** Gives each entry that only one more fault still shows a case for that run, so that its bug has a scenario again. */
@@ -184,10 +184,10 @@ export class Updater {
   }
 
   /** Makes an entry accept a finding of a test, and first the rules that the finding follows. */
-  private cover(entry: number, sighting: Sighting, at: number, given: Model): void {
-    const { findings, reference, place } = sighting;
+  private cover(entry: number, observation: Observation, at: number, given: Model): void {
+    const { findings, reference, place } = observation;
     const ofEntry = (index: number, isAnywhere = false): KnownPattern | undefined =>
-      this.acceptors(sighting, index, isAnywhere).find((one) => one.entry === entry);
+      this.acceptors(observation, index, isAnywhere).find((one) => one.entry === entry);
     const { after, ignoring = [] } = ofEntry(at, true) ?? given;
     for (const [index, earlier] of findings.slice(0, at).entries()) {
       const name = ruleName(earlier);
@@ -195,7 +195,7 @@ export class Updater {
         .slice(0, at)
         .some((one, other) => ruleName(one) === name && ofEntry(other) !== undefined);
       if (!after.includes(name) || isCovered) continue;
-      this.cover(entry, sighting, index, {
+      this.cover(entry, observation, index, {
         after: earlier.after.filter((one) => after.includes(one)),
       });
     }
@@ -223,7 +223,11 @@ export class Updater {
   }
 
   /** `isAnywhere`: also the cases that would count if they named the test. */
-  private acceptors({ findings, place }: Sighting, at: number, isAnywhere = false): KnownPattern[] {
+  private acceptors(
+    { findings, place }: Observation,
+    at: number,
+    isAnywhere = false,
+  ): KnownPattern[] {
     const { patterns } = this.verifier;
     const counting = [
       ...patternsApplyingIn(patterns, place),
@@ -238,7 +242,7 @@ export class Updater {
     return pattern && counting[this.verifier.patterns.indexOf(pattern)].one;
   }
 
-  private sightingOf(reference: Reference, result: TestResult): Sighting {
+  private observationOf(reference: Reference, result: TestResult): Observation {
     const place = testAt(this.scenarios.pathOf(reference), result.test);
     return { reference, place, findings: findingsOf(result) };
   }

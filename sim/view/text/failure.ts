@@ -219,7 +219,7 @@ export function reportFactsOf(
     ['level', failure.level === undefined ? '' : SEVERITY_NAMES[failure.level]],
     ...(failure.after ?? []).map(({ tick, message }): LabelledFact => [
       'after',
-      `a known finding in tick ${tick}: ${message}`,
+      `a known bug in tick ${tick}: ${message}`,
     ]),
     ['expected', isPlain ? '' : expected],
     ['observed', isSaid(observed) ? '' : observed],

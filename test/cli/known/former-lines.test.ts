@@ -1,4 +1,4 @@
-// Lists of known findings outlast changes to the lines of the suite, and to the moments of rules.
+// Lists of known bugs outlast changes to the lines of the suite, and to the moments of rules.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';

@@ -141,8 +141,8 @@ const withCase = (fields: object) => ({
 test.each([
   ['is damaged: it is not JSON', ''],
   ['is damaged: it is not JSON', JSON.stringify(LIST).slice(0, -9)],
-  ['is not a list of known findings', null],
-  ['is not a list of known findings', { name: 'a package' }],
+  ['is not a list of known bugs', null],
+  ['is not a list of known bugs', { name: 'a package' }],
   ['has version 4 of the format', { ...LIST, version: 4 }],
   ['is damaged: rates is a field of version 3', { ...LIST, rates: [], version: 2 }],
   ['is damaged: rates[0].runs must be', { ...LIST, rates: [{ ...RATES, runs: 0 }] }],

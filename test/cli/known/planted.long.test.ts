@@ -1,4 +1,4 @@
-// Known findings against planted bugs: the same defect stays known, and anything else is new.
+// Known bugs against planted bugs: the same defect stays known, and anything else is new.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -152,9 +152,9 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
       n1 applies a different entry at index 2 than n0 committed
       where     small.raft:17: tick 100
       violates  state machine safety (paper Figure 3, section 5.4.3)
-      after     a known finding in tick 2: n1 acknowledges entries up to 2, which are not on its disk
-                a known finding in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
-                a known finding in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in
+      after     a known bug in tick 2: n1 acknowledges entries up to 2, which are not on its disk
+                a known bug in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
+                a known bug in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in
                   term 1"
   `);
 });
@@ -201,7 +201,7 @@ test('a run that went on past a known rule did not hold', async () => {
   const { summary } = await fuzz(folder, { ...options, out: 'json' });
   const { continued, failed, accepted } = summary as Record<string, number>;
   expect(continued).toBeGreaterThan(0);
-  const words = ` ${continued} went on past known findings`;
+  const words = ` ${continued} went on past known bugs`;
   for (const reporter of ['text', 'markdown'] as const) {
     const typed = { ...options, ...COMMON, json: false, reporter, out: reporter };
     const { out } = await campaign(hostIn(folder), typed, SETUP);

@@ -139,7 +139,7 @@ describe('a fuzz session', () => {
         known in 8 runs: A
         if that rise is harmless, record it: fuzz with --update-known and --runs 30
 
-        ✗ 8 runs on the built-in Raft: 8 went on past known findings, 1 known signature too frequent  …
+        ✗ 8 runs on the built-in Raft: 8 went on past known bugs, 1 known signature too frequent  …
         Some checks did not apply. For details, add --verbose or --html FOLDER.
         "
       `);

@@ -108,7 +108,7 @@ long.test(
   },
 );
 
-long.test('known findings are counted over all shards, and the list must be the same', async () => {
+long.test('known bugs are counted over all shards, and the list must be the same', async () => {
   const setup = { ...localSetup(undefined, true), loadModules };
   const [one, parts] = [folderWith({}), folderWith({})];
   const known = { ...SAME, known: 'known.json', json: true };
@@ -134,7 +134,7 @@ long.test('known findings are counted over all shards, and the list must be the 
   );
   expect((await merge(parts, names, SAME)).err).toMatchInlineSnapshot(`
     "planting quorum-too-small …
-    whitewater: the shards had other known findings than this command
+    whitewater: the shards had other known bugs than this command
     hint: give it what the shards had: --bug FOLDER --known FILE
     "
   `);

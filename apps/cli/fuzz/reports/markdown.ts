@@ -44,8 +44,8 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
       const title = [
         isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
         ...[risenCount(summary.knownFindings) ?? []].flat(),
-        ...(accepted > 0 ? [`${grouped(accepted)} ended by known findings`] : []),
-        ...(continued > 0 ? [`${grouped(continued)} went on past known findings`] : []),
+        ...(accepted > 0 ? [`${grouped(accepted)} ended by known bugs`] : []),
+        ...(continued > 0 ? [`${grouped(continued)} went on past known bugs`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
         ...(moments ? [momentsText(moments)] : []),
       ].join(', ');

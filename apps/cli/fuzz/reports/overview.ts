@@ -110,8 +110,8 @@ function countsOf({ totals }: FuzzSessionSummary): Count[] {
   const counts: Count[] = [
     { status: 'failed', count: totals.failed, label: 'failed' },
     { status: 'passed', count: heldIn(totals), label: 'passed' },
-    { status: 'known', count: totals.accepted, label: 'ended by known findings' },
-    { status: 'known', count: totals.continued, label: 'went on past known findings' },
+    { status: 'known', count: totals.accepted, label: 'ended by known bugs' },
+    { status: 'known', count: totals.continued, label: 'went on past known bugs' },
     { status: 'skipped', count: totals.skipped, label: 'skipped' },
   ];
   return counts.filter(({ count }) => count > 0);

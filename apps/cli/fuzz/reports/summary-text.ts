@@ -32,7 +32,7 @@ import { hashText, heldIn } from '../totals.ts';
 import { type Moments, momentsText } from '../variants/moments.ts';
 import { stageLines } from '../../report/suggested-stage.ts';
 
-/** Lines of a fuzz session without failures, warnings and known findings. */
+/** Lines of a fuzz session without failures, warnings and known bugs. */
 const CLEAN_LINES_MAX = 3;
 
 /** After so many lines, the first ones may have left the screen. */
@@ -100,8 +100,8 @@ function countsLine(summary: FuzzSessionSummary, { head, saved, style }: Summary
   const parts = [
     passed > 0 && style.good(`${grouped(passed)} passed`),
     failed > 0 && style.bad(`${grouped(failed)} failed, ${counted(bugs, 'bug')}`),
-    accepted > 0 && style.remark(`${grouped(accepted)} ended by known findings`),
-    continued > 0 && style.remark(`${grouped(continued)} went on past known findings`),
+    accepted > 0 && style.remark(`${grouped(accepted)} ended by known bugs`),
+    continued > 0 && style.remark(`${grouped(continued)} went on past known bugs`),
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
     risen !== undefined && style.bad(risen),

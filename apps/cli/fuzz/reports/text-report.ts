@@ -105,7 +105,7 @@ class TextReport {
     const failing = failingIn(run);
     if (failing.length > 0) {
       this.failing.set(file, failing);
-      const listed = `the scenario of a known finding fails in a new way: ${printable(file)}`;
+      const listed = `the scenario of a known bug fails in a new way: ${printable(file)}`;
       return this.print(`${bad('✗')} ${run.isListed ? listed : `${name} still fails`}`);
     }
     const [state, words] = stateOf(run.outcomes);
@@ -316,8 +316,7 @@ function stateOf(
 ): readonly [keyof SavedCounts | 'notable', string] {
   for (const { result, known } of outcomes) {
     if (result.skipped !== undefined) return ['skipped', `is skipped: ${result.skipped.reason}`];
-    if (known !== undefined && known.reasons.length > 0)
-      return ['notable', 'shows a known finding'];
+    if (known !== undefined && known.reasons.length > 0) return ['notable', 'shows a known bug'];
     const note = ruleNotes(result).at(0);
     if (note === undefined) continue;
     const state = result.warnings === undefined ? 'waived' : 'notable';

@@ -15,7 +15,7 @@ import type { Workers } from '../threads/workers.ts';
 /** A saved test that has run. */
 export type SavedOutcome = TestOutcome & { readonly test: TestCase };
 
-/** What became of a file: its tests ran, or it cannot be run. `isListed`: it is the scenario of a known finding. */
+/** What became of a file: its tests ran, or it cannot be run. `isListed`: it is the scenario of a known bug. */
 export type SavedRun =
   | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[]; readonly isListed?: true }
   | { readonly kind: 'unreadable'; readonly problem: string };

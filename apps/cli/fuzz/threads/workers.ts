@@ -80,7 +80,7 @@ export function threadsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
   return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs, graceMs };
 }
 
-/** All workers on one pool must test the same, but they can have different known findings. */
+/** All workers on one pool must test the same, but they can have different known bugs. */
 export function workersOn(
   pool: Pick<WorkerPool<TaskRequest, never>, 'run' | 'stop' | 'close'>,
   tested: EngineOptions,

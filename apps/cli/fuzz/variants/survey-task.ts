@@ -58,7 +58,7 @@ export function survey(
   const isKnown = [undefined, testAt(path, result.test)].some(
     (place) => matchKnownBugs(patterns, result, place).isAccepted,
   );
-  const reason = 'it ends in a known finding';
+  const reason = 'it ends in a known bug';
   return {
     survey: made.outcome === 'failed' && isKnown ? { outcome: 'skipped', reason } : made,
     findings: findingsOf(result),

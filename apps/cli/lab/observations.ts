@@ -11,8 +11,8 @@ import {
   labTopicOf,
 } from '../../../sim/index.ts';
 
-export interface Sighting {
-  /** The same for all sightings of one mistake: the topic, and after `_` its place in the student's code. */
+export interface Observation {
+  /** The same for all observations of one mistake: the topic, and after `_` its place in the student's code. */
   readonly key: string;
   /** What it is grouped and ranked by. */
   readonly symptom: Symptom;
@@ -34,7 +34,7 @@ export const SILENT = 'no-answer';
 /** The topic of a line of the suite that says what must be true, and is not. */
 export const CLAIM = 'suite-test';
 
-export function sightingsIn(result: TestResult): Sighting[] {
+export function observationsIn(result: TestResult): Observation[] {
   const { failure, warnings = [] } = result;
   const all = [
     ...(failure === undefined ? [] : ofFailure(result, failure)),
@@ -44,7 +44,7 @@ export function sightingsIn(result: TestResult): Sighting[] {
 }
 
 /** A line of the suite that says what must never be, and has failed. */
-export function failedClaim(result: TestResult, { message }: Failure): Sighting {
+export function failedClaim(result: TestResult, { message }: Failure): Observation {
   const plain = { symptom: symptomOf(result), rule: undefined, message, wasTolerated: false };
   return { ...plain, key: CLAIM, topic: CLAIM, level: 'bug' };
 }
@@ -55,7 +55,7 @@ export const NEVER_SETTLES = 'endless-exchange';
 /** A fact of the rules about leaders: the server only sends what a leader does. */
 const NOT_LEADING = 'sender-does-not-lead';
 
-function ofFailure(result: TestResult, failure: Failure): Sighting[] {
+function ofFailure(result: TestResult, failure: Failure): Observation[] {
   const { verdict } = result;
   // Such a line says how to get into a state, which need not be possible. For the suite, see `failedClaim`.
   if (verdict === 'failed') return [];
@@ -79,7 +79,7 @@ function ofFailure(result: TestResult, failure: Failure): Sighting[] {
 }
 
 /** A mild rule without a topic is about what the course does not ask for, such as prompt answers to clients. */
-function ofWarning(warning: RuleWarning): Sighting[] {
+function ofWarning(warning: RuleWarning): Observation[] {
   const { rule, message, guardsSafety } = warning;
   const topic = labTopicOf([rule]) ?? (guardsSafety ? rule : undefined);
   if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
