@@ -184,6 +184,7 @@ function hasValidTokens(
       return false;
     }
     if (token.tokenType === t.OpenRound) depth += 1;
+    if (token.tokenType === t.CloseRound && depth > 0) depth -= 1;
     if (depth > limits.nesting) {
       const message = `parentheses are nested deeper than ${grouped(limits.nesting)} levels`;
       accept('nesting', t.spanOf(token), message);

@@ -30,6 +30,10 @@ describe('huge input', () => {
     );
   });
 
+  it('may have more parentheses side by side than it may nest', () => {
+    expect(within(`cluster of 3\ncheck ${'(one leader) or '.repeat(300)}no leader`)).toEqual([]);
+  });
+
   full.it('on one line is read or refused without deep recursion', () => {
     expect(within(`cluster of 3\nclient ${'x-'.repeat(1_000_000)}`)[0]).toMatchInlineSnapshot(
       `"line 2 has 2,000,007 characters; at most 100,000 are read"`,
