@@ -58,7 +58,7 @@ export class Shrinker {
   private readonly options: ShrinkOptions;
   private readonly test: TestCase;
   private reproducer: Reproducer;
-  private stage = initialShrinkStatus();
+  private status = initialShrinkStatus();
   private steps: PausableRuns<void> | null;
   private shrunk: Shrunk;
   /** The result from before the search was restarted, for a caller that stops early. */
@@ -83,8 +83,8 @@ export class Shrinker {
     const library = options.raft?.about;
     const strictness = recordedStrictness(mergeStrictness(options, test), library);
     this.header = { edition, strictness, library, expect: options.expect ?? false };
-    const { failOn = options.failOn ?? test.failOn, waive } = strictness;
-    this.test = { ...test, failOn, waive };
+    const { failOn = options.failOn ?? test.failOn, waive, stage } = strictness;
+    this.test = { ...test, failOn, waive, stage };
     this.reproducer = new Reproducer(engine, this.test, options);
     this.shrunk = { text, statements: 0, needsSeed: false };
     const first = this.start();
@@ -120,7 +120,7 @@ export class Shrinker {
 
   get progress(): ShrinkProgress {
     const { runs, work } = this.reproducer;
-    const phase = this.isDone ? 'done' : this.stage.phase;
+    const phase = this.isDone ? 'done' : this.status.phase;
     return { phase, runs, statements: this.shrunk.statements, work };
   }
 
@@ -138,7 +138,7 @@ export class Shrinker {
   private startAgain(): void {
     this.earlier = this.shrunk;
     this.reproducer = new Reproducer(this.engine, this.test, this.options);
-    this.stage = initialShrinkStatus();
+    this.status = initialShrinkStatus();
     this.breakdown = undefined;
     this.isDone = false;
     const first = this.start();
@@ -191,7 +191,7 @@ export class Shrinker {
   private *search(from: BestDraft): PausableRuns<boolean> {
     const { reproducer } = this;
     const search = new ShrinkSearch(reproducer, from, this.options);
-    const passes = allPasses(search, this.stage);
+    const passes = allPasses(search, this.status);
     let step = passes.next(false);
     while (step.done !== true && !reproducer.isSpent) {
       const isAccepted = step.value !== null && (yield* search.attempt(step.value));
@@ -202,7 +202,7 @@ export class Shrinker {
       if (!reproducer.isSpent) step = passes.next(isAccepted);
     }
     if (search.best !== this.confirmed && !this.confirm(search.best)) return false;
-    this.isDone = step.done === true && !reproducer.isSpent && !this.stage.isCut;
+    this.isDone = step.done === true && !reproducer.isSpent && !this.status.isCut;
     return true;
   }
 

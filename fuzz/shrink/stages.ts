@@ -52,7 +52,7 @@ const RESERVED_SEED_RUNS = 16;
 /** Caps the random mutations. The budget alone would not, because many mutations need no run. */
 const MUTATIONS_MAX = 20_000;
 
-export function* allPasses(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
+export function* allPasses(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
   const { reproducer } = search;
   const isLate = (percent: number): boolean => {
     const { draft } = search.best;
@@ -63,43 +63,43 @@ export function* allPasses(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPas
     if (reproducer.exceeds(50, reserve)) return reproducer.hasSpent(LONG_DRAFT_BUDGET_PERCENT);
     return reproducer.hasSpent(percent) || reproducer.hasSpent(100, reserve);
   };
-  yield* runPassUntil(() => isLate(REDUCTION_BUDGET_PERCENT), reduce(search, stage));
-  yield* seedRemovalPhase(search, stage);
+  yield* runPassUntil(() => isLate(REDUCTION_BUDGET_PERCENT), reduce(search, status));
+  yield* seedRemovalPhase(search, status);
   if (!search.isReliable) {
-    stage.isCut = !(yield* runPassUntil(
+    status.isCut = !(yield* runPassUntil(
       () => isLate(REFINEMENT_BUDGET_PERCENT),
-      refine(search, stage),
+      refine(search, status),
     ));
-    yield* seedRemovalPhase(search, stage);
+    yield* seedRemovalPhase(search, status);
     if (!search.isReliable) return;
-    stage.isCut = false;
+    status.isCut = false;
   }
-  yield* refine(search, stage);
+  yield* refine(search, status);
 }
 
-function* reduce(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
-  stage.phase = 'remove statements';
+function* reduce(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
+  status.phase = 'remove statements';
   yield* removeTail(search);
   yield* removeLinesAfterStall(search);
   yield* replacePrefixWithState(search);
   yield* removeLinesByKind(search);
   yield* removeLargeChunks(search);
   yield* removeChunksOfSize(search, 1);
-  stage.phase = 'shrink the cluster';
+  status.phase = 'shrink the cluster';
   yield* removeNonTimingOptions(search);
   yield* removeNodes(search);
-  stage.phase = 'remove statements';
+  status.phase = 'remove statements';
   yield* makeTimesRelative(search);
   yield* removeTail(search);
   yield withJoinedWaits(search.current);
   if (search.isLong) yield* removeLargeChunks(search);
   yield* removeChunksOfSize(search, 1);
-  stage.phase = 'remove randomness';
+  status.phase = 'remove randomness';
   yield* makeDeterministic(search);
 }
 
-function* seedRemovalPhase(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
-  stage.phase = 'remove the seed';
+function* seedRemovalPhase(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
+  status.phase = 'remove the seed';
   search.current = search.best.draft;
   yield* makeTimesRelative(search);
   yield* search.becomeFile();
@@ -107,10 +107,10 @@ function* seedRemovalPhase(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPas
   yield* makeSeedIndependent(search);
 }
 
-function* refine(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
-  stage.phase = 'simplify';
+function* refine(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
+  status.phase = 'simplify';
   if (search.reproducer.isFrugal) yield* search.inOneStep(refineOnLowBudget);
-  else yield* searchThoroughly(search, stage);
+  else yield* searchThoroughly(search, status);
   if (search.best.isFile) return;
   yield* search.becomeFile();
   if (search.best.isFile && !search.reproducer.isFrugal) yield* minimize(search);
@@ -128,23 +128,23 @@ function* refineOnLowBudget(search: ShrinkSearch): ShrinkPass {
   yield withJoinedWaits(search.current);
 }
 
-function* searchThoroughly(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
+function* searchThoroughly(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
   yield* minimize(search);
   if (!search.reproducer.isFailedCheck && !search.isReliable) {
-    stage.phase = 'make elections explicit';
+    status.phase = 'make elections explicit';
     const before = search.current;
     yield* makeElectionsExplicit(search);
     if (search.current !== before) yield* minimize(search);
     search.preferShorter();
   }
   yield* search.becomeFile();
-  yield* mutate(search, stage);
-  stage.phase = 'make it minimal';
+  yield* mutate(search, status);
+  status.phase = 'make it minimal';
   yield* minimize(search);
 }
 
-function* mutate(search: ShrinkSearch, stage: ShrinkStatus): ShrinkPass {
-  stage.phase = 'try random changes';
+function* mutate(search: ShrinkSearch, status: ShrinkStatus): ShrinkPass {
+  status.phase = 'try random changes';
   for (let number = 0; number < MUTATIONS_MAX && search.isPromising; number += 1) {
     const before = search.current;
     yield* mutateRandomly(search, number);

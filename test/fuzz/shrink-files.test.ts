@@ -34,6 +34,13 @@ function failuresOf(text: string, options: dsl.RunOptions = {}): number {
   return verdicts.filter((verdict) => verdict === 'failed' || verdict === 'violated').length;
 }
 
+it('the shrinker runs a test at the stage that it writes into the file', () => {
+  const text = 'cluster of 3\ncrash 0\nrestart 0\ncheck 0 is down\n';
+  expect(new Shrinker(dsl, text, { stage: 'persistence' }).fails).toBe(true);
+  // This stage has no restarts, so n0 stays down.
+  expect(new Shrinker(dsl, text, { stage: 'elections' }).fails).toBe(false);
+});
+
 describe('a shrunk file', () => {
   slow.it('parses in its own edition', () => {
     const { text } = shrunk(`edition 0.7
