@@ -45,7 +45,7 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
   ],
   [['lease'], ['lease-reads', 'strained-leases']],
   [
-    ['diskFails', 'diskErrs', 'diskErrsOnSnapshot'],
+    ['diskFails', 'diskErrs', 'diskErrsOnWrites', 'diskErrsOnSnapshot'],
     ['storage-errors', 'errors-under-load', 'snapshot-errors'],
   ],
   [
