@@ -139,7 +139,7 @@ export {
 export { reportUnreachable } from './replication.ts';
 export { type SessionCheck, SessionTable } from './sessions.ts';
 export { dataChecksumOf, isIntact, type PartialSnapshot, type Snapshot } from './snapshot.ts';
-export { compactLog, takeSnapshot } from './snapshot-taking.ts';
+export { compactLog, recordSnapshot, takeSnapshot } from './snapshot-taking.ts';
 export { transferLeadership, type TransferOutcome } from './transfer.ts';
 export {
   type LogIndex,

@@ -16,10 +16,20 @@ import type { LogIndex } from './types.ts';
  * any configuration, or not yet that `lastApplied` is committed.
  */
 export function takeSnapshot(node: Node, data: string, out: Output): Snapshot | null {
+  // The log may have other entries than those that a durable state machine has applied.
+  if (node.lastApplied > node.commitIndex) return null;
+  const snapshot = recordSnapshot(node, data, out);
+  if (snapshot !== null) endCall(node, out);
+  return snapshot;
+}
+
+/**
+ * The bookkeeping of `takeSnapshot`, without this Raft's invariants. The simulator also
+ * uses it on a `Node` that describes another library, which need not keep those invariants.
+ */
+export function recordSnapshot(node: Node, data: string, out: Output): Snapshot | null {
   const index = node.lastApplied;
   if (index <= (node.snapshot?.index ?? 0)) return null;
-  // The log may have other entries than those that a durable state machine has applied.
-  if (index > node.commitIndex) return null;
   const term = node.log.termAt(index);
   const checksum = node.log.checksumAt(index);
   assert(term !== undefined && checksum !== undefined, 'applied entries are in the log', index);
@@ -39,7 +49,6 @@ export function takeSnapshot(node: Node, data: string, out: Output): Snapshot | 
   forgetConfigurations(node, index);
   out.snapshotChanged(snapshot);
   out.events.push({ kind: 'snapshot-taken', index });
-  endCall(node, out);
   return snapshot;
 }
 

@@ -16,10 +16,10 @@ import {
   Output,
   type ReadManner,
   type ReadStart,
+  recordSnapshot,
   type RequestId,
   sameConfiguration,
   type Snapshot,
-  takeSnapshot,
   type WritePosition,
 } from '../../core/index.ts';
 import {
@@ -251,7 +251,7 @@ export class AdapterRaft implements Raft {
     const { mirror } = asMirrored(node);
     const snapshot = this.libraryDecidesSnapshots
       ? snapshotToOffer(asMirrored(node), data)
-      : takeSnapshot(node, data, out);
+      : recordSnapshot(node, data, out);
     if (snapshot !== null) {
       mirror.offeredSnapshot = snapshot.index;
       if (!this.libraryDecidesSnapshots) mirror.written?.keep(snapshot);
@@ -435,7 +435,7 @@ function snapshotToOffer(node: MirroredNode, data: string): Snapshot | null {
   const { mirror, lastApplied, log } = node;
   const isNews = lastApplied > mirror.offeredSnapshot;
   if (!(isNews || mirror.wantsSnapshot) || log.termAt(lastApplied) === undefined) return null;
-  return takeSnapshot({ ...node, snapshot: null }, data, new Output());
+  return recordSnapshot({ ...node, snapshot: null }, data, new Output());
 }
 
 /**
