@@ -127,3 +127,15 @@ test.each([
     expect(failure?.finding?.rule ?? failure?.message).toBe(rule);
   },
 );
+
+test('a snapshot does not hold a library to the assertions of the built-in Raft', () => {
+  // KRaft's pre-candidates remember their last leader, which those of the built-in Raft must forget.
+  const { verdict, failure } = run(
+    `${ONE_WRITE}; isolate 1; campaign 1; check 1.state is pre-candidate; compact 1; check 1.snapshotIndex > 0`,
+    (answer) =>
+      answer.status?.role === 'pre-candidate'
+        ? { ...answer, status: { ...answer.status, leader: 0 } }
+        : answer,
+  );
+  expect(verdict, failure?.message).toBe('passed');
+});
