@@ -199,13 +199,15 @@ export const TENSE_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     /\b(?:installs?|installed|receives?|received) (?:a )?snapshot$/,
     (suspect) => {
       const [, nodes = ''] = / on (.*)/.exec(suspect.standard) ?? [];
-      const each = nodes.match(/\d+/g)?.map((id) => `event snapshot-installed on ${id}`);
+      const ids = nodes.startsWith('{') ? nodes.match(/\d+/g) : null;
+      const each = ids?.map((id) => `event snapshot-installed on ${id}`);
       if (/^(?:\{|all|running|crashed)|s$/.test(nodes) && suspect.conditionUse !== 'never')
         return {
           because: 'an event counts if it happens on any of these nodes',
           parsedRemark: each
             ? 'for any'
             : 'for any, and otherwise name each node in a term of its own',
+          ...(each && { parsedLine: suspect.withPhrase(`(${each.join(' or ')})`) }),
           others: each ? { [suspect.withPhrase(`(${each.join(' and ')})`)]: 'for each' } : {},
         };
       return (
