@@ -1,6 +1,6 @@
 // A project with a build, whose compiler does what its one source says.
 
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
 import { folderWith } from './surroundings.ts';
@@ -47,7 +47,13 @@ export function buildsIn(folder: string): number {
   return existsSync(log) ? readFileSync(log).length : 0;
 }
 
+/**
+ * Writes a file until its date is after the time of this call. The file system's clock lags by some
+ * milliseconds, so an edit just after a build could otherwise look like one during that build.
+ */
 export function edit(folder: string, file: string, text: string): void {
   mkdirSync(dirname(join(folder, file)), { recursive: true });
-  writeFileSync(join(folder, file), text);
+  const calledMs = Date.now();
+  do writeFileSync(join(folder, file), text);
+  while (statSync(join(folder, file)).mtimeMs <= calledMs);
 }
