@@ -47,7 +47,8 @@ function build(folder: string): void {
     writeFileSync(join(folder, `dist/${form}.br`), archive);
   }
   for (const name of ['bin', 'scenarios']) cpSync(name, join(folder, name), { recursive: true });
-  symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+  for (const name of ['node_modules', 'docs'])
+    symlinkSync(resolve(name), join(folder, name), 'junction');
   mkdirSync(join(folder, 'adapters'));
   cpSync('adapters/first.raft', join(folder, 'adapters/first.raft'));
   for (const kit of Object.values(LANGUAGES).map((language) => `adapters/${language.folder}`))

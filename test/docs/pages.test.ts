@@ -60,10 +60,9 @@ test('the README has the total of the blind benchmark', () => {
   expect(read('README.md')).toContain(`finds ${found} of ${bugs} bugs`);
 });
 
-// A guide may link to a kit's README, because `init` copies that page into the user's project.
 test.each([...GUIDES, 'docs/connecting.md'])('%s links into no source folder', (page) => {
   const links = [...read(page).matchAll(/\]\(\.\.\/([^)#]+)/g)].map(([, path]) => path);
-  expect(links.filter((path) => !/^(adapters\/.+|[A-Z]+)\.md$/.test(path))).toEqual([]);
+  expect(links.filter((path) => !/^[A-Z]+\.md$/.test(path))).toEqual([]);
 });
 
 test('the guide for libraries quotes the adapter that `init` writes', () => {

@@ -11,10 +11,10 @@ const PROJECT = new URL('../../adapters/javascript/', import.meta.url);
 
 const read = (file: string): string => readFileSync(new URL(file, PROJECT), 'utf8');
 
-/** The command that runs the template after so many steps of its README. */
+/** The command that runs the template after so many steps of its page in the manual. */
 export function templateAfter(steps: number): string[] {
   const adapter = ADAPTER_REPORTS.slice(0, steps).reduce(
-    (text, report) => afterStep(text, read('README.md'), report),
+    (text, report) => afterStep(text, read('../../docs/kits/javascript.md'), report),
     read('src/adapter.ts'),
   );
   const folder = folderWith({

@@ -2,7 +2,10 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
-/** Every page, by its path from the repository's root. */
+/**
+ * Every page, by its path from the repository's root. Those in docs/kits/ are left out, because their
+ * examples need a project: test/install follows them.
+ */
 export const PAGES: readonly string[] = [
   'README.md',
   'CONTRIBUTING.md',

@@ -1,4 +1,5 @@
-// The projects that `init` writes. Each is a copy of a folder in adapters/, where it builds as it is.
+// The projects that `init` writes. Each is a copy of a folder in adapters/, where it builds as it is,
+// and of that kit's pages in docs/kits/.
 
 import { posix } from 'node:path';
 

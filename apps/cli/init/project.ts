@@ -16,7 +16,7 @@ import {
   type Program,
   SERVER_FOLDER,
 } from './languages.ts';
-import { copies } from './packaged.ts';
+import { packagedProject } from './packaged.ts';
 import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
 
 /** The example Rafts and adapters for libraries, which a server's project does not need. */
@@ -84,12 +84,12 @@ export function projectFiles(
 
 /** The kit and its example, by their paths in their own folder. */
 export function kitFiles(language: Language): Map<string, string> {
-  const all = copies(join(packageRoot(), 'adapters', language.folder), '');
+  const all = packagedProject(language);
   return new Map(all.filter(([file]) => isForServer(language) || !file.startsWith(SERVER_FOLDER)));
 }
 
 function serverFiles(language: Language): Map<string, string> {
-  const all = copies(join(packageRoot(), 'adapters', language.folder), '', FOR_LIBRARIES);
+  const all = packagedProject(language, FOR_LIBRARIES);
   const readme = `# Connect your Raft server
 
 \`${SERVER_FOLDER}\` has a small example server. Edit its adapter, \`${language.programs[0].edit}\`, so that it starts your server.

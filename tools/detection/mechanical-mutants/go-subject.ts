@@ -1,4 +1,4 @@
-// The example Raft of the Go kit with all its mutants, behind the adapter that its README leads to.
+// The example Raft of the Go kit with all its mutants, behind the adapter that its page in the manual leads to.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -28,7 +28,7 @@ export function goSubject(folder: string): Subject {
   const mutants = numbered(
     (JSON.parse(listing) as Change[]).map((one) => ({ ...one, file: RAFT })),
   );
-  const readme = readFileSync(`${KIT}/README.md`, 'utf8');
+  const readme = readFileSync('docs/kits/go.md', 'utf8');
   const sources = {
     'main.go': ADAPTER_REPORTS.reduce(
       (text, report) => afterStep(text, readme, report),

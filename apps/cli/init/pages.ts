@@ -1,0 +1,45 @@
+// The manual's pages about the kits, which `init` also writes into a project, beside the code that they describe.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { packageRoot } from '../../system/version.ts';
+
+const FOLDER = 'docs/kits';
+
+/** By the kit's folder in adapters/, and then by the page's name in `FOLDER`: its path in a project. */
+const PAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  c: { 'c.md': 'README.md' },
+  go: {
+    'go.md': 'README.md',
+    'go-files.md': 'folder/README.md',
+    'go-goroutines.md': 'goroutines/README.md',
+    'go-servers.md': 'sockets/README.md',
+  },
+  java: { 'java.md': 'README.md', 'java-threads.md': 'threads/README.md' },
+  javascript: { 'javascript.md': 'README.md' },
+  python: { 'python.md': 'README.md', 'python-threads.md': 'kit/server/threads.md' },
+  rust: { 'rust.md': 'README.md' },
+};
+
+/** A kit's pages, by their paths in a project. `omitted` matches the paths that the project lacks. */
+export function kitPages(kit: string, omitted?: RegExp): [path: string, text: string][] {
+  return Object.entries(PAGES[kit]).flatMap(([name, path]) => {
+    const file = join(packageRoot(), FOLDER, name);
+    // Container images often prune the docs of packages, and every command with an adapter reads its kit.
+    if (omitted?.test(path) || !existsSync(file)) return [];
+    return [[path, withProjectLinks(readFileSync(file, 'utf8'), path, kit, omitted)]];
+  });
+}
+
+/** A link leads to the project's copy of its target. If there is none, it becomes the target's path in the package. */
+function withProjectLinks(page: string, path: string, kit: string, omitted?: RegExp): string {
+  const links = /\[([^\]]+)\]\((\.\.\/[^)#]+|[\w-]+\.md)(#[^)]+)?\)/g;
+  return page.replace(links, (_, text: string, target: string, anchor: string = '') => {
+    const place = posix.join(FOLDER, target);
+    const copy = PAGES[kit][target] ?? posix.relative(`/adapters/${kit}`, `/${place}`);
+    if (!copy.startsWith('..') && !omitted?.test(copy))
+      return `[${text}](${posix.relative(posix.dirname(`/${path}`), `/${copy}`)}${anchor})`;
+    const inPackage = `Whitewater's \`${place}${anchor}\``;
+    return place.startsWith(text) ? inPackage : `${text} (${inPackage})`;
+  });
+}
