@@ -300,7 +300,10 @@ export class Checks implements Partial<Events> {
   changed(server: Server, node: NodeView, before: Before, from: LogIndex, peer: NodeId): void {
     this.checker.changed(server, node, before, from, peer);
     if (node.role.kind !== before.role) this.leaderships.roleChanged(server, node, before);
-    if (node.configuration !== before.configuration) this.reads.reconfigured(server, node, before);
+    if (node.configuration !== before.configuration) {
+      this.leaderships.reconfigured(server, node, before);
+      this.reads.reconfigured(server, node, before);
+    }
     this.rules.changed(server, node, before, from);
   }
 

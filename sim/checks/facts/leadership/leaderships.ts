@@ -1,7 +1,7 @@
 // Which nodes have answered each leader, and since when it has checked its quorum (thesis 6.2).
 
 import type { Configuration, CoreEvent, MessageId, NodeId, Term } from '../../../../core/index.ts';
-import { haveSameMembers, commitQuorumTestOf } from '../../../common/majority.ts';
+import { haveSameMembers, commitQuorumTestOf, isMember } from '../../../common/majority.ts';
 import type { NodeView } from '../../../common/node-view.ts';
 import type { Packet } from '../../../common/packet.ts';
 import type { Before } from '../../../server/before.ts';
@@ -38,12 +38,14 @@ export class CheckQuorumTracker extends FactTracker {
   /** By leader and node: the leader's own clock when that node last answered it. */
   private answeredAt: number[][] = [];
   /**
-   * Like `answeredAt`, but only for responses to requests sent since the leader's election. Tracked only for
-   * libraries.
+   * Like `answeredAt`, but only for responses to requests sent since the leader's election, and since it added
+   * that node. Tracked only for libraries.
    */
   private confirmedAt: number[][] = [];
   /** By leader: the newest message id in the run at the time of its election. */
   private lastEarlier: (MessageId | undefined)[] = [];
+  /** By leader and node: the newest message id in the run when that leader last added the node. */
+  private lastBeforeAddition: (MessageId | undefined)[][] = [];
   /**
    * By sender: the id of its last request that was delivered after the sender had left that term. Tracked
    * only for libraries.
@@ -80,7 +82,10 @@ export class CheckQuorumTracker extends FactTracker {
     return (id) => id === leader || answeredAt[id] > after;
   }
 
-  /** Like `heardBy`, but for a library it ignores responses to requests from before the leader's election. */
+  /**
+   * Like `heardBy`, but for a library it ignores responses to requests from before the leader's election, or
+   * from before it added that node.
+   */
   confirmedBy(leader: NodeId, after: number): (id: NodeId) => boolean {
     if (!this.isLibrary) return this.heardBy(leader, after);
     const confirmedAt = this.confirmedAt.at(leader) ?? [];
@@ -130,7 +135,7 @@ export class CheckQuorumTracker extends FactTracker {
       const lastEarlier = this.lastEarlier[id] ?? 0;
       if (request <= Math.max(lastEarlier, this.lastStale[id] ?? 0))
         this.answeredLateAt[id] = ownTicks;
-      if (request <= lastEarlier) return;
+      if (request <= Math.max(lastEarlier, this.lastBeforeAddition.at(id)?.[by] ?? 0)) return;
       (this.confirmedAt[id] ??= [])[by] = ownTicks;
     }
     if (this.blocks && !isHeldUp(this.world, server, RESPONSE_BLOCKING_HOLD_UPS))
@@ -160,6 +165,14 @@ export class CheckQuorumTracker extends FactTracker {
     if (before.role !== 'leader') return;
     if (core.currentTerm === before.term && server.generation === this.world.generation)
       this.rules.leadershipEnded(server, core, this);
+  }
+
+  reconfigured({ id }: Server, { configuration }: NodeView, before: Before): void {
+    if (!this.isLibrary || before.role !== 'leader') return;
+    for (const peer of this.world.nodes) {
+      if (isMember(configuration, peer.id) && !isMember(before.configuration, peer.id))
+        (this.lastBeforeAddition[id] ??= [])[peer.id] = this.world.lastMessageId;
+    }
   }
 
   tickEnded(): void {
@@ -209,6 +222,7 @@ export class CheckQuorumTracker extends FactTracker {
     copy.answeredAt = this.answeredAt.map((answered) => answered.slice());
     copy.confirmedAt = this.confirmedAt.map((confirmed) => confirmed.slice());
     copy.lastEarlier = this.lastEarlier.slice();
+    copy.lastBeforeAddition = this.lastBeforeAddition.map((last) => last.slice());
     copy.answeredLateAt = this.answeredLateAt.slice();
     copy.lastStale = this.lastStale.slice();
     copy.takenAt = this.takenAt.map((taken) => taken.slice());

@@ -13,9 +13,15 @@ import { holdUpExemptions, wasHeldUp } from '../../hold-ups.ts';
  * 2. n0 steps down, and wins term 2 with n1's vote.
  * 3. One request of term 1 arrives, and n1 rejects it with term 2.
  * 4. n0 ignores that response, and steps down because no quorum has answered its requests of term 2.
+ *
+ * A library may also ignore a response from before a node's addition, because the id may have changed hands:
+ *
+ * 1. n0 removes n1, and keeps sending to it until n1 knows of that. One of those requests is delayed.
+ * 2. n0 adds n1 again, with a new record of its progress. Later requests to n1 are lost.
+ * 3. The delayed request arrives, and n1 answers it. n0 ignores that response, and steps down.
  */
 export const EARLIER_REQUEST_EXEMPTION = {
-  when: 'a library may have ignored answers to requests that its leader sent before it took office',
+  when: 'a library may have ignored answers to requests that its leader sent before it took office, or before it added that node',
   still: 'the recent answers to its later requests are no quorum',
 };
 
