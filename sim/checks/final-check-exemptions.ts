@@ -50,6 +50,11 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       still: 'a copy of the cluster recovers without that limit',
       blamesTiming: true,
     },
+    'withheld-ticks': {
+      still:
+        'a copy of the stalled cluster passes the final check once only that node has restarted',
+      proves: 'no-leader/withheld-ticks',
+    },
     'lost-data': {
       still: 'the final check applies to the nodes that have their data',
       proves: 'no-write/lost-data',

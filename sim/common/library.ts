@@ -199,6 +199,8 @@ export interface Library {
   delaysWrite?(node: Node): boolean;
   /** The ticks since the node last got a request from the leader of its term, or else since it started. */
   unheardTicks(node: Node): number;
+  /** @internal Whether the host withholds the ticks of a wiped node, so that it cannot campaign. */
+  getsNoTicks?(node: Node): boolean;
   /** Library-specific values, which nodes report in the field `own`. */
   readonly own?: {
     /** The names of all values that any node has reported so far. */

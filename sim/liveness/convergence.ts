@@ -32,6 +32,7 @@ import { slowDiskExemption } from './slow-disk.ts';
 import { fasterRival, fasterRivalText } from './faster-rival.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
 import { type StallExemption, whyUnrecoverable } from './unrecoverable.ts';
+import { withheldTicksExemption } from './withheld-ticks.ts';
 
 const RECOVERS_WITH_WRITE_NOTE = 'with one more write, the cluster recovers';
 const STALLS_WITH_BETTER_TIMING_NOTE =
@@ -241,20 +242,23 @@ export class Convergence {
   }
 
   /**
-   * Ends the check as stalled, unless a slow disk exempts the run. That exemption is tried last, and never in
-   * an experiment, so that it affects only runs that would fail.
+   * Ends the check as stalled, unless withheld ticks or a slow disk exempt the run. Those exemptions are tried
+   * last, and never in an experiment, so that they affect only runs that would fail.
    */
   private endAsStalled(): void {
     const { world, recovery } = this;
     this.state = 'stalled';
     const isProven = world.halted || this.retimed !== undefined;
     if (isProven || this.isTrial || !world.checker.checks('convergence')) return;
-    const exemption = slowDiskExemption(world, (copy) => {
+    const recovers = (copy: World): boolean => {
       const rest = new Convergence(copy, recovery.among);
       if (rest.finish() !== 'converged') return false;
       checkClientHistory(copy);
       return true;
-    });
+    };
+    const withheld = withheldTicksExemption(world, recovers);
+    if (withheld !== undefined) return this.endAsImpossible(withheld);
+    const exemption = slowDiskExemption(world, recovers);
     if (exemption === undefined) return;
     world.checks.rules.stalledByDelays(
       this.missing(),

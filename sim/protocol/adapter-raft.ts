@@ -352,6 +352,7 @@ function libraryOf(adapter: Adapter, { ownNames }: ClusterExtent): Library {
     },
     delaysWrite: (node) => asMirrored(node).mirror.delaysWrite,
     unheardTicks: (node) => asMirrored(node).mirror.unheardTicks,
+    getsNoTicks: isWipedNodeFrozen,
     own: { names: ownNames, valueOf: (node, name) => asMirrored(node).mirror.own.get(name) ?? '' },
     standIns: (node) => standInsOf(asMirrored(node)),
     takeNotices(node) {

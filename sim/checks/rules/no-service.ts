@@ -18,6 +18,7 @@ export const noLeader = rule({
     'slow-messages',
     'equal-timeouts',
     'short-terms',
+    'withheld-ticks',
   ),
   on: {
     stalled(check, { leader }) {

@@ -57,6 +57,8 @@ export const EXEMPTION_REASONS = {
   'equal-timeouts':
     'election timeouts vary too little to decide an election, or keep every possible winner behind in terms',
   'short-terms': '`maxLeaderTicks` leaves a leader too little time',
+  'withheld-ticks':
+    'a wiped node still follows a former leader, because the host has stopped its clock to keep it from campaigning',
   'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
   'no-intact-majority':
     'too few nodes are intact for a majority of every configuration that may count',

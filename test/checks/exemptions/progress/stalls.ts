@@ -51,7 +51,23 @@ const REJECTS_WRITES: Bug = {
   propose: () => ({ ok: false, reason: 'not-leader', leader: core.NOBODY }),
 };
 
+/** The wiped n0 hears n1 once, which then steps down. The former sole voter n0 gets no ticks. */
+const WIPED_VOTER_NEEDED =
+  'cluster of 1; elect 0; add 1; tick 12; remove 0; tick until 1 is leader; tick 5; wipe 0; ' +
+  'allow error timed-out, not-leader, superseded: add 0; tick until 0.leader is 1; isolate 0; tick until 1 is not leader';
+
 export const STALLS = {
+  'no-leader/withheld-ticks': {
+    legal: paper(WIPED_VOTER_NEEDED),
+    bug: {
+      ...paper(WIPED_VOTER_NEEDED, [
+        'election.ts',
+        '!isStale && isFree',
+        '(node.term === 0 || isVoter(node.members, from)) && !isStale && isFree',
+      ]),
+      mistake: 'votes only for the voters of its own configuration',
+    },
+  },
   'no-leader/no-majority': {
     legal: paper(`${LED}; wipe 0 1`),
     bug: {
