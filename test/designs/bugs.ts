@@ -83,7 +83,7 @@ export const BUGS: readonly DesignBug[] = [
     design: 'no-no-op',
     mistake: 'reads before a commit in its term',
     edit: ['leader.ts', 'node.commit < firstIndex', 'false'],
-    rule: 'stale-read',
+    rule: 'read-before-commit-in-term',
     shownBy: [
       'cluster of 3 with preVote off, checkQuorum off',
       'elect 0',
