@@ -1,6 +1,7 @@
 // Elections (paper 5.2, 5.4.1; thesis 4.2.3, 9.6): campaigns, pre-votes and votes.
 
 import { assert } from './assert.ts';
+import { isMember } from './configuration.ts';
 import { endCall } from './end-call.ts';
 import { openTerm } from './leadership.ts';
 import { mayCampaign } from './membership.ts';
@@ -130,10 +131,22 @@ export function handlePreVoteRequest(node: Node, request: PreVoteRequest, out: O
 
 function checkPreVote(node: Node, request: PreVoteRequest): VoteRefusal | null {
   if (request.term < node.currentTerm) return 'stale-term';
+  if (isOnlySignOfLaterLeader(node, request)) return null;
   // Protect a live leader, however long the sender's log is (thesis 9.6).
   if (hearsLeader(node)) return 'hears-leader';
   if (request.term === node.currentTerm && !mayVoteFor(node, request.from)) return 'voted';
   return isUpToDate(node, request.lastLogTerm, request.lastLogIndex) ? null : 'log-behind';
+}
+
+/**
+ * Whether a request proves that this node's leader was replaced, which that leader may never learn otherwise:
+ *   1. n0 leads {0 1 2} without check-quorum, and is cut off.
+ *   2. n2 wins term 2, and adds n3 and n4. Then n1 and n2 crash.
+ *   3. n3 needs the vote of n0. But n0 sends it no heartbeat, so no response shows n0 the later term.
+ */
+function isOnlySignOfLaterLeader(node: Node, { from, lastLogTerm }: PreVoteRequest): boolean {
+  if (node.options.checkQuorum || lastLogTerm <= node.currentTerm) return false;
+  return !isMember(node.configuration, from);
 }
 
 /** Counts a pre-vote. Ignores late responses, which belong to another round or role. */
