@@ -13,6 +13,7 @@ import {
   messageAndWriteTicks,
   usualRecoveryTicks,
 } from './recovery-time.ts';
+import { couldLead } from './electable.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isReported } from '../common/declared/model.ts';
@@ -31,7 +32,9 @@ export function timingExemption(
   return (
     appliedExemption(
       'slow-messages',
-      latencyReason(world, servers) ?? lateVotesReason(world, servers),
+      latencyReason(world, servers) ??
+        lateVotesReason(world, servers) ??
+        latePreVotesReason(world, servers),
     ) ??
     appliedExemption('equal-timeouts', splitVoteReason(world, servers, candidates)) ??
     appliedExemption(
@@ -113,6 +116,31 @@ function lateVotesReason(world: World, servers: readonly Server[]): string | und
     }
   }
   return undefined;
+}
+
+/**
+ * Explains a stall by a node without pre-vote, which always begins its next term before an election with
+ * pre-vote can reach it. Otherwise undefined.
+ *
+ * 1. n1 cannot win, has no pre-vote, and campaigns every 3 ticks. Each message takes a tick.
+ * 2. n2 learns each term of n1 from its RequestVote, and needs two more messages for a pre-vote.
+ * 3. The RequestVote of n2 is the fourth message. By then, n1 has voted for itself in that term.
+ *
+ * Every possible winner must keep trying, so a node whose timer is reset by each rejection still fails.
+ */
+function latePreVotesReason(world: World, servers: readonly Server[]): string | undefined {
+  if (world.currentLeader() !== undefined) return undefined;
+  const electable = servers.filter((server) => couldLead(server, servers));
+  const isTrying = (server: Server): boolean => recentCampaigns(server, world.now).length > 0;
+  if (!electable.every((server) => server.options.preVote && isTrying(server))) return undefined;
+  const ticks = 4 * world.network.latency.max + 2 * world.settings.diskLatency.max;
+  const rival = servers.find(
+    (one) => !one.options.preVote && isTrying(one) && one.options.electionTimeoutTicksMax < ticks,
+  );
+  return (
+    rival &&
+    `${rival.name} runs without pre-vote, and its election timeout is ${timeoutRangeText(rival)}, but a node with pre-vote may need ${ticks} ticks, four messages and two writes, to learn that term and ask for a vote in the next`
+  );
 }
 
 /**
