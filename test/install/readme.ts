@@ -10,11 +10,14 @@ import type { Shell } from './shell.ts';
 
 const SCREEN_LINES = 24;
 
+/** What the GitHub action's script and the tests of pipes call. Every Unix has these, and Windows skips those tests. */
+const UTILITIES = 'cat cksum cut dirname grep mkfifo mktemp rm sed tee tr'.split(' ');
+
 export async function checkReadme(home: Shell): Promise<void> {
   const url = await gitUrl(home);
   await home.run(`git clone -q '${url.replace('git+', '')}' clone`);
   const programs = home.in('programs');
-  for (const name of ['node', 'npm', 'sh', 'bash']) {
+  for (const name of ['node', 'npm', 'sh', 'bash', ...UTILITIES]) {
     const path = await home.run(`command -v ${name}`);
     symlinkSync(path.trim(), programs.path(name));
   }
