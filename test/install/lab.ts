@@ -255,9 +255,11 @@ async function checkTrialFailure(shell: Shell): Promise<void> {
 /** A bug that `lab` cannot see must not get a plain "Passed", nor a hint that names another field. */
 async function checkUnread(shell: Shell): Promise<void> {
   layOut(shell.folder, '2025', ['vote-not-saved', 'votes-in-a-map']);
-  const said = await shell.run('whitewater lab --runs 0');
-  assert.match(said, /\nNot checked: votes, .*cannot read your votedFor\.\n*$/);
-  assert.doesNotMatch(said, /✓|--hint/);
+  // On a slow machine, standard error ends with a line of progress.
+  const { out, err, status } = await shell.ended('whitewater lab --runs 0');
+  assert.equal(status, 0, out + err);
+  assert.match(out, /\nNot checked: votes, .*cannot read your votedFor\.\n*$/);
+  assert.doesNotMatch(out + err, /✓|--hint/);
 }
 
 /** n2 ignores n0 until n0's clock is past its last request, and n1 is gone. */
