@@ -88,7 +88,11 @@ function advanceClockUntilCampaign(world: World, server: Server): string | undef
     // campaign.
     if (isCampaigning() && (!wasCampaigning || !isReported(about, 'messages'))) return undefined;
     if (!isReported(about, 'status')) return undefined;
-    if (disk.pending.length > writes && !about.can.has('concurrent-writes')) break;
+    if (disk.pending.length <= writes || about.can.has('concurrent-writes')) continue;
+    // The timer has started a write that blocks the node. If the adapter does not report what a write holds,
+    // assume that it is the new term.
+    if (!isReported(about, 'writes')) return undefined;
+    break;
   }
   if (disk.pending.length > 0) return 'it waits for a write; let that end first, with `settle`';
   return `it is still a ${server.state} after ${TIMEOUTS_MAX} election timeouts`;

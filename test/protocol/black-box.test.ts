@@ -10,6 +10,7 @@ import {
   ADAPTER_REPORTS,
 } from '../../sim/index.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
+import type { TickAnswer } from '../../sim/protocol/messages.ts';
 import { failureSections } from '../../sim/view/index.ts';
 import { slow } from '../setup/tier.ts';
 import { answerer } from './core-adapter.ts';
@@ -191,5 +192,34 @@ describe('a mistake in the adapter', () => {
     };
     const { failure } = run('tick', new Adapter(() => connectionTo(create)));
     expect(failure?.message).toContain('`applied`, which version 2 of the protocol does not have');
+  });
+});
+
+describe('`time out` on a node that blocks in an unreported write', () => {
+  /** Like a thread that waits for a full disk, a node does nothing more once its timer has started a write. */
+  function blocking(): Adapter {
+    let isBlocked = false;
+    return changed(['status', 'messages'], { can: [], options: [] }, (answer, { call }) => {
+      if (call === 'start') isBlocked = false;
+      if (call !== 'tick') return answer;
+      const { ticks, outputs = [] } = answer as TickAnswer;
+      const writing = outputs.find(({ write }) => write !== undefined);
+      if (isBlocked || writing === undefined) return { ticks };
+      isBlocked = true;
+      return { ticks, outputs: [{ node: writing.node, write: writing.write }] };
+    });
+  }
+
+  it('ends when the timer starts that write', () => {
+    const lines = 'no convergence; disk 0 full; time out 0; check 0.state is follower';
+    expect(run(lines, blocking()).verdict).toBe('passed');
+  });
+
+  it('fails if the node was already blocked', () => {
+    const lines = 'no convergence; disk 0 full; time out 0; time out 0';
+    expect(run(lines, blocking()).failure).toMatchObject({
+      observed: expect.stringContaining('it waits for a write'),
+      span: { line: 6 },
+    });
   });
 });
