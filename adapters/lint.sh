@@ -125,6 +125,9 @@ lint_c() {
 lint_javascript() {
   node ../node_modules/typescript/bin/tsc -p .
   node ../node_modules/typescript/bin/tsc -p javascript --noEmit --noCheck false --checkJs
+  # The projects that `init` wrote before 1.0.0 compile the whole kit like this, also after `init --update`.
+  node ../node_modules/typescript/bin/tsc --ignoreConfig --noEmit --strict --allowJs --checkJs --skipLibCheck \
+    --target es2023 --lib es2023 --module nodenext --types node javascript/kit/server.mjs javascript/kit/server/*.mjs
 }
 
 (($# > 0)) || set -- shell go rust java python javascript c

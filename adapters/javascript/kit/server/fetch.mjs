@@ -17,6 +17,10 @@ const REDIRECTS_MAX = 20;
 // Node loads these classes on first use, which must not happen in a node.
 const { Headers, Request, Response } = globalThis;
 
+/**
+ * @param {string | URL | Request} input
+ * @param {RequestInit} [init]
+ */
 globalThis.fetch = async function fetch(input, init) {
   const { network } = programFor('`fetch`');
   const given = input instanceof Request ? new Request(input, init) : (init ?? {});

@@ -38,6 +38,7 @@ prototype.listen = function (/** @type {any[]} */ ...values) {
   return this;
 };
 
+/** @param {(error?: Error) => void} [listener] */
 prototype.close = function (listener) {
   programFor('`close`').network.servers.delete(ports.get(this) ?? -1);
   ports.delete(this);
