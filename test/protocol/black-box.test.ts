@@ -218,7 +218,7 @@ describe('`time out` on a node that blocks in an unreported write', () => {
   it('fails if the node was already blocked', () => {
     const lines = 'no convergence; disk 0 full; time out 0; time out 0';
     expect(run(lines, blocking()).failure).toMatchObject({
-      observed: expect.stringContaining('it waits for a write'),
+      observed: 'it waits for a write; let that end first, with `settle`',
       span: { line: 6 },
     });
   });
