@@ -5,6 +5,14 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 
+# from_conda_forge PROGRAM VERSION. Installs the program once, and prints the folder that has its `bin`.
+from_conda_forge() {
+  local prefix=$PWD/../.whitewater/$1-$2
+  [[ -x $prefix/bin/$1 ]] ||
+    micromamba create --quiet --yes --prefix "$prefix" --channel conda-forge "$1=$2" >&2 || return
+  echo "$prefix"
+}
+
 lint_go() {
   local unformatted
   unformatted=$(gofmt -l . ../tools)
@@ -28,12 +36,12 @@ lint_go() {
 # Staticcheck ignores the overlay of simgo, so it gets a GOROOT of simgo's edits and of links to all other files.
 # All modules use it, so that the standard library is analysed once.
 staticcheck_all() {
-  local tools=$PWD/../.whitewater/go module version
-  GOBIN=$tools go install -trimpath honnef.co/go/tools/cmd/staticcheck@v0.7.0
+  local tools module version
+  tools=$(from_conda_forge staticcheck 2026.1)
   rm -rf "$tools/root"
   go run -C go -trimpath ./goroutines/simgo edits "$tools/root"
   cp -RLsn "$(go env GOROOT)"/{src,pkg,lib,VERSION,go.env} "$tools/root"
-  local check=(GOROOT="$tools/root" GOFLAGS=-trimpath "$tools/staticcheck")
+  local check=(GOROOT="$tools/root" GOFLAGS=-trimpath "$tools/bin/staticcheck")
   for module in {go,etcd,hashicorp,etcd/reports/*,hashicorp/reports,../tools/bench/peers/etcd}/go.mod; do
     env -C "${module%/go.mod}" "${check[@]}" -tags simgo ./...
   done
@@ -48,10 +56,8 @@ staticcheck_all() {
 }
 
 lint_shell() {
-  local version=0.11.0 scripts
-  local tools=$PWD/../.whitewater/shellcheck-$version
-  [[ -x $tools/bin/shellcheck ]] ||
-    micromamba create --quiet --yes --prefix "$tools" --channel conda-forge "shellcheck=$version"
+  local tools scripts
+  tools=$(from_conda_forge shellcheck 0.11.0)
   mapfile -t scripts < <(git -C .. ls-files --cached --others --exclude-standard '*.sh')
   env -C .. "$tools/bin/shellcheck" .ci/run "${scripts[@]}"
 }
