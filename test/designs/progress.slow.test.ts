@@ -18,7 +18,7 @@ const behindBy = (count: number): string =>
 const onHeartbeat = (code: string): Edit => before('replication.ts', 'leader.heartbeatAt =', code);
 const NO_OP = "node.appendNew({ kind: 'no-op' });";
 
-describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.0', '1.1']))(
+describe.each(sweep<EditionName[]>(['0.5', '1.0', '1.1'], ['1.1']))(
   'the final check in edition %s',
   (edition) => {
     async function outcome(design: string, lines: string, ...edits: Edit[]): Promise<string> {

@@ -6,15 +6,13 @@ import { editionOfVersion } from '../../sim/index.ts';
 import { inSuite, failureLine, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { slowTemplate } from '../../tools/designs/template.ts';
 import { folderWith } from '../cli/surroundings.ts';
-import { sweep } from '../setup/sweep.ts';
+import { sampleOf } from '../setup/sweep.ts';
 
-const SAMPLE = [
-  { release: '0.9.0', batch: 8 },
-  { release: '1.0.0', batch: 1 },
-];
-const ALL = [...SAMPLE, { release: '0.9.0', batch: 1 }, { release: '1.0.0', batch: 8 }];
+const PROJECTS = ['1.0.0', '0.9.0'].flatMap((release) =>
+  [1, 8].map((batch) => ({ release, batch })),
+);
 
-test.each(sweep(ALL, SAMPLE))(
+test.each(sampleOf(PROJECTS, 1))(
   'a project that `init` of $release wrote, with batches of $batch, passes the current suite',
   async ({ release, batch }) => {
     const create = await slowTemplate(

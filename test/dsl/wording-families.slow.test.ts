@@ -18,7 +18,7 @@ import { fixed } from './wordings.ts';
 const FILES = { read: (path: string): string => `define greet\nclient 1 sends "${path}"\nend` };
 
 describe('alternative wordings of a statement', () => {
-  it.each(sampleOf(FAMILIES, 12, 'long'))(
+  it.each(sampleOf(FAMILIES, 12))(
     'have the same meaning, or are rejected with a fix: $meaning',
     (family) => {
       const scenarios = scenariosOf(family);

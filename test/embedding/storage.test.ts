@@ -6,6 +6,7 @@ import { crc32 } from 'node:zlib';
 import { globSync } from 'tinyglobby';
 import { describe, expect, it } from 'vitest';
 import type { StateMachine, Store, StoredRecord } from '../../core/host/index.ts';
+import { sampleOf } from '../setup/sweep.ts';
 import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
 import { load } from './attacks.ts';
@@ -93,7 +94,7 @@ describe.each([
     async () => {
       const files = await written(records);
       const whole = readFileSync(files.log);
-      for (const bytes of [...flipsOf(whole), ...cutsOf(whole)]) {
+      for (const bytes of sampleOf([...flipsOf(whole), ...cutsOf(whole)], 200)) {
         writeFileSync(files.log, bytes);
         await files.expectRefusal();
       }
@@ -106,7 +107,7 @@ describe.each([
       const files = await withoutMark(records);
       const whole = readFileSync(files.log);
       const end = records[0].kind === 'checkpoint' ? whole.indexOf(10) + 1 : 0;
-      for (const bytes of [...flipsOf(whole), ...cutsOf(whole).slice(1, end)]) {
+      for (const bytes of sampleOf([...flipsOf(whole), ...cutsOf(whole).slice(1, end)], 200)) {
         writeFileSync(files.log, bytes);
         await files.expectRefusal();
       }

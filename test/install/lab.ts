@@ -7,7 +7,7 @@ import type { FindingItem, Item, Summary } from '../../apps/cli/lab/report.ts';
 import type { Change } from '../lab/changes.ts';
 import { type Layout, layOut } from '../lab/course.ts';
 import { LOCKING_HABITS } from '../lab/locking-habits.ts';
-import { sampleOf, sweep } from '../setup/sweep.ts';
+import { sweep } from '../setup/sweep.ts';
 import type { Shell } from './shell.ts';
 
 /** Planted bugs, each with the topic under which it must be reported, and options. Scenarios find them, so no random draw matters. */
@@ -40,10 +40,10 @@ export async function checkLab(shell: Shell, packed: readonly string[]): Promise
   const basic = {
     'my course': checkFix,
     correct: checkCorrect,
-    bugs: checkBugs,
     bad: checkBadInput,
   };
   const further = {
+    bugs: checkBugs,
     locking: checkLockingFix,
     late: checkLateMessages,
     order: checkOrder,
@@ -148,7 +148,7 @@ async function checkCorrect(shell: Shell): Promise<void> {
     [['only-a-b'], '', 'B'],
     [['snapshot-lost'], '--part C', 'C'],
   ] as const;
-  for (const [changes, options, part] of stages.slice(0, sweep(stages.length, 2, 'full'))) {
+  for (const [changes, options, part] of stages.slice(0, sweep(stages.length, 1, 'full'))) {
     layOut(shell.folder, '2021', changes);
     const { findings, summary } = await itemsOf(shell, `--runs 10 ${options}`, 0);
     assert.deepEqual([findings, summary.part], [[], part]);
@@ -228,7 +228,7 @@ async function checkHarmlessPauses(shell: Shell): Promise<void> {
 }
 
 async function checkBugs(home: Shell): Promise<void> {
-  for (const [at, [layout, bugs, options]] of sampleOf(BUGS, 1, 'full').entries()) {
+  for (const [at, [layout, bugs, options]] of BUGS.entries()) {
     const shell = home.in(`${at}`);
     layOut(shell.folder, layout, Object.keys(bugs) as Change[]);
     const { findings } = await itemsOf(shell, options, 1);

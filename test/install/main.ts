@@ -107,6 +107,8 @@ const DEAREST = [
   'vitest5',
   // These take minutes together. `npm test` and the step `released` also check the action.
   ...['action', 'recipe', 'guide'],
+  // `npm test` checks the same reports, without Perl's reader.
+  'tap',
   // These templates take longest to build. The step `kits` tests their kits.
   ...['rust', 'java'],
   // `writing` starts from the template for Python, and the step `long` builds the kit for C.

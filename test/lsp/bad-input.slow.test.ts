@@ -124,11 +124,11 @@ test('edits faster than runs get only results of their own text', async () => {
   // Version N fails in line N + 2.
   const published: Lsp.PublishDiagnosticsParams[] = [];
   client.onPublish = (one) => published.push(one);
-  for (let version = 1; version <= sweep(300, 50, 'long'); version += 1) {
+  for (let version = 1; version <= sweep(300, 50); version += 1) {
     await client.write('fast.raft', `cluster of 3\n${'tick 0\n'.repeat(version)}check 2 leaders`);
     if (version % 25 === 0) await client.diagnostics('fast.raft', ({ length }) => length > 0);
   }
-  expect((await client.hints('fast.raft'))[sweep(301, 51, 'long')]).toMatch(/^→ tick 0 /);
+  expect((await client.hints('fast.raft'))[sweep(301, 51)]).toMatch(/^→ tick 0 /);
   const own = published.filter(({ uri }) => uri === client.uriOf('fast.raft'));
   const versions = own.map(({ version }) => version!);
   expect(versions).toEqual(versions.toSorted((a, b) => a - b));

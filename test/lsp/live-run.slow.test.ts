@@ -21,7 +21,7 @@ test('a live run has the result of `run`', () => {
   const files = globSync('scenarios/**/*.raft').sort();
   const random = createRandomPort();
   let compared = 0;
-  for (const file of files.filter((_, at) => at % sweep(8, 50, 'long') === 0)) {
+  for (const file of files.filter((_, at) => at % sweep(8, 50) === 0)) {
     const [first] = parseFile(file, read(file)!, { read }).tests;
     if (first === undefined) continue;
     const { isOverBudget, result } = finished(runLive(first, { random, budget: 5_000 }));
@@ -29,7 +29,7 @@ test('a live run has the result of `run`', () => {
     expect(result, file).toEqual(runTest(first, { random }));
     compared += 1;
   }
-  expect(compared).toBeGreaterThan(files.length / sweep(16, 100, 'long'));
+  expect(compared).toBeGreaterThan(files.length / sweep(16, 100));
 });
 
 long.test('a search spends the budget, although no time passes', () => {

@@ -56,7 +56,7 @@ test.each([
   (_, create) => {
     const { adapter } = distant(create);
     const hashesOf = (raft: RaftFactory): string[] =>
-      sweep(['a', 'b'], ['a'], 'long').flatMap((seed) =>
+      sweep(['a', 'b'], ['a']).flatMap((seed) =>
         [40, 80, 20, 80].map((ticks) => {
           const random = new RandomRun(
             { seed, profile: 'everything', overrides: { ticks } },
@@ -166,8 +166,7 @@ long.test('`--check-determinism` and `check-adapter` do not use the answer cache
   expect(twice.status).toBe(3);
   const sound = `"${process.execPath}" "${resolve('adapters/javascript/main.mjs')}"`;
   expect(
-    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'], 'long')]))
-      .status,
+    (await whitewater(folder, ['check-adapter', sound, ...sweep([], ['--grep', 'same'])])).status,
   ).toBe(0);
   expect(remembering).not.toHaveBeenCalled();
 });

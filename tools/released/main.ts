@@ -13,7 +13,7 @@ const program = new Command('npm run released --')
   .addOption(new Option('--release <version>', 'default: all').choices(releases()))
   .option(
     '--sample',
-    'few tickets, one server project without its suite, and of older releases few lists, few fuzz sessions and no repeated scenario or program',
+    'few tickets, one server project without its suite, and of older releases few lists, few fuzz sessions, no `lab` and no repeated scenario or program',
   )
   .option(
     '--accept <text>',

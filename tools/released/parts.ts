@@ -220,6 +220,7 @@ export const PARTS: Record<string, Part> = {
   'server-projects': observeServerProjects,
   'server-suites': observeServerSuites,
   lab(user) {
+    if (user.leavesToNewest('lab')) return;
     const { of, stderr } = user.whitewater(LAB);
     const saved = of('saved').at(0);
     if (saved === undefined) throw new Error(`lab repeats no saved failure: ${firstLine(stderr)}`);

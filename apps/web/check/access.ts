@@ -1,6 +1,7 @@
 // The page works with the keyboard alone, by touch, in the dark and with large text.
 
 import type { Page } from 'playwright-core';
+import { sampleOf } from '../../../test/setup/sweep.ts';
 import { DESKTOP, settled } from './browser.ts';
 import {
   assertAccessible,
@@ -73,11 +74,13 @@ check(
   PHONE,
 );
 
-for (const [name, device] of Object.entries({
-  desktop: DESKTOP,
+const DEVICES = Object.entries({
   'dark frame': { ...EMBEDDED, colorScheme: 'dark' as const },
+  desktop: DESKTOP,
   phone: PHONE,
-})) {
+});
+
+for (const [name, device] of sampleOf(DEVICES, 2)) {
   check(
     `axe finds nothing on a ${name}`,
     async (page) => {

@@ -8,6 +8,7 @@ import {
   button,
   check,
   choose,
+  fullCheck,
   HOME,
   linkTo,
   PASSING,
@@ -46,7 +47,7 @@ check('bad links are explained', async (page) => {
   }
 });
 
-check('an endless scenario stops by itself', async (page) => {
+fullCheck('an endless scenario stops by itself', async (page) => {
   await visit(page, await linkTo(ENDLESS));
   await sees(page, '.notices', 'was stopped');
   await assertUsable(page);

@@ -15,6 +15,7 @@ import {
   check,
   choose,
   EMBEDDED,
+  fullCheck,
   linkTo,
   read,
   sees,
@@ -30,7 +31,7 @@ void test(`the first load is below ${KILOBYTES_MAX} kB compressed`, () => {
 });
 
 check('every story tells its captions in order, and ends with its task', async (page) => {
-  for (const { id, path } of STORIES) {
+  for (const { id, path } of sampleOf(STORIES, 2)) {
     await visit(page, `#story=${id}`);
     assert.equal(await page.locator('.goal').count(), 0);
     for (const { text } of narrate({ path, text: read(path), test: 0, seed: '1' }).captions) {
@@ -56,7 +57,7 @@ check(
   },
 );
 
-check(
+fullCheck(
   'a story plays, and a click solves its task',
   async (page) => {
     await visit(page, '#story=election');

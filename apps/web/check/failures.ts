@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { sampleOf } from '../../../test/setup/sweep.ts';
 import { overlap } from '../ui/ring/labels.ts';
 import { DESKTOP, scratchFile, viewerOf, whitewater } from './browser.ts';
 import {
@@ -37,7 +38,7 @@ async function assertUncovered(page: Page): Promise<void> {
   }
 }
 
-for (const [name, device] of Object.entries({ desktop: DESKTOP, phone: PHONE })) {
+for (const [name, device] of sampleOf(Object.entries({ desktop: DESKTOP, phone: PHONE }), 1)) {
   check(
     `a ${name} shows the partition, the learner and the pending writes of a failure`,
     async (page) => {

@@ -10,6 +10,7 @@ import axe from 'axe-core';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { parseFile, runTest } from '../../../dsl/index.ts';
 import { createRandomPort } from '../../../fuzz/index.ts';
+import { reaches } from '../../../test/setup/sweep.ts';
 import { encodeLink } from '../data/index.ts';
 import { DESKTOP, launch, ROOT, settled } from './browser.ts';
 
@@ -74,6 +75,9 @@ export function check(
     }
   });
 }
+
+/** Declares a costly check only in the tier `full`. */
+export const fullCheck: typeof check = reaches('full') ? check : () => undefined;
 
 /** A link to a scenario, from `#` on. */
 export async function linkTo(

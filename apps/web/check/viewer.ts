@@ -10,6 +10,7 @@ import {
   check,
   choose,
   FAILING,
+  fullCheck,
   press,
   sees,
   visit,
@@ -96,7 +97,7 @@ check('a trace file shows the same logs as its scenario', async (page) => {
   assert.equal(await logs(), computed);
 });
 
-check(
+fullCheck(
   'a long run says what it leaves out',
   async (page) => {
     await visit(

@@ -15,7 +15,7 @@ const bug = resolve('fixtures/bugs/quorum-too-small');
 const FINDS = {
   runs: sweep(14, 7, 'long'),
   ticks: '60',
-  shrinkRuns: sweep(8, 1, 'long'),
+  shrinkRuns: sweep(8, 1),
   bug,
   cause: false,
 };
@@ -64,7 +64,7 @@ test('without the implementation, a merge lacks only the steps of each bug', asy
   const [one, parts] = [folderWith({}), folderWith({})];
   const options = {
     ...FINDS,
-    runs: sweep(14, 3, 'long'),
+    runs: sweep(14, 3),
     coverage: true,
     json: true,
     edition: '0.8' as const,
@@ -141,7 +141,7 @@ long.test('known bugs are counted over all shards, and the list must be the same
 });
 
 test('shards and their merge can share a folder', async () => {
-  const few = { ...FINDS, runs: sweep(14, 2, 'long') };
+  const few = { ...FINDS, runs: sweep(14, 2) };
   const alone = await campaign(hostIn(folderWith({})), { ...few, json: true });
   const parts = folderWith({});
   await shards(parts, 2, { ...few, out: 'found' });
