@@ -175,6 +175,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.9': TUNING_0_9,
   '1.0': TUNING_1_0,
   '1.1': TUNING_1_1,
+  '1.2': TUNING_1_1,
 };
 
 export function tuningOf({ edition }: World): Tuning {
