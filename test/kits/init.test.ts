@@ -121,7 +121,7 @@ test('only --config writes the project file, which then names the adapter for al
       "adapter": "bin/adapter",
       "build": "go build -o bin/adapter",
       "sources": ["**/*.go", "**/go.{mod,sum,work}", "!**/*_test.go"],
-      "edition": "1.1"
+      "edition": "1.2"
     }
     "
   `);
