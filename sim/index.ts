@@ -194,6 +194,7 @@ export {
   type OrderIncident,
   type OperatorOrder,
 } from './clients/careful-operator.ts';
+export { unfinishedRequests } from './clients/unfinished-requests.ts';
 export * as operators from './clients/operators.ts';
 export {
   defineStateMachine,

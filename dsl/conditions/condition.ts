@@ -20,6 +20,7 @@ import { follows } from './follows.ts';
 import { has, quorum } from './has.ts';
 import { match } from './match.ts';
 import { message } from './message.ts';
+import { operator } from './operator.ts';
 import type { PredicateKind } from './predicate-kind.ts';
 import { client } from './client.ts';
 import { hears } from './hears.ts';
@@ -34,6 +35,7 @@ const kinds = {
   quorum,
   client,
   message,
+  operator,
   namedLink,
   match,
   compare,

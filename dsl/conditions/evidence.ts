@@ -112,6 +112,7 @@ function evidenceOfPredicate(
 ): EvidenceKind {
   switch (predicate.kind) {
     case 'client':
+    case 'operator':
       return 'outcome';
     case 'has':
     case 'quorum':

@@ -20,6 +20,7 @@ export const CONDITION_HELP: Readonly<Record<string, string>> = {
     'a reachable majority has answered within the minimum election timeout; also `hears no quorum`',
   'client 1 is answered': 'its last request has a response; also `is waiting`',
   'client 1 got ok': 'its last request has ended with `ok`, an error, or a value that it read',
+  'the operator is done': 'every requested membership change and transfer has ended',
   '0 -> 1 is cut': 'a link is cut now; `was cut` includes earlier cuts',
   'message vote-request to 1 is on its way': 'such a message is in flight or held',
   'event stepped-down on 2':

@@ -140,6 +140,11 @@ export class CarefulOperator {
       .map((order) => ({ request: order.request, earlier: (this.blockerOf(order) ?? order).ask }));
   }
 
+  /** What the open orders ask for. */
+  get unfinished(): readonly (Ask | null)[] {
+    return this.orders.map(({ ask }) => ask);
+  }
+
   /** Whether a client is kept for an order that is not sent yet. */
   reserves(client: number): boolean {
     return this.orders.some(({ request, sent }) => sent === null && request.client === client);
