@@ -3,8 +3,12 @@ import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
 import { textOf } from '../run/scope.ts';
 import { list, statement, valueWithPlaceholder } from '../syntax/index.ts';
-import { AMBIGUOUS_LINE_CODE, type OperandChecker } from '../syntax/operand-checker.ts';
-import { operandText, quoted } from '../syntax/operands.ts';
+import {
+  AMBIGUOUS_LINE_CODE,
+  CLIENT_NAME_CODE,
+  type OperandChecker,
+} from '../syntax/operand-checker.ts';
+import { operandText, quotedCommand } from '../syntax/operands.ts';
 import { clientIndex } from '../syntax/vocabulary.ts';
 
 export const client = statement({
@@ -36,6 +40,15 @@ const REQUEST_USAGE_BY_VERB: Readonly<Record<string, string>> = {
   appends: 'appends VALUE to KEY',
   retries: 'retries',
 };
+const EXAMPLE_BY_VERB: Readonly<Record<string, string>> = {
+  sends: 'sends foo',
+  writes: 'writes x = 5',
+  reads: 'reads x',
+  cas: 'cas x from 5 to 6',
+  deletes: 'deletes x',
+  appends: 'appends foo to x',
+  retries: 'retries',
+};
 const VERBS = Object.keys(REQUEST_USAGE_BY_VERB);
 
 /** Maps inflections such as `wrote` to the request verb, here `writes`. */
@@ -47,13 +60,13 @@ const FORMS_OF_VERBS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Synonyms of request verbs. `client 1 put x` parses as three commands, but was probably meant as a request. */
-const USAGE_BY_VERB_SYNONYM = new Map(
+const VERB_BY_SYNONYM = new Map(
   Object.entries({
-    get: 'reads KEY',
-    set: 'writes KEY = VALUE',
-    put: 'writes KEY = VALUE',
-    propose: 'sends COMMAND',
-    submit: 'sends COMMAND',
+    get: 'reads',
+    set: 'writes',
+    put: 'writes',
+    propose: 'sends',
+    submit: 'sends',
   }),
 );
 
@@ -68,17 +81,11 @@ function reportMistypedRequest(commands: readonly Operand[], by: OperandChecker)
   const isVerb = VERBS.includes(written);
   if (name.kind === 'number') {
     const meant = verb.kind === 'word' ? verbNear(written) : undefined;
-    const request = USAGE_BY_VERB_SYNONYM.get(written.replace(/s$/, ''));
+    const request = VERB_BY_SYNONYM.get(written.replace(/s$/, ''));
     // An unknown verb, as in `client 1 increments x`.
     const isVerbLike = meant === undefined && commands.length > 2 && /^[a-z]{3,}s$/.test(written);
     if (request !== undefined || isVerbLike)
-      warnOfCommands(
-        name,
-        verb,
-        `client ${name.text} ${request ?? REQUEST_USAGE_BY_VERB['writes']}`,
-        `client "${name.text}" …`,
-        by,
-      );
+      warnOfCommands(commands, `client ${name.text} ${EXAMPLE_BY_VERB[request ?? 'writes']}`, by);
     if (meant === undefined) return request !== undefined || isVerbLike;
     const message =
       meant === written
@@ -98,10 +105,9 @@ function reportMistypedRequest(commands: readonly Operand[], by: OperandChecker)
       `write it like \`client 1 ${REQUEST_USAGE_BY_VERB[written]}\`. ${howToQuote(commands)}`.trimEnd();
     by.accept('client-number', name.span, message, text);
   } else if (name.kind === 'word' && VERBS.includes(name.text.toLowerCase())) {
-    warnOfCommands(name, verb, `client 1 ${name.text} …`, `client "${name.text}" …`, by);
+    warnOfCommands(commands, `client 1 ${EXAMPLE_BY_VERB[name.text.toLowerCase()]}`, by);
   } else if (name.kind === 'variable' && isVerb) {
-    const literal = `client $${name.name} "${operandText(verb)}" …`;
-    warnOfCommands(name, verb, `client 1 ${operandText(verb)} …`, literal, by);
+    warnOfCommands(commands, `client 1 ${EXAMPLE_BY_VERB[written]}`, by);
   } else return false;
   return true;
 }
@@ -114,7 +120,7 @@ const LOOKS_LIKE_VERB =
 function warnIfCommandsReadAsSentence(commands: readonly Operand[], by: OperandChecker): void {
   const [first, second] = commands.map((one) => (one.kind === 'word' ? one.text : ''));
   const isNamed = commands[0].kind === 'number' || clientIndex(first) !== undefined;
-  const isRequest = FORMS_OF_VERBS.has(first) || USAGE_BY_VERB_SYNONYM.has(first);
+  const isRequest = FORMS_OF_VERBS.has(first) || VERB_BY_SYNONYM.has(first);
   const isSentence =
     (isNamed && /^[a-z]{2,}/i.test(second ?? '')) ||
     (isRequest && commands.length > 1) ||
@@ -140,23 +146,18 @@ function verbNear(word: string): string | undefined {
   );
 }
 
-/** Advice to quote the words if they really are commands. Empty if they are too many, or cannot be quoted. */
+/** Advice to quote the words if they really are commands. Empty if they are too many to show. */
 function howToQuote(commands: readonly Operand[]): string {
-  const isPlain = commands.every(({ kind }) => ['number', 'word', 'string'].includes(kind));
-  if (commands.length > 8 || !isPlain) return '';
-  const words = commands.map((one) => quoted('text' in one ? one.text : ''));
-  return `To send these words as commands, quote them: \`client ${words.join(' ')}\``;
+  if (commands.length > 8) return '';
+  const words = commands.map(quotedCommand).join(' ');
+  return `To send these words as commands, quote them: \`client ${words}\``;
 }
 
-function warnOfCommands(
-  name: Operand,
-  verb: Operand,
-  meant: string,
-  literal: string,
-  by: OperandChecker,
-): void {
+/** Warns of commands that begin like a request. `example` is a valid request of that kind. */
+function warnOfCommands(commands: readonly Operand[], example: string, by: OperandChecker): void {
+  const [name, verb] = commands;
   const sent = `\`${operandText(name)}\` and \`${operandText(verb)}\``;
   const message = `this sends ${sent} as commands of the default client`;
-  const hint = `a client is named by its number: \`${meant}\`; \`${literal}\` sends the words`;
-  by.warn('client-name', name.span, message, hint);
+  const hint = `a request reads like \`${example}\`. ${howToQuote(commands)}`.trimEnd();
+  by.warn(CLIENT_NAME_CODE, name.span, message, hint);
 }

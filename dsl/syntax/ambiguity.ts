@@ -16,7 +16,7 @@ import {
 } from './diagnostics.ts';
 import { reachableStatements } from './each-statement.ts';
 import { NODE_OR_COUNT_CODE } from './node-words.ts';
-import { AMBIGUOUS_LINE_CODE, SINGULAR_ROLE_CODE } from './operand-checker.ts';
+import { AMBIGUOUS_LINE_CODE, CLIENT_NAME_CODE, SINGULAR_ROLE_CODE } from './operand-checker.ts';
 import type { RejectingEditionFlag } from './review/ambiguity-rule.ts';
 import type { TestCase, TestGrouper, TestTemplate } from './test-case.ts';
 
@@ -40,7 +40,7 @@ export function isAmbiguity({ code }: Diagnostic): boolean {
     AMBIGUOUS_LINE_CODE,
     SINGULAR_ROLE_CODE,
     NODE_OR_COUNT_CODE,
-    'client-name',
+    CLIENT_NAME_CODE,
     'has-stage',
   ].includes(code);
 }
@@ -88,7 +88,9 @@ export class AmbiguityReporter {
   ): void {
     const { path, linesAbove = 0 } = this.grouper.source;
     const owners = [test, ...called.map(({ body }) => body)];
-    const found = [...owners.flatMap((owner) => this.byOwner.get(owner) ?? []), ...checked]
+    const reviewed = owners.flatMap((owner) => this.byOwner.get(owner) ?? []);
+    for (const ambiguity of reviewed) this.unreached.delete(ambiguity);
+    const found = mergedByLine(reviewed, checked)
       // In the REPL, earlier lines were reported when they were typed.
       .filter(({ file, span }) => file !== path || span.line > linesAbove)
       .flatMap((ambiguity) => {
@@ -121,9 +123,32 @@ export class AmbiguityReporter {
     const read = readAs === undefined || severity === 'error' ? '' : `; ${readAsText(readAs)}`;
     const diagnostic = makeDiagnostic(severity, file, code, span, `${message}${read}`, hint);
     this.sink.add(diagnostic);
-    this.unreached.delete(ambiguity);
     return diagnostic;
   }
+}
+
+/**
+ * Joins both lists. `client get x` is in both, because it reads as a statement, and `client` itself
+ * suspects its words. It gets the hint with that statement, in the editions that reject the latter.
+ */
+function mergedByLine(
+  reviewed: readonly Ambiguity[],
+  checked: readonly Ambiguity[],
+): readonly Ambiguity[] {
+  const lineOf = ({ file, span }: Ambiguity): string => `${file}:${span.line}`;
+  const readsAsStatement = (one: Ambiguity): boolean =>
+    one.rejectedBy === 'rejectsStatementsAsData';
+  const isOfCommands = ({ code }: Ambiguity): boolean =>
+    code === AMBIGUOUS_LINE_CODE || code === CLIENT_NAME_CODE;
+  const suspected = new Map(checked.filter(isOfCommands).map((one) => [lineOf(one), one.code]));
+  const explained = new Set(reviewed.filter(readsAsStatement).map(lineOf));
+  return [
+    ...reviewed.map((one) => {
+      const code = readsAsStatement(one) ? suspected.get(lineOf(one)) : undefined;
+      return code === undefined ? one : { ...one, code, rejectedBy: undefined };
+    }),
+    ...checked.filter((one) => !(isOfCommands(one) && explained.has(lineOf(one)))),
+  ];
 }
 
 function readAsText(standard: string): string {

@@ -220,6 +220,7 @@ export class LineReader {
         const [first, second] = this.readings(text);
         return second === undefined && first?.doubt === undefined ? first?.text : undefined;
       },
+      (text) => this.parsedWithoutError(text),
     );
     if (found === undefined) return undefined;
     const { because: message, choices, readAs, rejectedBy } = found;
@@ -230,7 +231,8 @@ export class LineReader {
       span,
       message,
       hint: hintFromReadings(choices),
-      readAs,
+      // That message says already how the line is read.
+      ...(rejectedBy !== 'rejectsStatementsAsData' && { readAs }),
       isReworded,
       rejectedBy,
     };
@@ -321,6 +323,12 @@ export class LineReader {
       return reading.text;
     }
     return undefined;
+  }
+
+  private parsedWithoutError(text: string): ParsedLine | undefined {
+    const [line] = t.linesOf(text);
+    const parsed = line && parseLine(line.tokens, this.names, this.limits, IGNORE_DIAGNOSTICS);
+    return parsed && this.worstDiagnosticOf(parsed) !== 'error' ? parsed : undefined;
   }
 
   private worstDiagnosticOf(parsed: ParsedLine): LineReader['found'] {

@@ -284,6 +284,8 @@ export const SINGULAR_ROLE_CODE = 'singular';
 
 /** The diagnostic code for ambiguous lines that have no more specific code. */
 export const AMBIGUOUS_LINE_CODE = 'ambiguous';
+/** The diagnostic code for commands that look like a client's name and request. */
+export const CLIENT_NAME_CODE = 'client-name';
 
 /** The exclusive upper bound of client ids. */
 export const CLIENTS_MAX = 1_000;

@@ -36,6 +36,12 @@ export function quoted(text: string): string {
   return `"${escaped}"`;
 }
 
+/** A client's command in a form that cannot be taken for a word of the language. */
+export function quotedCommand(command: Operand): string {
+  const text = operandText(command);
+  return command.kind === 'word' || command.kind === 'number' ? quoted(text) : text;
+}
+
 /** Replaces variables by their values, also inside lists and ranges. Unknown ones stay. */
 export function withVariablesResolved(
   operand: Operand,

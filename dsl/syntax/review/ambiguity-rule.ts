@@ -59,4 +59,5 @@ export type AmbiguityRule = readonly [
 ];
 
 /** The edition flag that makes an ambiguity an error. Editions without it only warn, even with `--strict`. */
-export type RejectingEditionFlag = 'rejectsMisreadings' | 'rejectsUnclearGroups';
+export type RejectingEditionFlag =
+  'rejectsMisreadings' | 'rejectsUnclearGroups' | 'rejectsStatementsAsData';

@@ -23,6 +23,7 @@ import { DROPPED_WORD_RULES } from './dropped.ts';
 import { GROUP_AMBIGUITY_RULES } from './groups.ts';
 import { MISLEADING_WORDING_RULES } from './misreadings.ts';
 import { REQUEST_AMBIGUITY_RULES } from './requests.ts';
+import { type ParseStandardLine, statementAsDataMeanings } from './statements-as-data.ts';
 import { PRECEDING_LINES_MAX, type SurroundingLines } from './surroundings.ts';
 import type {
   RejectingEditionFlag,
@@ -82,8 +83,23 @@ interface MatchedPhrase extends TranslatedWords {
 export function findAmbiguity(
   reviewed: LineUnderReview,
   reread: ToStandardForm,
+  parse: ParseStandardLine,
 ): AmbiguityFinding | undefined {
-  const { tokens, statements, reading, context } = reviewed;
+  const { statements, context } = reviewed;
+  const toStandardForm: ToStandardForm = (text) => context.standard(text) ?? reread(text);
+  const found = findByRules(reviewed, toStandardForm);
+  if (found !== undefined) return found;
+  const meanings = statementAsDataMeanings(statements, context, parse);
+  if (meanings === undefined) return undefined;
+  const standard = printStatements(statements).join('\n');
+  return toAmbiguityFinding(meanings, standard, toStandardForm, 'rejectsStatementsAsData');
+}
+
+function findByRules(
+  reviewed: LineUnderReview,
+  toStandardForm: ToStandardForm,
+): AmbiguityFinding | undefined {
+  const { tokens, statements, reading } = reviewed;
   if (tokens.length > TOKENS_MAX) return undefined;
   if (reading === undefined && !statements.some(mayBeAmbiguousInStandardForm)) return undefined;
   const text = lineText(tokens);
@@ -97,7 +113,6 @@ export function findAmbiguity(
     ...(reading === undefined ? [{ ...line, phrase: 'USUAL', step: line }] : parts),
     ...(reading === undefined ? [] : [{ ...line, phrase: 'WHOLE', step: line }]),
   ];
-  const toStandardForm: ToStandardForm = (text) => context.standard(text) ?? reread(text);
   for (const suspicion of AMBIGUITY_RULES) {
     const [phrase, words, meaningsOf] = suspicion;
     for (const one of found) {
