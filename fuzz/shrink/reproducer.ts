@@ -91,6 +91,8 @@ export class Reproducer {
   isPlan = true;
   /** How many consecutive runs have ended with an adapter crash or error that is not the wanted failure. */
   breakdowns = 0;
+  /** Whether the last `learn` found the test skipped, for its stage or for a missing feature. */
+  isTestSkipped = false;
   private readonly engine: Engine;
   private readonly original: TestCase;
   private readonly options: ShrinkOptions;
@@ -179,6 +181,7 @@ export class Reproducer {
     this.isImpatient = false;
     this.resultCache.clear();
     let ending = this.run(draft);
+    this.isTestSkipped = ending.result.verdict === 'skipped';
     this.target = targetFailureOf(ending, this.options);
     // Rerun a failed check with a trace, which is needed to tell why it failed.
     if (this.isFailedCheck)

@@ -8,7 +8,7 @@ import {
   recordedStrictness,
   type TestCase,
 } from '../../dsl/index.ts';
-import { DEFAULT_EDITION } from '../../sim/index.ts';
+import { DEFAULT_EDITION, isEarlierStage } from '../../sim/index.ts';
 import { cachingLineParser } from '../scenario/index.ts';
 import { DEFAULT_SEED, type ShrinkDraft, sizeOf } from './draft.ts';
 import { flatten } from './flatten.ts';
@@ -87,13 +87,15 @@ export class Shrinker {
     this.test = { ...test, failOn, waive, stage };
     this.reproducer = new Reproducer(engine, this.test, options);
     this.shrunk = { text, statements: 0, needsSeed: false };
-    const first = this.start();
+    // The merged stage no longer shows that the test asks for a later one.
+    const isSkipped = test.stage !== undefined && isEarlierStage(options.stage, test.stage);
+    const first = isSkipped ? null : this.start();
     this.steps = first && this.searches(first);
     this.isDone = first === null;
     this.reproducer.outlivePanics();
   }
 
-  /** Whether the test fails at all. If not, there is nothing to do. */
+  /** Whether the test fails at all. If it passes or is skipped, there is nothing to do. */
   get fails(): boolean {
     return this.steps !== null;
   }
@@ -148,7 +150,7 @@ export class Shrinker {
 
   /**
    * Runs the original test, and returns it as the first draft, in `plan` mode if it fails alike there. Null if
-   * it passes.
+   * it passes or is skipped.
    */
   private start(): BestDraft | null {
     const { reproducer, test } = this;
@@ -158,6 +160,7 @@ export class Shrinker {
     // In `plan` mode, a statement that cannot be executed is skipped, so the test may fail in another way.
     reproducer.isPlan = false;
     const failsAsFile = !test.plan && reproducer.learn(draft) !== null;
+    if (reproducer.isTestSkipped) return null;
     reproducer.isPlan = true;
     const isDifferent =
       failsAsFile &&

@@ -41,6 +41,17 @@ it('the shrinker runs a test at the stage that it writes into the file', () => {
   expect(new Shrinker(dsl, text, { stage: 'elections' }).fails).toBe(false);
 });
 
+it('the shrinker does not run a test that its stage skips', () => {
+  const restarts = 'cluster of 3\ncrash 0\nrestart 0\ncheck 1 is down\n';
+  const later = 'stage persistence\ncluster of 3\ncheck 1 is down\n';
+  for (const text of [restarts, later]) {
+    expect(dsl.runTest(testIn(text), { stage: 'elections' }).verdict).toBe('skipped');
+    expect(new Shrinker(dsl, text, { stage: 'elections' }).fails).toBe(false);
+    expect(new Shrinker(dsl, text, { stage: 'persistence' }).fails).toBe(true);
+  }
+  expect(new Shrinker(dsl, `stage elections\n${restarts}`).fails).toBe(false);
+});
+
 describe('a shrunk file', () => {
   slow.it('parses in its own edition', () => {
     const { text } = shrunk(`edition 0.7
