@@ -41,7 +41,7 @@ export class ClientHandle {
     return this.ask(`sends ${valueWord(command)}${where}${redirects ? '' : ' without redirects'}`);
   }
 
-  /** Writes a value to a key. */
+  /** Writes a value to a key. A number is stored as text: after `write('x', 5)`, `x` is `'5'`. */
   write(key: string, value: string | number): RequestHandle {
     return this.ask(`writes ${valueWord(key)} = ${valueWord(value)}`);
   }
@@ -143,7 +143,10 @@ export class RequestHandle {
     return this.outcome ?? cluster.refuse(`${name} has no answer`, `an answer to ${name}`, 'none');
   }
 
-  /** Waits for it and returns its value, '' for a write. Errors: throws a `RaftFailure` if it did not succeed. */
+  /**
+   * Waits for it and returns its value, which is text even if a number was written, and '' for a
+   * write. Errors: throws a `RaftFailure` if it did not succeed.
+   */
   value(options: { readonly within?: number } = {}): string {
     const outcome = this.wait(options);
     if (outcome.status === 'ok') return outcome.value;
