@@ -86,5 +86,15 @@ const EXPONENTIAL_SIXTEENTHS = [1, 2, 3, 3, 4, 5, 6, 7, 9, 10, 12, 14, 17, 21, 2
 
 /** Draws the ticks until the next event: at least 1, and about 0.72 times `scale` on average. */
 export function drawExponentialGap(dice: Dice, scale: number): number {
-  return Math.max(1, Math.round((scale * dice.pick(EXPONENTIAL_SIXTEENTHS)) / 16));
+  return gapOf(dice.pick(EXPONENTIAL_SIXTEENTHS), scale);
+}
+
+/** The mean of `drawExponentialGap`, rounded to whole ticks. */
+export function meanExponentialGap(scale: number): number {
+  const sum = EXPONENTIAL_SIXTEENTHS.reduce((ticks, each) => ticks + gapOf(each, scale), 0);
+  return Math.round(sum / EXPONENTIAL_SIXTEENTHS.length);
+}
+
+function gapOf(sixteenths: number, scale: number): number {
+  return Math.max(1, Math.round((scale * sixteenths) / 16));
 }

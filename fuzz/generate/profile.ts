@@ -5,7 +5,7 @@
 
 import { currentName, RANDOM_PROFILES, type RandomFault } from '../../dsl/index.ts';
 import { DEFAULT_EDITION, EDITIONS, type Implementation, type World } from '../../sim/index.ts';
-import { type RandomStreams, streamsOf } from './dice.ts';
+import { meanExponentialGap, type RandomStreams, streamsOf } from './dice.ts';
 import { FAULT_KINDS, type FaultKind, isDrawnFor, FAMILIES_BY_PROFILE } from './fault-kinds.ts';
 import { TUNINGS } from './tuning.ts';
 
@@ -153,7 +153,7 @@ export function profileLines(profile: Profile): readonly string[] {
   const rhythm =
     pace === 'stepwise'
       ? 'stepwise: faults and waits, as in a scenario written by hand'
-      : `steady: a fault every ${gap} ticks on average`;
+      : `steady: a fault every ${meanExponentialGap(gap)} ticks on average`;
   const pauses = quiet > 0 ? `, but none for ${quiet} ticks after every ${quietEvery}` : '';
   const names = faults.map(([{ name }]) => name);
   return [`${rhythm}${pauses}`, `faults: ${names.length === 0 ? 'none' : names.join(', ')}`];
