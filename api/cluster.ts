@@ -280,10 +280,14 @@ export class Cluster extends Verbs {
     this.statement(`explore ${scope}`);
   }
 
-  /** Injects random faults for the given number of ticks: `runRandom(500, ['crashes', 'partitions'])`; all kinds by default. */
-  runRandom(ticks: number, faults: readonly string[] = []): void {
+  /**
+   * Injects random faults for some ticks: `runRandom(500, ['crashes', 'partitions'])`. By default,
+   * all kinds for 1,000 ticks.
+   */
+  runRandom(ticks?: number, faults: readonly string[] = []): void {
+    const length = ticks === undefined ? '' : ` ${ticks} ticks`;
     const kinds = faults.length === 0 ? '' : ` with ${faults.join(', ')}`;
-    this.statement(`run random ${ticks} ticks${kinds}`);
+    this.statement(`run random${length}${kinds}`);
   }
 
   /** The client with this number, from 0. Each has a session of its own. */

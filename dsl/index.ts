@@ -2,6 +2,8 @@
 // test in the simulator, and `formatSource` formats a text. Help, completion and the language reference are
 // generated from `commands`.
 
+export { randomActivityLine } from './run/random/activity-line.ts';
+export { isFaultOrRequest } from './run/random/is-fault.ts';
 export { currentName, OLD_NAMES } from './run/random/old-names.ts';
 export { causesFault, excludedFaultOf } from './run/needs/excluded-faults.ts';
 export { reachableStatements } from './syntax/each-statement.ts';
@@ -69,7 +71,14 @@ export {
   waiverMistake,
 } from './run/results/strictness.ts';
 export { type CauseOptions, findCause, TRACED_TICKS_MAX, withCause } from './cause/search.ts';
-export type { Cause, Failure, GoldenUpdate, TestResult, Verdict } from './run/results/result.ts';
+export type {
+  Cause,
+  Failure,
+  GoldenUpdate,
+  RandomActivity,
+  TestResult,
+  Verdict,
+} from './run/results/result.ts';
 export {
   isInconclusive,
   unreachedText,

@@ -192,6 +192,11 @@ export class TestRun {
     return this.outcome.shown;
   }
 
+  /** @internal What `run random` has done so far. */
+  get randomActivity(): TestResult['random'] {
+    return this.outcome.randomTally.activity(this.state.world);
+  }
+
   /** The statements carried out so far, if the run records them. */
   get recording(): Recording {
     const { edition, setup, raft } = this.state.world;
@@ -342,6 +347,7 @@ export class TestRun {
     place,
   }: NonNullable<Frame['random']>): StatementContext | null | 'busy' {
     const statement = stream.next(this.state.world);
+    this.outcome.randomTally.generated(statement, stream, place, this.state.world);
     return statement === null || statement === 'busy' ? statement : asGeneratedBy(statement, place);
   }
 
@@ -454,6 +460,7 @@ export class TestRun {
       const answer = kind?.ask?.(action, run) ?? kind?.act?.(action, run) ?? undefined;
       if (typeof answer === 'number') outcome.noteOrder(answer, place);
       else if (answer === undefined) watch?.();
+      if (answer === undefined) outcome.randomTally.performed(action, place);
       if (typeof answer !== 'object') watchSubstitutes?.();
       if (typeof answer !== 'number') outcome.warnings.standIns.acted(place, action, answer);
       return answer;

@@ -7,6 +7,7 @@ import type { Limits } from '../syntax/limits.ts';
 import type { ParsedFile } from '../syntax/parse-file.ts';
 import type { FilePort } from '../syntax/source.ts';
 import type { TestCase } from '../syntax/test-case.ts';
+import { randomActivityLine } from '../run/random/activity-line.ts';
 import { seedText } from '../run/recording.ts';
 import type { TestResult } from '../run/results/result.ts';
 import type { RunOptions } from '../run/run-options.ts';
@@ -116,6 +117,8 @@ interface StateAtEntryStart {
   readonly shown: number;
   /** How many requests of each client had ended. Set only in the REPL. */
   readonly answers?: AnswerCounts | undefined;
+  /** What earlier `run random` lines had done. */
+  readonly random?: TestResult['random'];
 }
 
 /** A copy of the run after the first `entries` entries, from which `undo` can resume. */
@@ -434,7 +437,8 @@ export class Session {
     const isWatched =
       this.settings.isInteractive === true && statements.at(0)?.action.kind !== 'runRandom';
     const answers = isWatched ? answerCounts(run.scope.world) : undefined;
-    return { tick: run.ticks, hash: run.hash, hadEnded, shown: run.shown.length, answers };
+    const { ticks: tick, hash, randomActivity: random } = run;
+    return { tick, hash, hadEnded, shown: run.shown.length, answers, random };
   }
 
   private finish(entry: SessionEntry, entryStart: StateAtEntryStart): void {
@@ -450,6 +454,9 @@ export class Session {
     const answers =
       run && entryStart.answers ? answersSince(entryStart.answers, run.scope.world) : [];
     if (answers.length > 0) this.report({ kind: 'shown', lines: answers });
+    const random = this.settings.isInteractive === true ? run?.randomActivity : undefined;
+    if (random !== undefined && random.ticks !== entryStart.random?.ticks)
+      this.report({ kind: 'shown', lines: [randomActivityLine(random, entryStart.random)] });
     for (const { text } of run?.shown.slice(entryStart.shown) ?? []) {
       this.report({ kind: 'shown', lines: text });
     }

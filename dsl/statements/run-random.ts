@@ -1,3 +1,4 @@
+import { grouped } from '../../sim/index.ts';
 import { randomFrame } from '../run/frames.ts';
 import { currentName } from '../run/random/old-names.ts';
 import { RANDOM_FAULTS } from '../run/random/random-faults.ts';
@@ -13,6 +14,12 @@ import {
   statement,
   operandPart,
 } from '../syntax/index.ts';
+
+/** The length of a `run random` that names none. */
+const DEFAULT_TICKS = 1_000;
+
+/** The forms that are older than edition 1.2 follow their edition. */
+const MAY_IDLE = { default: false, upTo: true, ticks: undefined, covered: undefined };
 
 const NAMES: readonly string[] = [...RANDOM_PROFILES, ...RANDOM_FAULTS];
 
@@ -50,14 +57,17 @@ export const runRandom = statement({
     {
       length: either({
         ticks: [{ count: count('the number of ticks') }, 'ticks'],
+        upTo: ['up to', { count: count('the number of ticks') }, 'ticks'],
         covered: ['until covered'],
+        default: [],
       }),
     },
     { faults: optionalList(after('with', list(fault, ','))) },
   ],
   help: 'Injects random faults and client requests.',
   options: {
-    'N ticks': 'lasts N ticks',
+    'N ticks': `lasts N ticks; default ${grouped(DEFAULT_TICKS)}`,
+    'up to N ticks': 'like a run of `fuzz`, whose faults and requests may end before its last tick',
     'until covered': 'lasts until it reaches no new coverage points',
     'with FAULT, …': 'uses only these faults or profiles',
   },
@@ -76,11 +86,14 @@ export const runRandom = statement({
       const expected = 'the option `random: createRandomPort()`';
       return run.fail({ message, expected, observed: 'none' }, 'broken');
     }
-    const until = length.kind === 'covered' ? null : world.now + numberOf(length.count, run);
+    const ticks = 'count' in length ? numberOf(length.count, run) : DEFAULT_TICKS;
+    const until = length.kind === 'covered' ? null : world.now + ticks;
     const words = faults.map(({ text }) => currentName(text.toLowerCase()));
     const { seed, now: from } = world;
-    const order = { seed, ordinal: state.randomRuns, from, until, words };
+    const mayIdle = MAY_IDLE[length.kind];
+    const order = { seed, ordinal: state.randomRuns, from, until, words, mayIdle };
     state.randomRuns += 1;
+    run.outcome.randomTally.begin(world);
     state.frames.push(randomFrame(random.begin(order, world), place));
   },
 });

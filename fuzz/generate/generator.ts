@@ -1,7 +1,7 @@
 // The generator of random runs chooses one step after another, with the current state of the
 // cluster in view. The generator never learns whether a bug is planted, or which.
 
-import { whyGeneratedUnsupported, type RandomFault } from '../../dsl/index.ts';
+import { isFaultOrRequest, whyGeneratedUnsupported, type RandomFault } from '../../dsl/index.ts';
 import type { RandomOrder, RandomPort, RandomStream, Statement } from '../../dsl/index.ts';
 import {
   CAPABILITIES,
@@ -27,6 +27,7 @@ import {
   requestsToBothLeaders,
 } from './deposed-leaders.ts';
 import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
+import { fillerRequest } from './filler-request.ts';
 import { canDoFault } from './fault-kinds.ts';
 import { busyPhases } from './fault-sequences/index.ts';
 import { withLeaderAndOptionalRepair } from './fresh-start.ts';
@@ -58,6 +59,9 @@ const FAULT_DRAW_TRIES = 4;
 const UNTIL_COVERED_TICKS_MAX = 20_000;
 /** `run random until covered` also ends after this many ticks without a new coverage point. */
 const COVERAGE_PLATEAU_TICKS = 2_000;
+
+/** The longest wait of the fastest pace. Waits may always add up to this many ticks. */
+const QUIET_TICKS = 8;
 
 /** The waits in which another fault may begin. `tick 1` is left out: it polls a condition. */
 const OVERLAPPABLE_WAIT = /^(settle|tick (?!1$)\d+)$/;
@@ -103,6 +107,7 @@ export function createRandomPort(
  * state from one decision to the next, and `copy` needs only the queue, the counters and the flags.
  */
 export class Generator implements RandomStream {
+  idleSince: number | undefined;
   private readonly order: RandomOrder;
   private readonly seed: string;
   private readonly profile: Profile;
@@ -133,6 +138,10 @@ export class Generator implements RandomStream {
   /** The last term whose leader was cut off. */
   private cutOffTerm = 0;
   private hasOverlapped = false;
+  /** The tick of the last fault or request. */
+  private activeAt: number;
+  /** The ticks of the longest wait so far, if that is more than `QUIET_TICKS`. */
+  private longestWait = QUIET_TICKS;
   /**
    * Whether an aimed fault has added steps since the generator last chose what to do. Only one
    * aimed fault may do so, or added steps could lead to further ones for ever.
@@ -148,6 +157,7 @@ export class Generator implements RandomStream {
     this.profile = profile;
     this.onFault = onFault;
     this.coveredAt = order.from;
+    this.activeAt = order.from;
     const dice = streamsOf(seed, 'random run');
     this.time = dice('time');
     this.choice = dice('choice');
@@ -203,11 +213,16 @@ export class Generator implements RandomStream {
         if (this.hasEnded) return null;
         this.decide(world);
       } else if (typeof step === 'string' || typeof step === 'number') {
-        const end = watchesLeaders ? endOfWait(step, world) : 0;
-        if (end > world.now + SUCCESSOR_POLL_TICKS && isLeaderCutOff(world)) {
-          this.queue.unshift(
-            typeof step === 'number' ? end : `tick ${end - world.now - SUCCESSOR_POLL_TICKS}`,
-          );
+        const end = endOfWait(step, world);
+        const poll = world.now + SUCCESSOR_POLL_TICKS;
+        const isSplit = watchesLeaders && end > poll && isLeaderCutOff(world);
+        if (this.needsRequestBefore(isSplit ? poll : end, world)) {
+          this.activeAt = world.now;
+          this.queue.unshift(fillerRequest, step);
+          continue;
+        }
+        if (isSplit) {
+          this.queue.unshift(typeof step === 'number' ? end : `tick ${end - poll}`);
           return statementOf(`tick ${SUCCESSOR_POLL_TICKS}`);
         }
         this.statements += 1;
@@ -217,12 +232,25 @@ export class Generator implements RandomStream {
           continue;
         }
         const statement = this.allowed(step, world);
-        if (statement !== null) return statement;
+        if (statement === null) continue;
+        if (isFaultOrRequest(statement.action)) this.activeAt = world.now;
+        return statement;
       } else if (typeof step === 'function') {
         this.laterDecisions += 1;
         this.queue.unshift(step(this.context(world, this.laterSteps.at(this.laterDecisions))));
       } else if (step !== null && step !== false) this.queue.unshift(...step);
     }
+  }
+
+  /**
+   * Whether a wait until `end` would make the time without a fault or request longer than any
+   * single wait. Waits add up when only repairs are between them, when no drawn fault is possible,
+   * or while a sequence polls for a leader.
+   */
+  private needsRequestBefore(end: number, world: World): boolean {
+    if (end <= world.now || this.hasEnded || !this.usesAllTicks(world)) return false;
+    this.longestWait = Math.max(this.longestWait, end - world.now);
+    return end - this.activeAt > this.longestWait;
   }
 
   /**
@@ -257,6 +285,7 @@ export class Generator implements RandomStream {
 
   copy(): Generator {
     const copy = new Generator(this.order, this.seed, this.profile, this.onFault);
+    copy.idleSince = this.idleSince;
     copy.decisions = this.decisions;
     copy.laterDecisions = this.laterDecisions;
     copy.statements = this.statements;
@@ -264,6 +293,8 @@ export class Generator implements RandomStream {
     copy.queue = this.queue.slice();
     copy.hasEnded = this.hasEnded;
     copy.hasOverlapped = this.hasOverlapped;
+    copy.activeAt = this.activeAt;
+    copy.longestWait = this.longestWait;
     copy.hasSequel = this.hasSequel;
     copy.successorTerm = this.successorTerm;
     copy.cutOffTerm = this.cutOffTerm;
@@ -279,7 +310,7 @@ export class Generator implements RandomStream {
     this.hasOverlapped = false;
     this.hasSequel = false;
     const until = this.order.until ?? this.order.from + UNTIL_COVERED_TICKS_MAX;
-    if (world.now < until && !this.hasEnoughStatements(until) && !this.isCovered(world)) {
+    if (world.now < until && !this.hasEnoughStatements(world, until) && !this.isCovered(world)) {
       if (this.decisions === 1) this.queue.push(this.initialVariation(world));
       if (omitsSomeReport(world.raft.about))
         this.queue.push(this.decisions === 1 ? blackBoxOpening : blackBoxWrites);
@@ -289,6 +320,7 @@ export class Generator implements RandomStream {
       const pause = goroutinePause(world, this.seed, this.order.words, this.decisions);
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
+      if (this.order.mayIdle === undefined) this.idleSince = world.now;
       this.queue.push(until);
     } else {
       this.hasEnded = true;
@@ -345,8 +377,15 @@ export class Generator implements RandomStream {
     return covered === SITUATIONS.length || world.now - this.coveredAt >= COVERAGE_PLATEAU_TICKS;
   }
 
-  /** A stepwise run need not let time pass, so its limit on ticks also limits its statements. */
-  private hasEnoughStatements(until: number): boolean {
+  /** Whether faults and requests go on to the run's end. */
+  private usesAllTicks(world: World): boolean {
+    const { mayIdle = !tuningOf(world).usesAllTicks } = this.order;
+    return !mayIdle;
+  }
+
+  /** A stepwise run that may idle has about one statement for each of its ticks. */
+  private hasEnoughStatements(world: World, until: number): boolean {
+    if (this.usesAllTicks(world)) return false;
     return (
       this.profile.pace === 'stepwise' && this.statements >= Math.max(4, until - this.order.from)
     );

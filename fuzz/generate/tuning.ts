@@ -85,6 +85,8 @@ const TUNING_0_5 = {
   readsFromSoleVoters: false,
   /** A run can end with a restart of all nodes. */
   hasColdStarts: false,
+  /** Faults and requests go on to the end of `run random N ticks`. */
+  usesAllTicks: false,
 };
 
 export type Tuning = Readonly<typeof TUNING_0_5>;
@@ -166,6 +168,8 @@ const TUNING_1_1: Tuning = {
   peerFetchesSnapshotPercent: 40,
 };
 
+const TUNING_1_2: Tuning = { ...TUNING_1_1, usesAllTicks: true };
+
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,
   '0.5': TUNING_0_5,
@@ -175,7 +179,7 @@ export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.9': TUNING_0_9,
   '1.0': TUNING_1_0,
   '1.1': TUNING_1_1,
-  '1.2': TUNING_1_1,
+  '1.2': TUNING_1_2,
 };
 
 export function tuningOf({ edition }: World): Tuning {

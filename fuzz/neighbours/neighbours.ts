@@ -90,7 +90,7 @@ export function relatedRuns(
     const faults = relatedFaults(own, about, dice);
     const ticks = drawPace(seed) === 'steady' ? 150 : dice.pick([15, 40, 70]);
     const words = dice.chance(20) || faults.length === 0 ? ['everything', ...faults] : faults;
-    const random = `run random ${ticks} ticks with ${words.join(', ')}`;
+    const random = `run random up to ${ticks} ticks with ${words.join(', ')}`;
     const edition = `edition ${NEWEST_EDITION}`;
     if (round % 2 === 1) {
       const scenario = randomCluster(own, seed, about, random);

@@ -121,6 +121,7 @@ export function specText(spec: GivenSpec, about?: Implementation): string {
       overrides.ticks ??
         drawFrom(dice('ticks'), tuning.ticks[pace === 'stepwise' ? pace : 'steady']),
       overrides.branches ?? [],
+      overrides.ticks === undefined && tuning.usesAllTicks,
     ),
   ];
   return `${lines.join('\n')}\n`;
@@ -139,20 +140,27 @@ function drawFrom(dice: Dice, { values, weights }: Distribution): number {
   return dice.weighted(values.map((value, at) => [value, weights[at]]));
 }
 
+/**
+ * A length that the seed has drawn is written with `up to`. Such runs are short, and using their
+ * few idle ticks finds no more bugs per CPU second.
+ */
 function runRandomLines(
   profile: RandomProfile,
   ticks: number,
   branches: readonly Branch[],
+  isUpTo: boolean,
 ): string[] {
+  const lineOf = (length: number): string =>
+    `run random ${isUpTo ? 'up to ' : ''}${length} ticks with ${profile}`;
   const lines: string[] = [];
   let from = 0;
   for (const { tick, seed } of [...branches].sort((a, b) => a.tick - b.tick)) {
     if (tick >= ticks) break;
-    if (tick > from) lines.push(`run random ${tick - from} ticks with ${profile}`);
+    if (tick > from) lines.push(lineOf(tick - from));
     lines.push(`reseed ${seedText(seed)}`);
     from = tick;
   }
-  return [...lines, `run random ${ticks - from} ticks with ${profile}`];
+  return [...lines, lineOf(ticks - from)];
 }
 
 function learnersOption(dice: RandomStreams, given: number | undefined, percent: number): string[] {

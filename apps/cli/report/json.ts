@@ -92,6 +92,7 @@ function testObject(outcome: TestOutcome): object {
     ruleWarnings: result.warnings,
     ticks,
     hash,
+    random: result.random,
     ticket: replay.ticket ?? traceCommandLine(replay),
     ...(warnings.length === 0 ? {} : { warnings }),
     codeChanged: outcome.codeChanged,

@@ -1,6 +1,6 @@
 // The report for people: a line per test as it ends, what went wrong below it, and a summary.
 
-import type { TestResult } from '../../../dsl/index.ts';
+import { randomActivityLine, type TestResult } from '../../../dsl/index.ts';
 import {
   type Implementation,
   nameOf,
@@ -165,6 +165,8 @@ export class TextReporter implements Reporter {
     }
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
+    const random = randomLineOf(outcome);
+    if (random !== undefined) details.push(...wrappedWithHangingIndent(random, columns - 4));
     for (const note of outcome.result.notes) {
       details.push(
         ...wrappedWithHangingIndent(`note: ${printable(note)}`, columns - 4).map(style.remark),
@@ -313,6 +315,13 @@ export class TextReporter implements Reporter {
     this.options.out.write(`${lines.join('\n')}\n`);
     this.spaced = lines.at(-1) === '';
   }
+}
+
+/** A replay has no such line, and neither has a sweep that passed, whose result is of one seed. */
+function randomLineOf({ result, replay, seeds }: TestOutcome): string | undefined {
+  const isOfManyRuns = seeds !== undefined && seeds.last > seeds.first && !result.failure;
+  if (result.random === undefined || replay.ticket !== undefined || isOfManyRuns) return undefined;
+  return randomActivityLine(result.random);
 }
 
 /** Of a test that passed, only the names, because the summary tells about each rule. A replay has no summary. */

@@ -28,6 +28,8 @@ export interface RandomOrder {
   readonly until: number | null;
   /** The validated, lower-case names of the profiles and faults to draw from. Empty means `everything`. */
   readonly words: readonly string[];
+  /** @internal Whether faults and requests may end early. Undefined leaves that to the edition. */
+  readonly mayIdle?: boolean | undefined;
 }
 
 /** Generates the statements of one random run. They must depend only on the `RandomOrder` and the world. */
@@ -36,6 +38,8 @@ export interface RandomStream {
   next(world: World): Statement | null | 'busy';
   /** @internal Whether to call `aimAt` for the events that occur while the last statement runs. */
   readonly isAiming?: boolean;
+  /** @internal The tick since which the run only waits for its end, because of its edition. */
+  readonly idleSince?: number | undefined;
   /** @internal `when` statements for an event that has just happened, which are carried out at once. */
   aimAt?(event: NodeEvent, world: World): readonly Statement[];
   /** An independent stream that generates the same statements from here on. */

@@ -27,13 +27,14 @@ import {
   withServerWording,
   type World,
 } from '../../../sim/index.ts';
-import { warningAsNote } from '../../warnings/warning.ts';
+import { type Warning, warningAsNote, warningAt } from '../../warnings/warning.ts';
 import { Warnings } from '../../warnings/warnings.ts';
 import type { GoldenLine } from '../../syntax/ast.ts';
 import { type Span, textAt } from '../../syntax/diagnostics.ts';
 import { classifyFailure, verdictOf } from './classify.ts';
 import { explanationOf } from './explained.ts';
 import type { StatementContext } from '../frames.ts';
+import { RandomTally } from '../random/random-tally.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
 import { RequestTracker } from '../actions/operations.ts';
 import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } from './result.ts';
@@ -82,6 +83,7 @@ export class Outcome {
   failure: Failure | null = null;
   warnings: Warnings;
   operations: RequestTracker;
+  randomTally = new RandomTally();
   unreached: Unreached | undefined;
   private skipped: TestResult['skipped'];
   private readonly state: RunState;
@@ -107,6 +109,7 @@ export class Outcome {
     copy.lastRequest = this.lastRequest;
     copy.warnings = this.warnings.copyFor(state);
     copy.operations = this.operations.copyFor(state, copy.warnings);
+    copy.randomTally = this.randomTally.copy();
     copy.skipped = this.skipped;
     copy.unreached = this.unreached;
     return copy;
@@ -441,7 +444,8 @@ export class Outcome {
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
-    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings)];
+    const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings), ...this.idleNotes()];
+    const random = this.randomTally.activity(world);
     return {
       file: test.file,
       test: test.name,
@@ -461,6 +465,7 @@ export class Outcome {
       ...(waived.length === 0 ? {} : { waived }),
       ...(options.trace === true ? { trace: world.trace?.events ?? [] } : {}),
       ...(world.coverage === null ? {} : { coverage: world.coverage.coverage.toJSON() }),
+      ...(random && { random }),
       output: this.output,
       golden: this.golden,
       unshown: this.unshown(),
@@ -473,6 +478,15 @@ export class Outcome {
         ...noted.map((warning) => warningAsNote(warning, test)),
       ],
     };
+  }
+
+  /** Notes on `run random` lines that idled. The lines of the suite and of `fuzz` get none. */
+  private idleNotes(): readonly Warning[] {
+    const { test, isPlan, options } = this.state;
+    if (isPlan || options.skipsLacks === true || test.suite !== undefined) return [];
+    return this.randomTally
+      .idleRemarks()
+      .map(({ place, remark }) => warningAt(place, remark, test));
   }
 
   /** For a violation, a note on the settings and host behaviours that the bug may depend on. */

@@ -232,6 +232,19 @@ export interface Unreached {
   readonly why: readonly string[];
 }
 
+/** What happened during a test's `run random` lines, summed over all of them. */
+export interface RandomActivity {
+  readonly ticks: number;
+  /** Faults of nodes, the network, disks and clocks that were injected. Repairs do not count. */
+  readonly faults: number;
+  /** Elections that a node won. Absent if the adapter does not report the status of nodes. */
+  readonly elections?: number;
+  /** Committed membership changes. Absent if the adapter does not report disk writes. */
+  readonly membershipChanges?: number;
+  /** Commands for which a client got a successful response. */
+  readonly acknowledgedWrites: number;
+}
+
 /** The result of one test, with one value for each `for` line. */
 export interface TestResult {
   readonly file: string;
@@ -276,6 +289,8 @@ export interface TestResult {
   readonly trace?: readonly TraceEvent[];
   /** The coverage points that the run reached. Present only if it measured coverage. */
   readonly coverage?: CoverageData;
+  /** What `run random` did. Absent if no such line has begun. */
+  readonly random?: RandomActivity;
   /** What `show` printed, in order. */
   readonly output: readonly { readonly line: number; readonly text: readonly string[] }[];
   /** Golden lines that differ from what `show` printed: what `--update` would write. */

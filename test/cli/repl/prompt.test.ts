@@ -641,3 +641,12 @@ describe('words that people try', () => {
     `);
   });
 });
+
+test('each `run random` prints what that line did', async () => {
+  const { type } = open();
+  await type('cluster of 3');
+  const faultsIn = (text: string): number => Number(/^random: ([\d,]+) fault/m.exec(text)?.[1]);
+  const long = faultsIn(await type('run random'));
+  expect(await type('tick')).not.toContain('random:');
+  expect(faultsIn(await type('run random 5 ticks'))).toBeLessThan(long);
+});

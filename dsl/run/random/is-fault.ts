@@ -1,0 +1,43 @@
+// Tells the faults of a random run from its repairs, requests and waits.
+
+import { statementKinds } from '../../statements/kinds.ts';
+import type { Action } from '../../syntax/ast.ts';
+import { operandText } from '../../syntax/operands.ts';
+import type { Family } from '../../syntax/statement-kind.ts';
+
+const FAULT_FAMILIES: readonly Family[] = ['nodes', 'network', 'disks and clocks'];
+const REQUEST_FAMILIES: readonly Family[] = ['clients', 'membership', 'transfer'];
+
+/** Whether a generated statement injects a fault, or is a request of a client or the operator. */
+export function isFaultOrRequest(action: Action): boolean {
+  const { family } = statementKinds.get(action.kind) ?? {};
+  return REQUEST_FAMILIES.some((one) => one === family) || isFault(action);
+}
+
+/** Whether a generated statement injects a fault. */
+export function isFault(action: Action): boolean {
+  switch (action.kind) {
+    case 'lose':
+    case 'duplicate':
+    case 'reorder':
+      return operandText(action.percent) !== '0';
+    case 'clockRuns':
+      return operandText(action.percent) !== '100';
+    case 'delay':
+      return operandText(action.ticks) !== '1..1';
+    case 'shuffle':
+      return action.on;
+    case 'set':
+      return /^(?:leaderTimeout|queue)$/.test(action.target.names[0].text);
+    case 'chaos':
+      return true;
+    case 'callOperation':
+    case 'retryReads':
+    case 'setting':
+      return false;
+    default: {
+      const { family, effect } = statementKinds.get(action.kind) ?? {};
+      return FAULT_FAMILIES.some((one) => one === family) && effect !== 'no-fault';
+    }
+  }
+}
