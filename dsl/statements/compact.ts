@@ -6,6 +6,7 @@ import type { Operand } from '../syntax/ast.ts';
 import { NOWHERE } from '../syntax/tokens.ts';
 import { after, count, mapPart, node, optional, statement } from '../syntax/index.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
+import { waitFirstAdvice } from '../run/actions/wait-first.ts';
 import { compactionProbe, ignoredSnapshotKeepProbes } from '../warnings/effects/on-storage.ts';
 
 /** The value of `to` if it is omitted: compact all applied entries. The public type does not allow null. */
@@ -50,7 +51,8 @@ export const compact = statement({
       if (faults.compact(run.world, id, index, entriesKeptByCompact(to, run))) return undefined;
       const observed =
         core === null ? `it is ${state}` : `it has applied entries up to ${core.lastApplied}`;
-      return rejectionProblem(id, `to have applied entry ${index}`, observed);
+      const why = waitFirstAdvice(id, isIndexOmitted(to) ? undefined : index, run.world);
+      return { ...rejectionProblem(id, `to have applied entry ${index}`, observed), why };
     }),
 });
 

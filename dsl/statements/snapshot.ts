@@ -3,6 +3,7 @@ import { eachNodeUntilProblem, rejectionProblem } from '../run/actions/members.t
 import { node, statement } from '../syntax/index.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 import { snapshotProbe } from '../warnings/effects/on-storage.ts';
+import { waitFirstAdvice } from '../run/actions/wait-first.ts';
 import { nodesOf } from '../run/scope.ts';
 
 export const snapshot = statement({
@@ -31,6 +32,7 @@ export const snapshot = statement({
       if (!isLive)
         return rejectionProblem(id, 'to run', `it is ${core === null ? state : 'paused'}`);
       const wanted = 'to have applied something since its last snapshot';
-      return rejectionProblem(id, wanted, 'it has nothing new', 'no-change');
+      const why = waitFirstAdvice(id, undefined, run.world);
+      return { ...rejectionProblem(id, wanted, 'it has nothing new', 'no-change'), why };
     }),
 });

@@ -72,3 +72,24 @@ test.each([
 ])('`%s` gets no note about an unused value, because a request can produce it', (line) => {
   expect(isNoted(line)).toBe(false);
 });
+
+test.each([
+  ['client a b c', 'compact 0', 'tick until 0 has applied c'],
+  ['client 1 writes x = 5', 'compact 2', 'tick until 2 has applied "x = 5"'],
+  ['client a b c', 'compact 1 to 3', 'tick until 1.lastApplied >= 3'],
+  ['', 'compact 1', 'tick until 1.lastApplied >= 1'],
+  ['client foo', 'snapshot 0', 'tick until 0 has applied "foo"'],
+])('after `%s`, an early `%s` advises `%s`, which makes it pass', (writes, line, wait) => {
+  const above = `edition 1.1; cluster of 3; elect 0; ${writes}`;
+  expect(run(lines(`${above}; ${line}`)).failure?.why[0]).toContain(`\`${wait}\``);
+  expect(run(lines(`${above}; ${wait}; ${line}`)).verdict).toBe('passed');
+});
+
+test.each([
+  'client a; compact 0 to 9',
+  'client a; crash 1; compact 1',
+  'tick 9; snapshot 0; snapshot 0',
+])('`%s` advises no wait, because none would help', (text) => {
+  const { failure } = run(lines(`edition 1.1; cluster of 3; elect 0; ${text}`));
+  expect(failure?.why).toEqual([expect.stringContaining('`expect error')]);
+});
