@@ -10,6 +10,7 @@
 // `$`.
 
 import type { IToken } from 'chevrotain';
+import { DEFAULT_EDITION, type EditionName, EDITIONS, isEdition } from '../../sim/index.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import type { Statement } from './ast.ts';
@@ -41,7 +42,7 @@ import {
   readingsOf,
   unknownAdverbsOf,
 } from './wordings/readings.ts';
-import { findAmbiguity } from './review/review.ts';
+import { type AmbiguityFinding, findAmbiguity } from './review/review.ts';
 import { SurroundingLines } from './review/surroundings.ts';
 
 /** One parsed statement, `end` or line of expected output. An alternative wording can expand to several. */
@@ -99,14 +100,24 @@ export class LineReader {
   private readonly clients = new Map<string, Statement>();
   /** Whether the reader is in the body of a test, as opposed to the header lines above a `cluster of`. */
   private isInTest = false;
+  private edition: EditionName;
   private readonly surroundings: SurroundingLines;
   private readonly text: () => string;
   private readonly matchedLines = new Set<string>();
   private keys: ReadonlySet<string> | undefined;
   private readonly standardForms = new Map<string, string | undefined>();
 
-  /** `text` returns the whole source, including earlier input of the REPL. */
-  constructor(names: DefinitionNames, limits: Limits, text: () => string) {
+  /**
+   * `text` returns the whole source, including earlier input of the REPL. `edition` applies until a
+   * line names another.
+   */
+  constructor(
+    names: DefinitionNames,
+    limits: Limits,
+    text: () => string,
+    edition = DEFAULT_EDITION,
+  ) {
+    this.edition = edition;
     this.names = names;
     this.limits = limits;
     this.text = text;
@@ -140,6 +151,7 @@ export class LineReader {
     const { action } = statement;
     this.isInTest =
       action.kind === 'cluster' || statementKinds.get(action.kind)?.describe === undefined;
+    if (action.kind === 'edition' && isEdition(action.name.text)) this.edition = action.name.text;
     if (action.kind === 'let') this.letVariables.add(action.name.text);
     if (action.kind === 'cluster') {
       this.letVariables.clear();
@@ -166,7 +178,10 @@ export class LineReader {
     const parsed = parseLine(tokens, this.names, this.limits, IGNORE_DIAGNOSTICS);
     const asWritten = { parts: parsed === undefined ? [] : [{ parsed, tokens }] };
     if (parsed !== undefined && this.worstDiagnosticOf(parsed) !== 'error')
-      return { ...asWritten, ambiguity: this.ambiguityIn(asWritten, tokens) };
+      return {
+        ...asWritten,
+        ambiguity: toAmbiguity(this.review(asWritten, tokens), tokens, false),
+      };
     const text = lineText(tokens);
     const isCall = this.names.has(tokens[0].image.toLowerCase());
     const mayBeWording =
@@ -201,20 +216,37 @@ export class LineReader {
 
   private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineReadResult {
     const read = this.parseStandardForm(reading.text, tokens);
-    return { ...read, reading, ambiguity: this.ambiguityIn(read, tokens, reading) };
+    const found = this.review(read, tokens, reading);
+    const plain = this.plainReading(found, tokens, reading);
+    if (plain !== undefined) return this.acceptReading(plain, tokens);
+    return { ...read, reading, ambiguity: toAmbiguity(found, tokens, true) };
+  }
+
+  /** The reading that the current edition takes instead of `reading`, if any. */
+  private plainReading(
+    found: AmbiguityFinding | undefined,
+    tokens: readonly IToken[],
+    reading: LineReading,
+  ): LineReading | undefined {
+    const meaning = found?.plainMeaning;
+    if (meaning === undefined || EDITIONS[this.edition][meaning.since] !== true) return undefined;
+    if (this.surroundings.mayBeInDefinition(tokens[0].startLine ?? 1)) return undefined;
+    const [first, second] = this.readings(meaning.respell(lineText(tokens)));
+    const isSure = first !== undefined && first.doubt === undefined && second === undefined;
+    return isSure && first.text !== reading.text ? first : undefined;
   }
 
   /** Checks an accepted line for a second meaning. `reading` is absent if the line is in standard form. */
-  private ambiguityIn(
+  private review(
     { parts }: LineReadResult,
     tokens: readonly IToken[],
     reading?: LineReading,
-  ): LineReadResult['ambiguity'] {
+  ): AmbiguityFinding | undefined {
     const { context, isInTest, surroundings } = this;
     const statements = parts.flatMap(({ parsed }) =>
       parsed.kind === 'statement' ? parsed.statement : [],
     );
-    const found = findAmbiguity(
+    return findAmbiguity(
       { tokens, statements, reading, context, isInTest, surroundings },
       (text) => {
         const [first, second] = this.readings(text);
@@ -222,20 +254,6 @@ export class LineReader {
       },
       (text) => this.parsedWithoutError(text),
     );
-    if (found === undefined) return undefined;
-    const { because: message, choices, readAs, rejectedBy } = found;
-    const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
-    const isReworded = reading !== undefined;
-    return {
-      code: AMBIGUOUS_LINE_CODE,
-      span,
-      message,
-      hint: hintFromReadings(choices),
-      // That message says already how the line is read.
-      ...(rejectedBy !== 'rejectsStatementsAsData' && { readAs }),
-      isReworded,
-      rejectedBy,
-    };
   }
 
   private readings(text: string): readonly LineReading[] {
@@ -366,6 +384,26 @@ export class LineReader {
     });
     return { parts };
   }
+}
+
+function toAmbiguity(
+  found: AmbiguityFinding | undefined,
+  tokens: readonly IToken[],
+  isReworded: boolean,
+): LineReadResult['ambiguity'] {
+  if (found === undefined) return undefined;
+  const { because: message, choices, readAs, rejectedBy } = found;
+  const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
+  return {
+    code: AMBIGUOUS_LINE_CODE,
+    span,
+    message,
+    hint: hintFromReadings(choices),
+    // That message says already how the line is read.
+    ...(rejectedBy !== 'rejectsStatementsAsData' && { readAs }),
+    isReworded,
+    rejectedBy,
+  };
 }
 
 function clientKeysIn(text: string): ReadonlySet<string> {

@@ -44,7 +44,7 @@ export function parseFile(
   const all: Limits = { ...DEFAULT_LIMITS, ...limits };
   const sink = new DiagnosticSink(all.diagnostics);
   const accept = sink.errorsIn(path);
-  const loader = new SourceLoader(path, files, all, sink, above);
+  const loader = new SourceLoader(path, files, all, sink, above, edition);
   prebuildParserForText(text);
   const source = loader.load(path, text);
   const grouper = new TestGrouper(source, accept);

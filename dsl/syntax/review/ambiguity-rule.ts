@@ -43,6 +43,16 @@ export interface PossibleMeanings {
   readonly parsedLine?: string;
   /** A line for each other meaning, mapped to its description in the hint. Invalid lines are dropped. */
   readonly others: Readonly<Record<string, string>>;
+  readonly plainMeaning?: PlainMeaning;
+}
+
+/**
+ * What a wording says beyond doubt, where its standard form says something else. Editions with the
+ * flag run the line as `respell` rewrites it, instead of rejecting it.
+ */
+export interface PlainMeaning {
+  readonly since: 'rejectsUnclearGroups' | 'takesMembersLiterally';
+  respell(line: string): string;
 }
 
 /**

@@ -5,27 +5,47 @@ import type { PossibleMeanings, PhraseInContext, AmbiguityRule } from './ambigui
 
 const MEMBERS = '{voters learners}';
 const CHANGES_VOTERS = /(?:^|: )(?:add|promote|demote|remove|replace|reconfigure) /;
-const CREATES_NON_MEMBER = /(?:^|: )(?:remove|replace|reconfigure|recover|attach) /;
+const REMOVES_MEMBER = /(?:^|: )(?:remove|replace|reconfigure|recover) /;
+const ATTACHES_PEER = /(?:^|: )attach /;
+const ALL_MEMBERS = /\b(?:all(?: +of)?(?: +the)? +members|(?:every|each) +member)\b/gi;
 
 /**
- * Whether a non-member, such as a removed node, may be running while the condition is evaluated. `always`,
- * `never` and `when` stay active, so later lines count for them too.
+ * Whether such a statement may have run when the condition is evaluated. `always`, `never` and
+ * `when` stay active, so later lines count for them too.
  */
-function mayHaveNonMembers(suspect: PhraseInContext): boolean {
-  if (suspect.above().some((line) => CREATES_NON_MEMBER.test(line))) return true;
+function mayFollow(suspect: PhraseInContext, statement: RegExp): boolean {
+  if (suspect.above().some((line) => statement.test(line))) return true;
   const isWatch = ['always', 'never', 'when'].includes(suspect.conditionUse ?? '');
-  return isWatch && suspect.surroundings.mentions(CREATES_NON_MEMBER);
+  return isWatch && suspect.surroundings.mentions(statement);
 }
 
-/** Flags `all members` or `wait for convergence` where the standard form would include non-members. */
+function mayHaveNonMembers(suspect: PhraseInContext): boolean {
+  return mayFollow(suspect, REMOVES_MEMBER) || mayFollow(suspect, ATTACHES_PEER);
+}
+
+/** Flags `the whole cluster` or `wait for convergence` where the standard form would include non-members. */
 function nonMemberAmbiguity(suspect: PhraseInContext, members: string): PossibleMeanings | false {
-  return (
-    mayHaveNonMembers(suspect) && {
-      because: 'this would include nodes that are not members, such as a removed one',
-      parsedRemark: 'to include them',
-      others: { [suspect.withPhrase(members)]: 'for the members' },
-    }
-  );
+  if (!mayHaveNonMembers(suspect)) return false;
+  const example = mayFollow(suspect, REMOVES_MEMBER) ? 'a removed one' : 'a read-only peer';
+  return {
+    because: `this would include nodes that are not members, such as ${example}`,
+    parsedRemark: 'to include them',
+    others: { [suspect.withPhrase(members)]: 'for the members' },
+  };
+}
+
+/** `all members` translates to `all`, which is more than it says once there are other nodes. */
+function allMembersAmbiguity(suspect: PhraseInContext): PossibleMeanings | false {
+  const meanings = nonMemberAmbiguity(suspect, MEMBERS);
+  if (meanings === false || !suspect.words.includes('member')) return meanings;
+  const since = mayFollow(suspect, REMOVES_MEMBER)
+    ? 'takesMembersLiterally'
+    : 'rejectsUnclearGroups';
+  const respell = (line: string): string =>
+    line.replace(/"(?:[^"\\]|\\.)*"|[^"]+/g, (part) =>
+      part.startsWith('"') ? part : part.replace(ALL_MEMBERS, MEMBERS),
+    );
+  return { ...meanings, plainMeaning: { since, respell } };
 }
 
 /** The clients that have made a write, and whose answer no line has waited for since. */
@@ -119,7 +139,7 @@ export const GROUP_AMBIGUITY_RULES: readonly AmbiguityRule[] = [
     /\b(?:members?|cluster)\b/,
     (suspect) => {
       const { standard } = suspect;
-      if (standard === 'all') return nonMemberAmbiguity(suspect, MEMBERS);
+      if (standard === 'all') return allMembersAmbiguity(suspect);
       return standard === 'running' && nonMemberAmbiguity(suspect, '{leader followers}');
     },
   ],

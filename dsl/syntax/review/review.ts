@@ -27,6 +27,7 @@ import { type ParseStandardLine, statementAsDataMeanings } from './statements-as
 import { PRECEDING_LINES_MAX, type SurroundingLines } from './surroundings.ts';
 import type {
   RejectingEditionFlag,
+  PlainMeaning,
   PossibleMeanings,
   TranslatedWords,
   PhraseInContext,
@@ -66,6 +67,7 @@ export interface AmbiguityFinding {
   readonly readAs: string;
   readonly choices: readonly PhraseReading[];
   readonly rejectedBy: RejectingEditionFlag | undefined;
+  readonly plainMeaning: PlainMeaning | undefined;
 }
 
 /** Translates a text into standard form. Returns undefined if it is invalid or has several readings. */
@@ -243,7 +245,7 @@ function statementsAbove(
 }
 
 function toAmbiguityFinding(
-  { because, parsedRemark, parsedLine, others }: PossibleMeanings,
+  { because, parsedRemark, parsedLine, others, plainMeaning }: PossibleMeanings,
   readAs: string,
   toStandardForm: ToStandardForm,
   rejectedBy: RejectingEditionFlag | undefined,
@@ -262,6 +264,7 @@ function toAmbiguityFinding(
     because,
     readAs,
     rejectedBy,
+    plainMeaning,
     choices: sorted.map(([text, remark]) => ({ end: 0, text, doubt: { question, remark } })),
   };
 }
