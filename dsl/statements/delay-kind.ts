@@ -6,6 +6,7 @@ import { rangeOf } from '../run/scope.ts';
 import { duration, filter, range, statement } from '../syntax/index.ts';
 import { rejectWithChoices } from '../syntax/wordings/wording.ts';
 import { DURATION_HELP, MESSAGE_FILTER_HELP } from './shared-options.ts';
+import { silencedLinkProbes } from '../warnings/effects/on-heartbeats.ts';
 import { messageDelayProbes } from '../warnings/effects/on-links.ts';
 
 export const delayKind = statement({
@@ -28,7 +29,10 @@ export const delayKind = statement({
       'name one, such as `snapshot-request`, or delay whole links: `delay A..B on 0 -> 2`';
     by.accept('wrong-kind', span, 'this names no kind of message', hint);
   },
-  effect: ({ filter }, run) => messageDelayProbes(filter, run),
+  effect: ({ filter }, run) => [
+    ...messageDelayProbes(filter, run),
+    ...silencedLinkProbes(filter, run),
+  ],
   act: ({ filter, ticks, duration }, run) => {
     const problem = unmatchedSelectorProblem([filter.from, filter.to], run);
     if (problem !== undefined) return problem;

@@ -15,7 +15,8 @@ export const MESSAGE_FILTER_HELP = {
   'from NODE': 'only messages from this node',
   'to NODE': 'only messages to this node',
   'of term N': 'only messages of this term, or of a range of terms',
-  'with entries': 'only messages that carry log entries, so heartbeats pass',
+  'with entries':
+    'only messages that carry log entries, which a leader may also send instead of heartbeats',
   'without entries': 'only messages without log entries',
   'larger than N entries': 'only messages with more than N entries',
   'smaller than N entries': 'only messages with fewer than N entries',

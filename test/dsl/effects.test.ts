@@ -210,3 +210,28 @@ test.each([
     expect([notes, doubts?.length]).toEqual([[expect.stringContaining(note)], 1]);
   },
 );
+
+describe('a filter for messages with entries', () => {
+  const READ = 'client 2 reads x from 1; tick 8; calm; tick 60';
+
+  test.each([
+    ['hold append-request with entries', `elect 1; ${READ}`, 'a read was waiting'],
+    ['drop all with entries from 1', `elect 1; ${READ}`, 'a read was waiting'],
+    ['delay append-request with entries by 6', `elect 1; ${READ}`, 'a read was waiting'],
+    ['drop all with entries to 2', 'elect 1; tick 60', 'n2 timed out'],
+  ])('`%s` gets a note if no heartbeat passes in `%s`', (line, rest, sign) => {
+    const result = run('1.1', `${line}; ${rest}`);
+    expect(result.doubts).toBeUndefined();
+    expect(notesOn(line, result).join()).toMatch(
+      new RegExp(`caught every append-request from n1 .* while ${sign}`),
+    );
+  });
+
+  test.each([
+    ['hold append-request with entries', `client b; ${READ}`],
+    ['hold append-request with entries to 2', 'elect 1; tick 8; calm'],
+    ['hold append-request from 1', `elect 1; ${READ}`],
+  ])('`%s` gets none in `%s`, which misses no heartbeat that it lets pass', (line, rest) => {
+    expect(notesOn(line, run('1.1', `${line}; ${rest}`))).toEqual([]);
+  });
+});

@@ -85,7 +85,14 @@ export class FaultWatch {
   /** The statements that did something else than they appear to. */
   caveats(): readonly StatementRemark[] {
     this.dispatch('state', null);
-    return [...this.remarks.values()];
+    const all = new Map(this.remarks);
+    for (const watch of this.open) this.noteSummary(watch, all);
+    return [...all.values()];
+  }
+
+  private noteSummary({ place, probe }: OpenProbe, into: Map<Statement, StatementRemark>): void {
+    const remark = into.has(place.statement) ? undefined : probe.summary?.();
+    if (remark !== undefined) into.set(place.statement, { place, remark });
   }
 
   private noteMiss({ place, probe }: OpenProbe, into: Map<Statement, StatementRemark>): void {
@@ -97,6 +104,10 @@ export class FaultWatch {
       const { place, probe } = watch;
       const answer = probe.on[kind]?.(this.world, sign) ?? false;
       if (answer === false) continue;
+      if (answer !== true && 'on' in answer) {
+        this.open = this.open.map((other) => (other === watch ? { place, probe: answer } : other));
+        continue;
+      }
       this.close(watch);
       if (probe.otherwise) {
         if (answer === true) this.effective.add(place.statement);
@@ -118,6 +129,7 @@ export class FaultWatch {
       if (watch.probe.lasts?.(this.world) !== false) continue;
       this.close(watch);
       this.noteMiss(watch, this.missed);
+      this.noteSummary(watch, this.remarks);
     }
     this.listen();
   }

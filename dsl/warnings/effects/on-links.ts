@@ -277,7 +277,7 @@ export function messageRuleProbes(filter: MessageFilter, scope: Scope): readonly
   return [{ on: { delivered }, lasts, sleeps: hasNoJoiners }];
 }
 
-function isInUse(filter: PacketFilter): (world: World) => boolean {
+export function isInUse(filter: PacketFilter): (world: World) => boolean {
   const text = JSON.stringify(filter);
   return ({ network }) => network.filters.some((other) => JSON.stringify(other) === text);
 }

@@ -50,10 +50,13 @@ export type PacketFate = Sending | 'clogged' | 'paused';
 export interface Probe {
   /**
    * Event handlers. False keeps the probe open, true closes it as a success, and a remark closes it with a
-   * warning.
+   * warning. A probe that must remember the event returns its successor.
    */
   readonly on: {
-    readonly [K in keyof ProbeEvents]?: (world: World, sign: ProbeEvents[K]) => boolean | Remark;
+    readonly [K in keyof ProbeEvents]?: (
+      world: World,
+      sign: ProbeEvents[K],
+    ) => boolean | Remark | Probe;
   };
   /** Whether the fault is still active. Default: until the end of the test. */
   readonly lasts?: (world: World) => boolean;
@@ -61,6 +64,8 @@ export interface Probe {
   readonly sleeps?: (world: World) => boolean;
   /** The warning if no handler closes the probe. It is dropped if any execution of the statement took effect. */
   readonly otherwise?: (world: World) => Remark;
+  /** A note on what the probe has seen, once the fault or the test has ended. */
+  readonly summary?: () => Remark | undefined;
 }
 
 export function neverTookEffect(reason: string): Remark {
