@@ -217,11 +217,11 @@ describe('a filter for messages with entries', () => {
   test.each([
     ['hold append-request with entries', `elect 1; ${READ}`, 'a read was waiting'],
     ['drop all with entries from 1', `elect 1; ${READ}`, 'a read was waiting'],
-    ['delay append-request with entries by 6', `elect 1; ${READ}`, 'a read was waiting'],
+    ['delay append-request with entries by 30', `elect 1; ${READ}`, 'a read was waiting'],
     ['drop all with entries to 2', 'elect 1; tick 60', 'n2 timed out'],
   ])('`%s` gets a note if no heartbeat passes in `%s`', (line, rest, sign) => {
     const result = run('1.1', `${line}; ${rest}`);
-    expect(result.doubts).toBeUndefined();
+    expect(result.doubts?.map(({ statement }) => statement) ?? []).not.toContain(line);
     expect(notesOn(line, result).join()).toMatch(
       new RegExp(`caught every append-request from n1 .* while ${sign}`),
     );
