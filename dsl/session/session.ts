@@ -433,10 +433,8 @@ export class Session {
     }
     const { run } = this;
     if (run === null) return { tick: 0, hash: '', hadEnded, shown: 0 };
-    // The requests of a random run are too many to read.
-    const isWatched =
-      this.settings.isInteractive === true && statements.at(0)?.action.kind !== 'runRandom';
-    const answers = isWatched ? answerCounts(run.scope.world) : undefined;
+    const answers =
+      this.settings.isInteractive === true ? answerCounts(run.scope.world) : undefined;
     const { ticks: tick, hash, randomActivity: random } = run;
     return { tick, hash, hadEnded, shown: run.shown.length, answers, random };
   }
@@ -451,12 +449,8 @@ export class Session {
       this.report({ kind: 'shown', lines: shownLines(statement.action.shown, run.scope) });
       return;
     }
-    const answers =
-      run && entryStart.answers ? answersSince(entryStart.answers, run.scope.world) : [];
-    if (answers.length > 0) this.report({ kind: 'shown', lines: answers });
-    const random = this.settings.isInteractive === true ? run?.randomActivity : undefined;
-    if (random !== undefined && random.ticks !== entryStart.random?.ticks)
-      this.report({ kind: 'shown', lines: [randomActivityLine(random, entryStart.random)] });
+    const lines = run === null ? [] : activityLinesSince(entryStart, run);
+    if (lines.length > 0) this.report({ kind: 'shown', lines });
     for (const { text } of run?.shown.slice(entryStart.shown) ?? []) {
       this.report({ kind: 'shown', lines: text });
     }
@@ -601,4 +595,16 @@ function needsFollowingCluster({ action }: Statement): boolean {
 function ticksOf({ text, standIn }: SessionEntry): number {
   if (standIn !== undefined) return Infinity;
   return Number(/^tick ([0-9]+)$/.exec(text)?.[1] ?? Infinity);
+}
+
+/** What the REPL prints after an entry. The responses of a random run are too many to read. */
+function activityLinesSince(
+  { answers, random }: StateAtEntryStart,
+  run: TestRun,
+): readonly string[] {
+  if (answers === undefined) return [];
+  const now = run.randomActivity;
+  return now !== undefined && now.ticks !== random?.ticks
+    ? [randomActivityLine(now, random)]
+    : answersSince(answers, run.scope.world);
 }

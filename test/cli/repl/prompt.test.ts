@@ -649,4 +649,5 @@ test('each `run random` prints what that line did', async () => {
   const long = faultsIn(await type('run random'));
   expect(await type('tick')).not.toContain('random:');
   expect(faultsIn(await type('run random 5 ticks'))).toBeLessThan(long);
+  expect(await type('repeat 2 times: run random 20 ticks')).toMatch(/^random: .*\n$/);
 });
