@@ -14,6 +14,7 @@ import {
   statement,
   operandPart,
 } from '../syntax/index.ts';
+import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 /** The length of a `run random` that names none. */
 const DEFAULT_TICKS = 1_000;
@@ -74,6 +75,18 @@ export const runRandom = statement({
   example: 'run random 500 ticks with crashes, partitions',
   also: {
     '([run] random/chaos [faults] | fuzz | run nemesis) [for] TIME': 'run random TIME ticks',
+    'run random tick~': rejectWithChoices('the number of ticks is missing', {
+      [`run random ${DEFAULT_TICKS} ticks`]: '',
+    }),
+    'run random NUMBER timeout~': rejectAsInexpressible(
+      'the length of a random run is in ticks',
+      'write it like `run random N ticks`',
+      'run random NUMBER ticks',
+    ),
+    'run random REST': ({ REST }) =>
+      REST.split(',').every((word) => NAMES.includes(word.trim()))
+        ? rejectWithChoices('faults follow the word `with`', { [`run random with ${REST}`]: '' })
+        : undefined,
   },
   isRandom: true,
   isBetweenEvents: false,

@@ -12,6 +12,9 @@ test.each([
   ['for $t in 1..500; cluster of 3; tick $t', '`for $t in 1 2 3 … 500`'],
   ['cluster of 3; run random 9 ticks with crashes, membership', '`reconfiguration`'],
   ['cluster of 3; run random 9 ticks with gremlins', 'the profiles are'],
+  ['cluster of 3; run random crashes, network', '`run random with crashes, network`'],
+  ['cluster of 3; run random ticks', '`run random 1000 ticks`'],
+  ['cluster of 3; run random 5 timeouts', '`run random N ticks`'],
 ])('the hint names the valid values for `%s`', (text, hint) => {
   expect(parse(lines(text)).diagnostics.at(0)?.hint).toContain(hint);
 });
