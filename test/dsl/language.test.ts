@@ -68,7 +68,7 @@ describe('the parser', () => {
   });
 
   it.each([
-    ...['1 2 3', 'foo bar', 'foo 1', 'status', 'one write x', '"sends" foo', '$v foo'],
+    ...['1 2 3', 'foo bar', 'foo 1', 'bonus', 'one write x', '"sends" foo', '$v foo'],
     ...['"1" "send" "foo"', '1 "send" foo', '"one" sends x', 'one "sends" x', '1'],
   ])('reads `client %s` as commands', (rest) => {
     const { diagnostics, tests } = parse(`for $v in 1\ncluster of 3\nclient ${rest}\n`);
@@ -82,10 +82,14 @@ describe('the parser', () => {
     expect(tests).toHaveLength(1);
   });
 
-  it.each(['sends foo', 'reads x', 'cas x'])('warns of a client without a number: %s', (rest) => {
+  it.each([
+    ['sends foo', 'client 0 sends foo'],
+    ['reads x', 'client 0 reads x'],
+    ['cas x', 'client 1 cas x from 5 to 6'],
+  ])('warns of a client without a number: %s', (rest, request) => {
     const { diagnostics, tests } = parse(`cluster of 3\nclient ${rest}\n`);
     expect(diagnostics).toMatchObject([{ severity: 'warning', code: 'client-name' }]);
-    expect(diagnostics[0]?.hint).toContain(`\`client 1 ${rest.split(' ')[0] ?? ''} …\``);
+    expect(diagnostics[0]?.hint).toContain(`\`${request}\``);
     expect(tests[0].statements[0].action.kind).toBe('client');
   });
 

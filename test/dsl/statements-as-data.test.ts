@@ -53,6 +53,7 @@ it.each([
   ['client add 5', 'add 5'],
   ['client step down', 'step down leader'],
   ['client kill the leader', 'crash leader'],
+  ['client status', 'show state'],
   ['client get x', 'client 0 reads x'],
   ['client 1 put x 5', 'client 1 writes x = 5'],
   ['client foo at tick 5', 'at tick 5: client foo'],
