@@ -47,11 +47,12 @@ export const add = statement({
   check: ({ node }, by) => {
     if (node.kind !== 'word' || !/^(?:a )?(?:follower|learner|voter)$/i.test(node.text)) return;
     const message = `\`${node.text}\` names a node that is in the cluster already`;
+    const next = by.nodes > 0 ? by.nodes : 3;
     by.warn(
       AMBIGUOUS_LINE_CODE,
       node.span,
       message,
-      'give a new node the next number, as in `add 3` or `add 3 as learner`',
+      `give a new node the next number, as in \`add ${next}\` or \`add ${next} as learner\``,
     );
   },
   needs: ({ learner, promote }) => {

@@ -4,7 +4,7 @@
 import type { Operand } from './ast.ts';
 import { didYouMean } from './diagnostics.ts';
 import { AMBIGUOUS_LINE_CODE, type OperandChecker } from './operand-checker.ts';
-import { NODE_COUNT_WORDS, parseCountedRole, nodeIndex } from './vocabulary.ts';
+import { NODE_COUNT_WORDS, parseCountedRole, nodeIndex, PLURAL_OF_ROLE } from './vocabulary.ts';
 
 const ROLE = /^(?:follower|candidate|voter|learner)s?$/i;
 const PLURAL_SELECTOR =
@@ -44,8 +44,11 @@ export function warnOfPluralSelector(node: Operand, by: OperandChecker): void {
   for (const value of by.valuesOf(node)) {
     if (value.kind !== 'word' || !PLURAL_SELECTOR.test(value.text)) continue;
     const message = `this takes one node, so \`${value.text}\` means only the first of them`;
-    const hint =
-      'name the node by its number or as `a follower`, and give each node a line of its own';
-    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, hint);
+    const [plural] = /\S+$/.exec(value.text.toLowerCase()) ?? [];
+    const role = [...PLURAL_OF_ROLE].find(([, words]) => words === plural)?.[0];
+    const one = role === undefined ? '0' : `a ${role}`;
+    const text = `for one node, name it, as with \`${one}\`; for several, give each a line of its own`;
+    const replacements = role === undefined || node.kind === 'variable' ? [] : [one];
+    by.warn(AMBIGUOUS_LINE_CODE, node.span, message, { text, replacements });
   }
 }

@@ -4,6 +4,7 @@ import { predicatesOf } from '../conditions/condition.ts';
 import type { Action, Operand, Statement, Predicate } from './ast.ts';
 import { type ReportDiagnostic, nearest } from './diagnostics.ts';
 import { operandText, quoted, valueText } from './operands.ts';
+import { printStatements } from './printer.ts';
 
 const STAGES = ['committed', 'applied'] as const;
 
@@ -27,19 +28,22 @@ const taggedKey = (key: string): string => `key ${key.toLowerCase()}`;
  * send.
  */
 export function warnOfUnsentCommands(
-  { action }: Statement,
+  statement: Statement,
   sentWords: () => ReadonlySet<string>,
   warn: ReportDiagnostic,
+  line: Statement = statement,
 ): void {
+  const { action } = statement;
   if ('condition' in action)
     for (const predicate of predicatesOf(action.condition))
-      warnOfUnsentCommand(predicate, sentWords, warn);
-  if ('statement' in action) warnOfUnsentCommands(action.statement, sentWords, warn);
+      warnOfUnsentCommand(predicate, line, sentWords, warn);
+  if ('statement' in action) warnOfUnsentCommands(action.statement, sentWords, warn, line);
 }
 
 /** Warns of `0 has commited` or `2 has [1 2]`, unless a client really sends a command with that text. */
 function warnOfUnsentCommand(
   predicate: Predicate,
+  line: Statement,
   sentWords: () => ReadonlySet<string>,
   warn: ReportDiagnostic,
 ): void {
@@ -50,12 +54,17 @@ function warnOfUnsentCommand(
   if (meant === undefined || [text, quoted(text)].some((one) => sentWords().has(one.toLowerCase())))
     return;
   const message = `this asks for a command called \`${text}\`, which no client of this test sends`;
-  warn(
-    'has-stage',
-    asked.command.span,
-    message,
-    `${meant} For the command itself write \`${quoted(text)}\``,
-  );
+  const advice =
+    'selector' in predicate ? meant.replace('NODE', operandText(predicate.selector)) : meant;
+  const hint = `${advice} For the command itself write \`${withQuoted(text, line)}\``;
+  warn('has-stage', asked.command.span, message, hint);
+}
+
+/** A line in standard form, with the `command` of its `has` conditions in quotes. */
+function withQuoted(command: string, line: Statement): string {
+  const escaped = command.replaceAll(/\W/g, '\\$&');
+  const asked = `(?<= ha(?:s|ve) (?:not )?(?:committed |applied |acknowledged )?)${escaped}(?![^ ):])`;
+  return printStatements([line])[0].replaceAll(new RegExp(asked, 'g'), () => quoted(command));
 }
 
 function intendedMeaningHint(

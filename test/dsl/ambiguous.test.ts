@@ -51,6 +51,24 @@ describe('an ambiguous line', () => {
     },
   );
 
+  it.each([
+    ...sampleOf(rows, 12).map(([written]) => written),
+    'check 2 has [1 2]',
+    'when 0 has crashed: heal',
+    'client 1 increments x',
+    'client remove 2',
+  ])('is rejected at its place, with a line that is valid when pasted: %s', (written) => {
+    const text = `edition 1.2\n${ABOVE}${lines(written)}`;
+    const [{ severity, span, hint = '', fixes = [] }] = parse(text).diagnostics;
+    expect(severity).toBe('error');
+    const all = text.split('\n');
+    const pasted = [...hint.matchAll(/`([^`]+)`/g)].map(([, line]) =>
+      all.with(span.line - 1, line).join('\n'),
+    );
+    const mended = [...fixes.map((fix) => fixed(text, [fix])), ...pasted];
+    expect(mended.map((one) => severities(one).length)).toContain(0);
+  });
+
   const TWO = lines('cluster of 5; elect 0; crash 2; check 2 are down');
 
   it('runs with the meaning that its warning names, and fails a strict run even with `keep:`', () => {
