@@ -56,9 +56,16 @@ export function usageHint(
   const shown = tokens.length > 1 ? nearestForms(forms, tokens, isUnfinished) : [];
   const chosen = shown.length > 0 && shown.length < 4 ? shown : forms.flatMap(formsForHelp);
   if (chosen.every((form) => form.includes('CONDITION') && !form.includes(':')))
-    return `a condition reads like ${conditionExamplesFor(tokens)}`;
+    return `${CONDITION_HINT} ${conditionExamplesFor(tokens)}`;
   const all = chosen.map((form) => `\`${form}\``);
   return `write it like ${[all.slice(0, -1).join(', '), ...all.slice(-1)].filter(Boolean).join(' or ')}`;
+}
+
+const CONDITION_HINT = 'a condition reads like';
+
+/** Whether a result of `usageHint` gives examples of conditions, and so names no statement. */
+export function isConditionHint(hint: string): boolean {
+  return hint.startsWith(CONDITION_HINT);
 }
 
 /** Example conditions for hints, each with a pattern for the invalid lines that it suits. */

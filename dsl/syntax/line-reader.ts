@@ -13,7 +13,7 @@ import type { IToken } from 'chevrotain';
 import { DEFAULT_EDITION, type EditionName, EDITIONS, isEdition } from '../../sim/index.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { Ambiguity } from './ambiguity.ts';
-import type { Statement } from './ast.ts';
+import type { Action, Statement } from './ast.ts';
 import { checkStatement } from './check-statement.ts';
 import {
   type ReportDiagnostic,
@@ -23,12 +23,15 @@ import {
   type Span,
 } from './diagnostics.ts';
 import { clientOf } from './each-statement.ts';
-import { usageHint } from './forms.ts';
+import { isConditionHint, usageHint } from './forms.ts';
+import { hintAfterSynonym } from './hints/after-synonym.ts';
+import { suggestionsFor } from './hints/suggestions.ts';
 import type { Limits } from './limits.ts';
 import { AMBIGUOUS_LINE_CODE, OperandChecker } from './operand-checker.ts';
 import { operandText } from './operands.ts';
 import { type DefinitionNames, lineText, type ParsedLine, parseLine } from './parser.ts';
 import { printStatements } from './printer.ts';
+import type { StatementKind } from './statement-kind.ts';
 import * as t from './tokens.ts';
 import { placeholderForInvalidLine, withoutDefinitionName } from './error-recovery.ts';
 import { nodeIndex } from './vocabulary.ts';
@@ -101,6 +104,8 @@ export class LineReader {
   /** Whether the reader is in the body of a test, as opposed to the header lines above a `cluster of`. */
   private isInTest = false;
   private edition: EditionName;
+  /** The first id after the learners of `cluster of`, which `context.nodes` leaves out. */
+  private afterLearners = 0;
   private readonly surroundings: SurroundingLines;
   private readonly text: () => string;
   private readonly matchedLines = new Set<string>();
@@ -156,6 +161,7 @@ export class LineReader {
     if (action.kind === 'cluster') {
       this.letVariables.clear();
       this.clients.clear();
+      this.afterLearners = nodeCountOf(action);
     }
     const client = clientOf(statement);
     if (client !== undefined) {
@@ -195,6 +201,12 @@ export class LineReader {
     if (readings.length === 1 && first.doubt === undefined)
       return this.acceptReading(first, tokens);
     const span = t.spanBetween(tokens[0], tokens[tokens.length - 1]);
+    const next = Math.max(this.context.nodes, this.afterLearners);
+    const suggested = mayBeWording ? suggestionsFor(tokens, next, this.context) : [];
+    if (suggested[0]?.doubt !== undefined) {
+      accept('syntax', span, suggested[0].doubt.question.because, hintFromReadings(suggested));
+      return this.parseStandardForm(suggested[0].text, tokens);
+    }
     if (readings.length > 0) {
       const message = first.doubt?.question.because ?? 'this line can mean several things';
       accept('unclear', span, message, hintFromReadings(readings));
@@ -300,8 +312,21 @@ export class LineReader {
       const forms = isFirst ? formsStartingWith(word) : [];
       if (forms.length === 0) return accept(code, span, message, hint);
       const rest = t.spanBetween(tokens[Math.min(1, tokens.length - 1)], tokens[tokens.length - 1]);
-      accept('syntax', rest, `this cannot follow \`${word}\``, usageHint(forms, tokens, false));
+      const usage = usageHint(forms, tokens, false);
+      const advice = isConditionHint(usage)
+        ? usage
+        : hintAfterSynonym(tokens, (text) => this.kindOf(text));
+      accept('syntax', rest, `this cannot follow \`${word}\``, advice);
     });
+  }
+
+  private kindOf(text: string): StatementKind<unknown> | undefined {
+    const [first, second] = text.length > WORDING_LINE_LENGTH_MAX ? [] : this.readings(text);
+    if (first === undefined || first.doubt !== undefined || second !== undefined) return undefined;
+    const parsed = this.parsedWithoutError(first.text);
+    return parsed?.kind === 'statement'
+      ? statementKinds.get(parsed.statement.action.kind)
+      : undefined;
   }
 
   /**
@@ -404,6 +429,11 @@ function toAmbiguity(
     isReworded,
     rejectedBy,
   };
+}
+
+function nodeCountOf({ size, options }: Extract<Action, { kind: 'cluster' }>): number {
+  const counts = [size, ...options.flatMap((one) => (one.kind === 'learners' ? one.count : []))];
+  return counts.reduce((sum, count) => sum + (count.kind === 'number' ? count.value : 0), 0);
 }
 
 function clientKeysIn(text: string): ReadonlySet<string> {

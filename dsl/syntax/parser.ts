@@ -1,11 +1,12 @@
 // Parses lines in standard form. Each line is parsed separately, so an error never hides one on a later line.
 
 import type { IToken } from 'chevrotain';
-import { firstWords, statementKinds } from '../statements/kinds.ts';
+import { statementKinds } from '../statements/kinds.ts';
 import { grouped } from '../../sim/index.ts';
 import type { Action, Statement } from './ast.ts';
 import { type ReportDiagnostic, didYouMean, nearest, IGNORE_DIAGNOSTICS } from './diagnostics.ts';
 import { usageHint } from './forms.ts';
+import { sectionHint } from './hints/sections.ts';
 import type { Limits } from './limits.ts';
 import { describeToken } from './parse-errors.ts';
 import { candidatesFor, readStatement } from './read-statement.ts';
@@ -103,14 +104,9 @@ function reportUnknownFirstWord(
       hint,
     );
   }
-  // If respelling this word were enough, `LineReader` would have suggested that, so show the whole usage.
-  // Skip words of two letters, which are always close to some keyword.
-  const near = first.image.length > 2 ? nearest(first.image, firstWords) : undefined;
-  const forms = candidatesFor(near ?? '-').map(({ form }) => form);
-  const general = /^(cancel|abort)$/i.test(first.image)
-    ? CANNOT_CANCEL_HINT
-    : 'see `docs/reference/language.md` for all commands';
-  const hint = own ? didYouMean(own) : forms.length > 0 ? usageHint(forms, tokens, false) : general;
+  // If respelling this word gave a statement, `LineReader` would have suggested that.
+  const general = /^(cancel|abort)$/i.test(first.image) ? CANNOT_CANCEL_HINT : sectionHint();
+  const hint = own ? didYouMean(own) : general;
   accept('unknown-command', t.spanOf(first), `there is no command \`${first.image}\``, hint);
 }
 

@@ -4,20 +4,23 @@
 import { EOF, type IToken, type TokenType } from 'chevrotain';
 import { type Action, statementKinds } from '../statements/kinds.ts';
 import { type ReportDiagnostic, IGNORE_DIAGNOSTICS } from './diagnostics.ts';
-import { type UsageForm, formsForHelp, usageHint } from './forms.ts';
+import { type UsageForm, allForms, formsForHelp, isConditionHint, usageHint } from './forms.ts';
 import { grammarFor, prebuildGrammarFor } from './grammar.ts';
+import { sectionHint } from './hints/sections.ts';
 import {
   describeToken,
   describeTypes,
   expectedTokenRecorder,
   intendedKeyword,
 } from './parse-errors.ts';
+import type { Family } from './statement-kind.ts';
 import * as t from './tokens.ts';
 
 /** A kind of statement that a line may be, with the data to rank it against other kinds. */
 interface StatementCandidate {
   readonly name: string;
   readonly form: UsageForm;
+  readonly family: Family;
   /** The tokens that this kind of statement always starts with. */
   readonly opening: readonly TokenType[];
   /** The keywords of the statement's shortest form. */
@@ -25,13 +28,13 @@ interface StatementCandidate {
 }
 
 const byFirstWord = new Map<string, StatementCandidate[]>();
-for (const [name, { syntax }] of statementKinds) {
+for (const [name, { syntax, family }] of statementKinds) {
   const { form, tokens: opening = [] } = syntax;
   const words = formsForHelp(form)[0]?.match(/\b[a-z]+\b/g) ?? [];
   const first = words[0] ?? '';
   byFirstWord.set(first, [
     ...(byFirstWord.get(first) ?? []),
-    { name, form, opening, words: words.map(t.typeOf) },
+    { name, form, family, opening, words: words.map(t.typeOf) },
   ]);
 }
 
@@ -154,6 +157,30 @@ function reportFurthestFailure(
     token === wrong && near !== undefined ? { ...token, image: near } : token,
   );
   const isUnfinished = wrong === undefined || (near !== undefined && wrong === last);
-  const hint = usageHint(forms, meant, isUnfinished);
+  const usage = usageHint(forms, meant, isUnfinished);
+  const isNear =
+    near !== undefined || isConditionHint(usage) || isNearForms(forms, tokens, furthest, expected);
+  const hint = isNear ? usage : sectionHint(candidates.map(({ family }) => family));
   accept('syntax', wrong === undefined ? t.spanAfter(last) : t.spanOf(wrong), message, hint);
+}
+
+/**
+ * Whether a line that fails at token `at` is still one of these statements, so that their usage
+ * mends it. That is not so if a foreign word stands there, as in `add 3 as witness`, unless it
+ * stands for a value that a keyword has announced, as in `crash 0 for ever`.
+ */
+function isNearForms(
+  forms: readonly UsageForm[],
+  tokens: readonly IToken[],
+  at: number,
+  expected: readonly TokenType[],
+): boolean {
+  const keywords = new Set(
+    forms.flatMap(allForms).flatMap((form) => form.match(/\b[a-z]+\b/g) ?? []),
+  );
+  const isForeign = ({ image }: IToken): boolean =>
+    /^[a-z][a-z-]+$/i.test(image) && !keywords.has(image.toLowerCase());
+  if (!tokens.slice(at).some(isForeign)) return true;
+  const isValue = expected.includes(t.Numeral) && at === tokens.length - 1;
+  return isValue && at > 1 && keywords.has(tokens[at - 1].image.toLowerCase());
 }

@@ -1,0 +1,10 @@
+// The hint for a line that is near no statement: a section of the reference, and no guess.
+
+import type { Family } from '../statement-kind.ts';
+
+/** Names the section of some statements, or the list of all if they are in several, or none is given. */
+export function sectionHint(families: readonly Family[] = []): string {
+  const [family = 'statements', other] = new Set(families);
+  const title = other === undefined ? family : 'statements';
+  return `see "${title[0].toUpperCase()}${title.slice(1)}" in \`docs/reference/language.md\``;
+}
