@@ -13,6 +13,12 @@ import type { PossibleMeanings } from './ambiguity-rule.ts';
 /** Parses a line in standard form. Undefined if it has an error that no test could mend. */
 export type ParseStandardLine = (text: string) => ParsedLine | undefined;
 
+/**
+ * For each file, the commands that were found to be data, with `#` for their numbers. Matching
+ * takes a millisecond, and a generated file can have thousands of lines that differ only in numbers.
+ */
+const dataShapes = new WeakMap<WordingContext, Set<string>>();
+
 /** The meanings of the first of a line's statements that sends a statement as commands. */
 export function statementAsDataMeanings(
   statements: readonly Statement[],
@@ -22,13 +28,19 @@ export function statementAsDataMeanings(
   for (const [at, statement] of statements.entries()) {
     const commands = commandsOf(statement);
     if (!commands.some(isWordOfLanguage)) continue;
-    const lines = printStatements(statements);
     const words = commands.map(operandText).join(' ');
+    const shape = `${context.nodes} ${context.clients.size} ${words.replaceAll(/\d+/g, '#')}`;
+    const known = dataShapes.get(context) ?? new Set();
+    if (known.has(shape)) continue;
+    const lines = printStatements(statements);
     const trigger = lines[at].slice(0, -`client ${words}`.length);
     const read = (prefix: string): readonly string[] =>
       statementsReadIn(prefix, commands, context, parse);
     const [meant] = read('');
-    if (meant === undefined) continue;
+    if (meant === undefined) {
+      dataShapes.set(context, known.add(shape));
+      continue;
+    }
     const withLine = (line: string): string => lines.with(at, line).join('\n');
     const others = read(trigger).filter((text) => canReplaceLine(text, parse));
     const shown = meant.replaceAll('\n', '`, then `');
