@@ -62,7 +62,7 @@ export class SourceLoader {
   private readonly above: PrecedingSource | undefined;
   private readonly edition: EditionName | undefined;
 
-  /** `above` is the earlier input that the main file continues, and `edition` its default edition. */
+  /** `above` is the earlier input that the main file continues. `edition` is the default. */
   constructor(
     mainPath: string,
     files: FilePort | undefined,

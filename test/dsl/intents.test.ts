@@ -24,8 +24,8 @@ const waits = 'add 4; _; check 4 in voters';
 const outside = `_; ${DONE}; check 1 not in voters and 1 in running`;
 
 /**
- * Phrases, and a scenario for each line that their hint suggests. The scenario passes with that line
- * in the place of `_`, and fails without it. With `!` in front, it is the other way round.
+ * Phrases, and a scenario for each line that their hint suggests. The scenario passes with that
+ * line in the place of `_`, and fails without it. With `!` in front, it is the other way round.
  */
 const PHRASES: readonly (readonly [phrases: readonly string[], ...scenarios: string[]])[] = [
   [['force leader to step down', 'make node 0 resign'], '_; check 0.state is follower'],

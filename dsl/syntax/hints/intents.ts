@@ -38,7 +38,7 @@ const OUTSIDE = `(?:is ?n't|is not|are ?n't|are not|not) (?:in|part of) new ${CO
 const INTENTS: readonly (readonly [pattern: string, advice: (nodes: Nodes) => Advice])[] = [
   [
     '(?:force|make|tell|ask|order|have|let) NODE (?:to )?(?:step[- ]?down|resign|abdicate)',
-    ({ first }) => ({ [`step down ${first}`]: '' }),
+    ({ first = 'leader' }) => ({ [`step down ${first}`]: '' }),
   ],
   [
     '(?:NODE (?:regularly |periodically )?commits? suicide(?: regularly| periodically)?(?: as a chaos.*)?|(?:NODE )?chaos[- ]monkey)',
@@ -56,7 +56,7 @@ const INTENTS: readonly (readonly [pattern: string, advice: (nodes: Nodes) => Ad
   ],
   [
     `(?:hang NODE|(?:add )?${NEW}${READ_ONLY} NODE hang\\w*) off (?:of )?(?:a non-leader|NODE)`,
-    ({ first, second = 'a follower' }) => ({ [`attach ${first} to ${second}`]: '' }),
+    ({ first, second = 'a follower', next }) => ({ [`attach ${first ?? next} to ${second}`]: '' }),
   ],
   [
     `(?:add )?${NEW}${READ_ONLY} hang\\w* off (?:of )?(?:a non-leader|NODE)`,
@@ -72,11 +72,13 @@ const INTENTS: readonly (readonly [pattern: string, advice: (nodes: Nodes) => Ad
   ],
   [
     `(?:make NODE|turn NODE into) (?:a )?(?:voter|voting ${PEER})`,
-    (nodes) => ({ [`${isNew(nodes) ? 'add' : 'promote'} ${nodes.first}`]: '' }),
+    ({ first = '', next }) => ({ [`${isNew(first, next) ? 'add' : 'promote'} ${first}`]: '' }),
   ],
   [
     `(?:make NODE|turn NODE into) (?:a )?${NON_VOTER}`,
-    (nodes) => ({ [isNew(nodes) ? `add ${nodes.first} as learner` : `demote ${nodes.first}`]: '' }),
+    ({ first = '', next }) => ({
+      [isNew(first, next) ? `add ${first} as learner` : `demote ${first}`]: '',
+    }),
   ],
   [`add ${NEW}(?:peer|replica|instance)`, ({ next }) => ({ [`add ${next}`]: '' })],
   [`remove a new ${PEER}`, ({ next }) => ({ [`remove ${next - 1}`]: 'for the newest node' })],
@@ -169,8 +171,8 @@ const INTENTS: readonly (readonly [pattern: string, advice: (nodes: Nodes) => Ad
   ],
 ];
 
-function isNew({ first = '', next }: Nodes): boolean {
-  return (nodeIndex(first) ?? -1) >= next;
+function isNew(node: string, next: number): boolean {
+  return (nodeIndex(node) ?? -1) >= next;
 }
 
 function crashOfLeaderAt(event: string, stage: string): Advice {

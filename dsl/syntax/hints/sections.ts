@@ -2,7 +2,7 @@
 
 import type { Family } from '../statement-kind.ts';
 
-/** Names the section of some statements, or the list of all if they are in several, or none is given. */
+/** Names the one section that has these families, or else the list of all statements. */
 export function sectionHint(families: readonly Family[] = []): string {
   const [family = 'statements', other] = new Set(families);
   const title = other === undefined ? family : 'statements';

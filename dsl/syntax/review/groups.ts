@@ -23,7 +23,7 @@ function mayHaveNonMembers(suspect: PhraseInContext): boolean {
   return mayFollow(suspect, REMOVES_MEMBER) || mayFollow(suspect, ATTACHES_PEER);
 }
 
-/** Flags `the whole cluster` or `wait for convergence` where the standard form would include non-members. */
+/** Flags `the whole cluster` or `wait for convergence` where it would include non-members. */
 function nonMemberAmbiguity(suspect: PhraseInContext, members: string): PossibleMeanings | false {
   if (!mayHaveNonMembers(suspect)) return false;
   const example = mayFollow(suspect, REMOVES_MEMBER) ? 'a removed one' : 'a read-only peer';
