@@ -193,6 +193,7 @@ export {
   CarefulOperator,
   type OrderIncident,
   type OperatorOrder,
+  type OrderTarget,
 } from './clients/careful-operator.ts';
 export { unfinishedRequests } from './clients/unfinished-requests.ts';
 export * as operators from './clients/operators.ts';

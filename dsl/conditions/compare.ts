@@ -1,6 +1,5 @@
 // The predicate that compares a property: `0.state is leader`, `leader.commitIndex >= 5`.
 
-import type { Scope } from '../run/scope.ts';
 import type { Comparison, Operand, Path, PathOperand } from '../syntax/ast.ts';
 import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import type { OperandChecker } from '../syntax/operand-checker.ts';
@@ -13,14 +12,16 @@ import {
   selector,
 } from '../syntax/values.ts';
 import { NOBODY_WORDS, nodeIndex, SELECTOR_WORDS, STATES } from '../syntax/vocabulary.ts';
+import { namesLeader, whileAbsent } from './absence.ts';
+import { comparedConfigurations, describeDisagreement, restOf } from './agreement.ts';
 import { isAdapterValuePath } from './own-values.ts';
 import { checkPath, describePath, explainPath, nodesIn } from './paths.ts';
 import type { CapturedPhrases } from '../syntax/wordings/wording.ts';
 import { NODE_PROPERTIES, type PropertyValueKind } from './properties.ts';
 import { compareReadings, comparesEachNodeWithItself } from './pairs.ts';
 import { kindOf, propertyText, readPath, type NodeValue, readRightSide } from './readings.ts';
-import { combineTruths, type Quantifier, type Truth } from './truth.ts';
-import { predicate } from './predicate-kind.ts';
+import { combineTruths, type Truth } from './truth.ts';
+import { type EvaluationContext, predicate } from './predicate-kind.ts';
 import { rejectAsInexpressible, rejectWithChoices } from '../syntax/wordings/wording.ts';
 
 /** Built-in names. An unknown word that is close to one of them is taken for a typo, and not for a key. */
@@ -128,23 +129,31 @@ export const compare = predicate({
     by.accept('wrong-kind', left.span, message, 'use `is` or `is not`');
   },
   holds(left, question) {
-    const results = comparisonResults(
-      left,
-      readPath(left, question.scope),
-      question.scope,
-      question,
-    );
-    return results.length === 0 ? question.withoutValues : combineTruths(results, question);
+    const { scope, withoutValues } = question;
+    const { comparison, right } = left;
+    const readings = readPath(left, scope);
+    const results = comparisonResults(left, readings, question);
+    if (results.length > 0) return combineTruths(results, question);
+    // `0.leader is leader` asks who leads, and reads no property of the leader.
+    return readings.length > 0 && right.kind !== 'path' && namesLeader(right, scope)
+      ? whileAbsent(question, comparison === 'is', withoutValues)
+      : withoutValues;
   },
   observe(left, scope) {
     const { right } = left;
     const other = right.kind === 'path' ? [describePath(right, scope)] : [];
-    return [describePath(left, scope), ...other];
+    return [describePath(left, scope), ...other, ...describeDisagreement(left, right, scope)];
   },
   explain(left, scope, value) {
     const { right } = left;
     const readings = readPath(left, scope);
-    const results = comparisonResults(left, readings, scope, { every: true });
+    const results = comparisonResults(left, readings, {
+      scope,
+      marks: new Map(),
+      every: true,
+      withoutNodes: undefined,
+      withoutValues: undefined,
+    });
     const responsible = readings.filter((_, at) => results[at] !== !value);
     const nodes = (responsible.length > 0 ? responsible : readings).map(({ server }) => server?.id);
     const explanation = explainPath(left, nodes, scope);
@@ -158,9 +167,9 @@ export const compare = predicate({
 function comparisonResults(
   left: Path & { readonly comparison: Comparison; readonly right: Operand | PathOperand },
   readings: readonly NodeValue[],
-  scope: Scope,
-  quantifier: Quantifier,
+  question: EvaluationContext,
 ): readonly Truth[] {
+  const { scope } = question;
   const { comparison, right } = left;
   const kind = comparisonValueKind(left, right);
   const others = readRightSide(right, kind, scope);
@@ -173,14 +182,20 @@ function comparisonResults(
       ? propertyText(left) !== propertyText(right) &&
         comparesEachNodeWithItself(left.selector, right.selector, scope)
       : comparesEachNodeWithItself(left.selector, right, scope));
+  const configurationOf = comparedConfigurations(left, right, scope);
+  const compareOne = (one: NodeValue, other: NodeValue): Truth => {
+    const result = compareReadings(kind, one, comparison, other, question);
+    const haveSameVoters = result === (comparison === 'is') && !one.isUnknown && !other.isUnknown;
+    if (!configurationOf || !haveSameVoters || !one.server || !other.server) return result;
+    const isSame = restOf(configurationOf(one.server)) === restOf(configurationOf(other.server));
+    return isSame === (comparison === 'is');
+  };
   return readings.map((reading) => {
     const partners = isPaired
       ? others.filter(({ server, value }) => (server?.id ?? value) === reading.server?.id)
       : others;
-    const results = partners.map((other) =>
-      compareReadings(kind, reading, comparison, other, scope),
-    );
-    return combineTruths(results, quantifier);
+    const results = partners.map((other) => compareOne(reading, other));
+    return combineTruths(results, question);
   });
 }
 

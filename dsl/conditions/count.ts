@@ -8,7 +8,7 @@ import {
   explainMembership,
   explainNodeState,
 } from '../../sim/index.ts';
-import { committedMembers, nodesInRole } from '../run/roles.ts';
+import { committedMembers, countsAsMember, nodesInRole } from '../run/roles.ts';
 import { editionOf, nodesOf, numberOf, type Scope, textOf } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest } from '../syntax/diagnostics.ts';
@@ -241,6 +241,8 @@ function nodesOfCountedNoun({ role, which }: CountFields, scope: Scope): readonl
   const { world } = scope;
   const noun = singular(role.text);
   if (noun === 'voter' || noun === 'learner') return committedMembers(world)[`${noun}s`];
+  if (noun === 'leader' && editionOf(scope).countsRemovedLeaders === true)
+    return world.nodes.filter(({ core }) => core?.role.kind === 'leader');
   if (noun !== 'node') return nodesInRole(noun, world, editionOf(scope));
   const isAny = which !== null && which.kind !== 'in';
   return world.nodes.filter(({ core, condition }) =>
@@ -272,11 +274,13 @@ function countSentence(predicate: CountFields, scope: Scope): string {
   const role = noun === 'node' ? 'running node' : noun;
   if (servers.length === 0) return `there is no ${role}`;
   const hasStatus = isReported(scope.world.raft.about, 'status');
-  const names = servers.map(({ name, core, disk, hasOpaqueDisk }) =>
-    !hasStatus || (core === null && hasOpaqueDisk)
-      ? name
-      : `${name} in term ${core?.currentTerm ?? disk.term}`,
-  );
+  const marksRemoved = noun === 'leader' && editionOf(scope).countsRemovedLeaders === true;
+  const names = servers.map((server) => {
+    const { name, core, disk, hasOpaqueDisk } = server;
+    if (!hasStatus || (core === null && hasOpaqueDisk)) return name;
+    const mark = marksRemoved && !countsAsMember(server, scope.world) ? ' (no member)' : '';
+    return `${name} in term ${core?.currentTerm ?? disk.term}${mark}`;
+  });
   return servers.length === 1
     ? `the only ${role} is ${names.join('')}`
     : `there are ${servers.length} ${role}s: ${names.join(', ')}`;

@@ -11,7 +11,7 @@ import { predicateKind, predicatesOf } from './condition.ts';
 import { eventCounts } from './event.ts';
 import { nodeProperty } from './properties.ts';
 import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';
-import type { EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
+import type { EventCount, EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
 
 /**
  * The kind of statement that evaluates a condition. A condition on several nodes must hold for all of them,
@@ -51,7 +51,8 @@ export function isDecidedByKnownNodes(
   asker: AssertionKind,
   marks: EventCountBaseline,
 ): boolean {
-  const asked = { ...evaluationContextOf(scope, asker, marks), skipsUnknown: true };
+  const context = evaluationContextOf(scope, asker, marks);
+  const asked = { ...context, withoutNodes: undefined, skipsUnknown: true };
   return (
     evaluateCondition(condition, asked, asker, true) ===
     evaluateCondition(condition, asked, asker, false)
@@ -63,10 +64,11 @@ function evaluationContextOf(
   asker: AssertionKind,
   marks: EventCountBaseline,
 ): EvaluationContext {
-  // Without a leader, `leader in {0}` is false for `check`, and otherwise unknown. So
-  // `check not leader in {0}` passes, while a wait for that condition continues.
-  const withoutNodes = asker === 'check' ? false : undefined;
-  const withoutValues = editionOf(scope).keepsUnknowns === true ? undefined : withoutNodes;
+  const { takesAbsentForFalse, keepsUnknowns } = editionOf(scope);
+  // `whileAbsent` says why `always` differs. Before edition 1.2, only `check` got a result.
+  const isFalse = takesAbsentForFalse === true ? asker !== 'always' : asker === 'check';
+  const withoutNodes = isFalse ? false : undefined;
+  const withoutValues = keepsUnknowns === true ? undefined : withoutNodes;
   return { scope, marks, every: asker !== 'never', withoutNodes, withoutValues };
 }
 
@@ -143,7 +145,7 @@ function evaluateCondition(
 
 /** Records the current counts of the events that a condition names, so that only later events satisfy it. */
 export function snapshotEventCounts(condition: Condition, world: World): EventCountBaseline {
-  const marks = new Map<string, readonly number[]>();
+  const marks = new Map<string, readonly EventCount[]>();
   for (const predicate of predicatesOf(condition)) {
     if (predicate.kind !== 'event') continue;
     const name = predicate.name.text.toLowerCase();

@@ -1,7 +1,7 @@
 // The predicate on whether an event has happened: `event stepped-down on 2`.
 
-import { clause, endpointNames, type Server, whyNoSnapshot, type World } from '../../sim/index.ts';
-import { nodesOf, type Scope } from '../run/scope.ts';
+import { clause, endpointNames, type Server, whyNoSnapshot } from '../../sim/index.ts';
+import { editionOf, nodesOf, type Scope } from '../run/scope.ts';
 import type { Name, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { after, optional } from '../syntax/parts.ts';
@@ -12,8 +12,16 @@ import {
   type WordingTranslation,
   rejectWithChoices,
 } from '../syntax/wordings/wording.ts';
-import { type EventCountBaseline, predicate } from './predicate-kind.ts';
+import { type EventCount, type EventCountBaseline, predicate } from './predicate-kind.ts';
 
+type EventTally = Pick<Server, 'eventCounts' | 'derivedEventCounts'>;
+
+/** The events that each node has had, as a world or a record of one gives them. */
+export interface EventTallies {
+  readonly nodes: readonly EventTally[];
+}
+
+const NO_EVENTS: EventCount = { reported: 0, derived: 0 };
 const SINCE_TEST_START: EventCountBaseline = new Map();
 
 /** For events that involve two nodes, the text that explains on which of them the event is recorded. */
@@ -28,6 +36,9 @@ const EVENT_RECORDED_ON: Readonly<Record<string, string>> = {
   'vote-refused': 'voter, and not on the candidate',
   'append-refused': 'follower, and not on the leader',
 };
+
+/** Events for damage in a message, which users also expect for damage on a disk. */
+const CHECKSUM_EVENTS: readonly string[] = ['checksum-mismatch', 'snapshot-refused'];
 
 /**
  * Hints for events that do not exist, such as `transfer-completed`. Spelling correction would suggest
@@ -119,6 +130,12 @@ export const event = predicate({
         return { facts: [[counted]], cause: 'replication' };
       }
     }
+    if (!value && CHECKSUM_EVENTS.includes(kind)) {
+      const ids = on === null ? scope.world.nodes.map(({ id }) => id) : nodesOf(on, scope);
+      const corrupt = ids.filter((id) => scope.world.node(id).state === 'corrupt');
+      const facts = corrupt.map((id) => [clause('found-on-disk', [id], { event: kind, id })]);
+      if (facts.length > 0) return { facts, cause: null };
+    }
     if (value || kind !== 'snapshot-installed') return { facts: [], cause: 'elections' };
     if (nodesWithEvent({ name, on }, scope, SINCE_TEST_START).length > 0)
       return { facts: [], cause: 'replication' };
@@ -139,15 +156,30 @@ function nodesWithEvent(
   const kind = name.text.toLowerCase();
   const ids = on === null ? scope.world.nodes.map(({ id }) => id) : nodesOf(on, scope);
   const before = marks.get(kind);
-  return ids.filter((id) => eventCount(scope.world.node(id), kind) > (before?.[id] ?? 0));
+  const countsDerived = editionOf(scope).derivesEvents === true;
+  return ids.filter((id) => {
+    const server = scope.world.node(id);
+    const { reported, derived } = before?.[id] ?? NO_EVENTS;
+    return (
+      reportedCount(server, kind) > reported ||
+      (countsDerived && derivedCount(server, kind) > derived)
+    );
+  });
 }
 
 /** How often an event has happened at each node. */
-export function eventCounts(name: string, world: World): readonly number[] {
-  return world.nodes.map((server) => eventCount(server, name));
+export function eventCounts(name: string, { nodes }: EventTallies): readonly EventCount[] {
+  return nodes.map((node) => ({
+    reported: reportedCount(node, name),
+    derived: derivedCount(node, name),
+  }));
 }
 
-function eventCount(server: Server, name: string): number {
+function derivedCount({ derivedEventCounts }: EventTally, name: string): number {
+  return derivedEventCounts[name] ?? 0;
+}
+
+function reportedCount(server: EventTally, name: string): number {
   for (const [kind, count] of server.eventCounts) if (kind === name) return count;
   return 0;
 }

@@ -4,6 +4,7 @@
 import type { Server, World } from '../../sim/index.ts';
 import { nodesOf } from '../run/scope.ts';
 import { singleNodeOperand, selector } from '../syntax/values.ts';
+import { namesLeader, whileAbsent } from './absence.ts';
 import { EXPLAINED_NODES_MAX, namesOf, noMatchSentence } from './paths.ts';
 import { predicate } from './predicate-kind.ts';
 
@@ -18,10 +19,13 @@ export const follows = predicate({
       'all follow leader',
   },
   check: ({ selector }, by) => by.nodesIn(selector),
-  holds({ selector, leader }, { scope, every, withoutValues }) {
+  holds({ selector, leader }, question) {
+    const { scope, every, withoutValues } = question;
     const { world } = scope;
     const ids = nodesOf(selector, scope);
     const leaderId = nodesOf(leader, scope).at(0);
+    if (leaderId === undefined && namesLeader(leader, scope))
+      return whileAbsent(question, true, withoutValues);
     if (ids.length === 0 || leaderId === undefined) return withoutValues;
     const fits = (id: number): boolean =>
       whyNotCaughtUpWithLeader(world.node(id), world.node(leaderId), world) === null;

@@ -5,6 +5,7 @@ import { hasMajority, mayVote, type Server, type World } from '../../sim/index.t
 import { nodesOf } from '../run/scope.ts';
 import { oneOf } from '../syntax/parts.ts';
 import { selector } from '../syntax/values.ts';
+import { namesLeader, whileAbsent } from './absence.ts';
 import { namesOf, noMatchSentence } from './paths.ts';
 import { predicate } from './predicate-kind.ts';
 
@@ -16,10 +17,12 @@ export const hears = predicate({
     'one/a leader in/among/on majority [side/partition]': 'leader hears a quorum',
   },
   check: ({ selector }, by) => by.nodesIn(selector),
-  holds({ selector, article }, { scope, every, withoutNodes }) {
+  holds({ selector, article }, question) {
+    const { scope, every, withoutNodes } = question;
     const { world } = scope;
     const ids = nodesOf(selector, scope);
-    if (ids.length === 0) return withoutNodes;
+    if (ids.length === 0)
+      return whileAbsent(question, article === 'a' && namesLeader(selector, scope), withoutNodes);
     const fits = (id: number): boolean => hearsQuorum(world.node(id), world) === (article === 'a');
     return every ? ids.every(fits) : ids.some(fits);
   },

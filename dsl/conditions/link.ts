@@ -4,6 +4,7 @@ import { endpointName, type Link, type World } from '../../sim/index.ts';
 import { linksOf } from '../run/actions/changes.ts';
 import { flag, oneOf } from '../syntax/parts.ts';
 import { linkEndOperand, selector } from '../syntax/values.ts';
+import { namesLeader, whileAbsent } from './absence.ts';
 import { predicate } from './predicate-kind.ts';
 
 export const link = predicate({
@@ -19,10 +20,14 @@ export const link = predicate({
     'LINK is cut/down/blocked': 'LINK is cut',
   },
   check: ({ selector }, by) => by.endpointsIn(selector),
-  holds(predicate, { scope, every, withoutNodes }) {
+  holds(predicate, question) {
+    const { scope, every, withoutNodes } = question;
     const { network } = scope.world;
     const links = linksOf({ ...predicate, from: predicate.selector }, scope);
-    if (links.length === 0) return withoutNodes;
+    if (links.length === 0) {
+      const isOfLeader = [predicate.selector, predicate.to].some((end) => namesLeader(end, scope));
+      return whileAbsent(question, isOfLeader && !predicate.not, withoutNodes);
+    }
     const fits = ({ from, to }: Link): boolean => {
       const wasCut = predicate.tense === 'was' && network.pastCutsOf(from, to).count > 0;
       return (wasCut || network.isCut(from, to)) !== predicate.not;

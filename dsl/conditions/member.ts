@@ -12,6 +12,7 @@ import {
   operandPart,
 } from '../syntax/values.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
+import { namesLeader, whileAbsent } from './absence.ts';
 import { compare } from './compare.ts';
 import {
   checkPath,
@@ -77,13 +78,18 @@ export const member = predicate({
     const sets = readRightSide(group, 'nodes', scope);
     const ids = nodesOf(selector, scope);
     if (sets.length === 0) return question.withoutValues;
-    if (ids.length === 0) return question.withoutNodes;
+    if (ids.length === 0) {
+      // `new leader` is read as `old-leader not in leader`, which needs an old leader.
+      const isNeeded = namesLeader(selector, scope, not ? 'old-leader' : 'leader');
+      return whileAbsent(question, isNeeded, question.withoutNodes);
+    }
     const isPaired =
       group.kind === 'path' && comparesEachNodeWithItself(selector, group.selector, scope);
-    const fits = (id: number, { value, isUnknown }: NodeValue): Truth =>
-      isUnknown === true && editionOf(scope).keepsUnknowns === true
-        ? undefined
-        : (Array.isArray(value) && value.includes(id)) !== not;
+    const fits = (id: number, { value, isUnknown }: NodeValue): Truth => {
+      if (isUnknown !== true || editionOf(scope).keepsUnknowns !== true)
+        return (Array.isArray(value) && value.includes(id)) !== not;
+      return value === undefined ? undefined : whileAbsent(question, !not, undefined);
+    };
     const results = ids.flatMap((id) =>
       sets.filter(({ server }) => !isPaired || server?.id === id).map((set) => fits(id, set)),
     );
@@ -151,7 +157,7 @@ export const among = predicate({
     if (readings.length === 0) return question.withoutValues;
     const values = itemsOf(path.values).flatMap((item) => readRightSide(item, kind, scope));
     const fits = (reading: NodeValue): Truth => {
-      const results = values.map((other) => compareReadings(kind, reading, 'is', other, scope));
+      const results = values.map((other) => compareReadings(kind, reading, 'is', other, question));
       return negatedIf(path.not, combineTruths(results, { every: false }));
     };
     return combineTruths(readings.map(fits), question);

@@ -6,6 +6,8 @@ import { editionOf, type Scope } from '../run/scope.ts';
 import type { Comparison, Operand } from '../syntax/ast.ts';
 import { operandText, withVariablesResolved } from '../syntax/operands.ts';
 import { nodeIndex, UNSET_VALUE_WORDS } from '../syntax/vocabulary.ts';
+import { whileAbsent } from './absence.ts';
+import type { EvaluationContext } from './predicate-kind.ts';
 import { entriesOf, type PropertyValueKind } from './properties.ts';
 import { comparisonHolds, type NodeValue } from './readings.ts';
 import { negatedIf, type Truth } from './truth.ts';
@@ -15,14 +17,18 @@ export function compareReadings(
   left: NodeValue,
   comparison: Comparison,
   right: NodeValue,
-  scope: Scope,
+  question: EvaluationContext,
 ): Truth {
+  const { scope } = question;
   const { keepsUnknowns, looksIntoSnapshots } = editionOf(scope);
   if (left.isUnknown === true || right.isUnknown === true) {
     if (kind === 'text' && isLiteralNothing(right)) return undefined;
     // `settledConfig is {}` asks whether a change is in progress, which a running node knows.
     const asksForChange = left.value !== undefined && isLiteralEmptySet(right);
-    if (keepsUnknowns === true && !asksForChange) return undefined;
+    if (keepsUnknowns === true && !asksForChange) {
+      const isReadable = left.value !== undefined && right.value !== undefined;
+      return isReadable ? whileAbsent(question, comparison === 'is', undefined) : undefined;
+    }
   }
   if (kind === 'terms' && looksIntoSnapshots === true && left.server && right.server)
     return negatedIf(comparison === 'is not', haveSameLog(left.server, right.server, scope));

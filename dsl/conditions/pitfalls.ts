@@ -45,6 +45,23 @@ function changeInProgressHint(predicate: Predicate, scope: Scope): string | unde
   const changing = readPath(path, scope).flatMap(({ server, isUnknown }) =>
     isUnknown === true && server?.core?.configuration.voters.length ? server.id : [],
   );
-  if (changing.length === 0 || !isUnknown(predicate, scope, new Map())) return undefined;
-  return `a change is in progress at ${namesOf(changing)}, so \`settledConfig\` is unknown there, and satisfies no comparison but \`is {}\``;
+  if (changing.length === 0) return undefined;
+  const start = `a change is in progress at ${namesOf(changing)}, so \`settledConfig\``;
+  if (scope.world.edition.takesAbsentForFalse === true)
+    return `${start} satisfies no comparison there but \`is {}\``;
+  return isUnknown(predicate, scope, new Map())
+    ? `${start} is unknown there, and satisfies no comparison but \`is {}\``
+    : undefined;
+}
+
+/** The hints for a failed `always`, whose condition is written as `text`. */
+export function alwaysHints(condition: Condition, text: string, scope: Scope): readonly string[] {
+  const { world } = scope;
+  if (world.edition.takesAbsentForFalse !== true) return [];
+  const hints = pitfallHints(condition, scope);
+  if (hints.length > 0 || world.leader() !== undefined) return hints;
+  const laterEdition = { ...world.edition, takesAbsentForFalse: false };
+  return holds(condition, { ...scope, laterEdition }, 'always')
+    ? [`to allow for the ticks without a leader, write \`always no leader or ${text}\``]
+    : [];
 }

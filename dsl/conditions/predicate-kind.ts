@@ -8,14 +8,20 @@ import type { FieldsOf, SyntaxItems } from '../syntax/parts.ts';
 import type { Wordings } from '../syntax/wordings/wording.ts';
 import type { Quantifier, Truth } from './truth.ts';
 
+/** How often an event has happened at a node. Editions before 1.2 ignore the `derived` ones. */
+export interface EventCount {
+  readonly reported: number;
+  readonly derived: number;
+}
+
 /** For each kind of event, how often it had happened at each node when a wait began. */
-export type EventCountBaseline = ReadonlyMap<string, readonly number[]>;
+export type EventCountBaseline = ReadonlyMap<string, readonly EventCount[]>;
 
 /** The context in which a predicate is evaluated. */
 export interface EvaluationContext extends Quantifier {
   readonly scope: Scope;
   readonly marks: EventCountBaseline;
-  /** The result of a predicate about who has a role, such as `leader in {0 1}`, if no node has it. */
+  /** The result of a predicate about who has a role, such as `learners in {3}`, if no node has it. */
   readonly withoutNodes: Truth;
   /** The result of a predicate about a role's values, such as `leader.term > 1`, if no node has that role. */
   readonly withoutValues: Truth;

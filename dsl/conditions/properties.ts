@@ -52,6 +52,8 @@ export interface NodeProperty extends Property {
   readonly read: (server: Server) => PropertyValue;
   /** Replaces `read` for a property with one value per peer, as in `0.matchIndex.1`. */
   readonly ofPeer?: (server: Server, peer: number) => PropertyValue;
+  /** For a list of voters: the configuration that it is from. */
+  readonly configuration?: (server: Server) => Configuration | undefined;
   /** The capability that an implementation needs for this property to be readable. */
   readonly needs?: Capability;
   /** What the adapter must report for this property to be readable. Defaults to `writes`; null means nothing. */
@@ -164,6 +166,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     help: 'the voters in its newest configuration, such as `{0 1 2}`',
     topic: 'members',
     read: ({ core }) => core?.configuration.voters,
+    configuration: ({ core }) => core?.configuration,
   },
   {
     name: 'oldConfig',
@@ -185,6 +188,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
     help: 'the voters in the newest configuration it knows to be committed',
     topic: 'members',
     read: (server) => committedConfigurationOf(server)?.voters,
+    configuration: committedConfigurationOf,
   },
   {
     name: 'settledConfig',
@@ -196,6 +200,7 @@ const NODE_STATE_PROPERTIES: readonly (Omit<NodeProperty, 'aliases'> & Partial<P
       const { configuration, configurationIndex, commitIndex } = core;
       return isJoint(configuration) || configurationIndex > commitIndex ? [] : configuration.voters;
     },
+    configuration: ({ core }) => core?.configuration,
   },
   {
     name: 'firstIndex',

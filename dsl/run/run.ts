@@ -5,7 +5,7 @@ import type { World } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
 import type { TestCase, Variables } from '../syntax/test-case.ts';
 import type { FrameStack, StatementContext } from './frames.ts';
-import type { EventTallies } from './results/early-events.ts';
+import type { EventTallies } from '../conditions/event.ts';
 import type { Outcome } from './results/outcome.ts';
 import type { Problem } from './results/result.ts';
 import type { RunOptions } from './run-options.ts';

@@ -431,6 +431,9 @@ export class TestRun {
     const isRandom = state.isPlan || place.isGenerated === true;
     if (!isRandom && !PASSIVE_FAMILIES.has(kind?.family))
       state.eventsBeforeAction = eventTallies(state.world);
+    const isOnCluster = !PASSIVE_FAMILIES.has(kind?.family) && kind?.family !== 'files and tests';
+    if (!isRandom && isOnCluster && place.isInside !== true)
+      outcome.warnings.blindWatches.acted(place);
     const mayBeSkipped = isRandom || state.options.open;
     const mayLackFeatures = (state.options.raft ?? state.world.setup.stage) !== undefined;
     const findLack = isRandom ? whyGeneratedUnsupported : whyUserLineUnsupported;

@@ -9,6 +9,7 @@ import {
   describeObservedValues,
 } from '../conditions/evaluate.ts';
 import { evidenceOfAssertion } from '../conditions/evidence.ts';
+import { alwaysHints } from '../conditions/pitfalls.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import { describeUnexpectedValues, explainCondition } from '../conditions/why.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
@@ -117,6 +118,8 @@ export class Watcher {
     const marks = snapshotEventCounts(condition, this.state.world);
     const pinned = this.state.frames.pin(this.state.test.file, place);
     this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
+    if (kind === 'always' || kind === 'never')
+      this.outcome.warnings.blindWatches.add({ kind, condition, place: pinned, marks });
     this.attach();
   }
 
@@ -144,6 +147,7 @@ export class Watcher {
   /** Stops watching what a statement asked for. */
   drop(statement: Statement | undefined): void {
     this.watches = this.watches.filter(({ place }) => place.statement !== statement);
+    this.outcome.warnings.blindWatches.drop(statement);
     this.attach();
   }
 
@@ -210,6 +214,7 @@ export class Watcher {
       if (watch.isSpent === true) watch.isSpent = watch.holds();
       else if (watch.holds() !== (watch.kind === 'always')) this.react(watch);
     }
+    this.outcome.warnings.blindWatches.afterEvent();
     while (this.aimed?.hasNews === true) this.aim(this.aimed.answerNext(this.state));
   }
 
@@ -227,6 +232,7 @@ export class Watcher {
    * event.
    */
   endOfTick(): void {
+    if (!this.state.world.halted) this.outcome.warnings.blindWatches.afterTick();
     if (!this.schedule.isEmpty) this.runSchedule();
     if (this.eventTriggers.length === 0) return;
     const { now, eventOrdinal } = this.state.world;
@@ -312,7 +318,10 @@ export class Watcher {
       expected: isAlways ? text : `never ${text}`,
       observed: describeObservedValues(condition, scope, marks).join('; '),
       unexpected: describeUnexpectedValues(condition, !isAlways, scope, marks),
-      why: explainCondition(condition, !isAlways, scope, marks),
+      why: [
+        ...(isAlways ? alwaysHints(condition, text, scope) : []),
+        ...explainCondition(condition, !isAlways, scope, marks),
+      ],
     });
     // The suite has turned the failure into a warning. Stop watching, so that it is not repeated.
     if (!this.outcome.hasEnded) this.drop(place.statement);

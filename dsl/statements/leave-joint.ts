@@ -11,7 +11,7 @@ export const leaveJoint = statement({
   needs: () => ['changes', 'explicit-joint'],
   ask: ({ through }, run) =>
     submitOperatorRequest(
-      { kind: 'change', change: { kind: 'set', voters: [], joint: 'leave' } },
+      () => ({ kind: 'change', change: { kind: 'set', voters: [], joint: 'leave' } }),
       through,
       run,
     ),

@@ -37,17 +37,18 @@ export const reconfigure = statement({
     ...(staysJoint ? (['explicit-joint'] as const) : []),
   ],
   brings: ({ members, learners }) => (learners ? [members, learners] : [members]),
-  ask: ({ members, learners, staysJoint, through }, run) => {
-    const voters = namedNodes(members, run);
-    const others = learners ? { learners: namedNodes(learners, run) } : {};
-    const both = others.learners?.find((id) => voters.includes(id));
-    if (both !== undefined)
-      return rejectionProblem(both, 'in one of the two sets', 'a voter is no learner');
-    const joint = staysJoint && ({ joint: 'stay' } as const);
-    return submitOperatorRequest(
-      { kind: 'change', change: { kind: 'set', voters, ...others, ...joint } },
+  ask: ({ members, learners, staysJoint, through }, run) =>
+    submitOperatorRequest(
+      (scope) => {
+        const voters = namedNodes(members, scope);
+        const others = learners ? { learners: namedNodes(learners, scope) } : {};
+        const both = others.learners?.find((id) => voters.includes(id));
+        if (both !== undefined)
+          return rejectionProblem(both, 'in one of the two sets', 'a voter is no learner');
+        const joint = staysJoint && ({ joint: 'stay' } as const);
+        return { kind: 'change', change: { kind: 'set', voters, ...others, ...joint } };
+      },
       through,
       run,
-    );
-  },
+    ),
 });

@@ -1,5 +1,5 @@
 import { oneNode } from '../run/actions/members.ts';
-import { changeMembers } from '../run/actions/orders.ts';
+import { submitOperatorRequest } from '../run/actions/orders.ts';
 import { singleNodeOperand, statement, through } from '../syntax/index.ts';
 import { THROUGH_HELP } from './shared-options.ts';
 
@@ -11,9 +11,16 @@ export const replace = statement({
   example: 'replace 0 with 5',
   needs: () => ['changes', 'joint-consensus'],
   brings: ({ by }) => [by],
-  ask: ({ node, by, through }, run) => {
-    const newcomer = oneNode(by, run);
-    if (typeof newcomer !== 'number') return newcomer;
-    return changeMembers(node, through, run, (id) => ({ kind: 'replace', node: id, by: newcomer }));
-  },
+  ask: ({ node, by, through }, run) =>
+    submitOperatorRequest(
+      (scope) => {
+        const newcomer = oneNode(by, scope);
+        if (typeof newcomer !== 'number') return newcomer;
+        const id = oneNode(node, scope);
+        if (typeof id !== 'number') return id;
+        return { kind: 'change', change: { kind: 'replace', node: id, by: newcomer } };
+      },
+      through,
+      run,
+    ),
 });

@@ -17,9 +17,13 @@ export const transfer = statement({
     }) => `transfer leadership to ${NODE}${NODE2 === 'leader' ? '' : ` through ${NODE2}`}`,
   },
   needs: () => ['transfer'],
-  ask: ({ to, through }, run) => {
-    const target = oneNode(to, run);
-    if (typeof target !== 'number') return target;
-    return submitOperatorRequest({ kind: 'transfer', target }, through, run);
-  },
+  ask: ({ to, through }, run) =>
+    submitOperatorRequest(
+      (scope) => {
+        const target = oneNode(to, scope);
+        return typeof target === 'number' ? { kind: 'transfer', target } : target;
+      },
+      through,
+      run,
+    ),
 });

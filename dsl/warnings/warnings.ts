@@ -1,7 +1,7 @@
 // Collects the warnings that need no rerun. A statement that runs several times is reported as having no
 // effect only if that was so every time.
 
-import { askText, type Rule, type World } from '../../sim/index.ts';
+import { askText, type Rule, unfinishedRequests, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { holds, snapshotEventCounts } from '../conditions/evaluate.ts';
 import type { StatementContext } from '../run/frames.ts';
@@ -11,6 +11,7 @@ import { ticksOf } from '../run/scope.ts';
 import type { Action, Condition, Operand, Statement } from '../syntax/ast.ts';
 import { printStatements } from '../syntax/printer.ts';
 import type { StatementKind } from '../syntax/statement-kind.ts';
+import { BlindWatches } from './blind-watches.ts';
 import { conditionKey, selectorText, whyConstant } from './certain.ts';
 import { FaultWatch, type StatementRemark } from './effects/fault-watch.ts';
 import type { Effect } from './effects/probe.ts';
@@ -42,6 +43,8 @@ interface Execution {
 const EXECUTIONS_MAX = 1_000;
 /** The most warnings that one run reports. */
 const WARNINGS_MAX = 100;
+/** The most warnings that a failure's report keeps. */
+const EXPLAINING_NOTES_MAX = 3;
 
 /**
  * Collects the warnings of one run. Recorded runs and generated statements get none. Collecting must not
@@ -50,6 +53,7 @@ const WARNINGS_MAX = 100;
 export class Warnings {
   standIns: StandInNotes;
   laterMeanings: LaterMeanings;
+  blindWatches: BlindWatches;
   private readonly state: RunState;
   /** The newest execution, at the head of a linked list that copies of the run can share. */
   private last: Execution | null = null;
@@ -62,6 +66,8 @@ export class Warnings {
    * run.
    */
   private rules = new Map<Rule['filter'], Rule>();
+  /** What `blindWatches` found at the end of the test. */
+  private blind: readonly StatementRemark[] = [];
   private previous: StatementContext | null = null;
   /** Whether there is a `whenever`, which `calm` may end. */
   private hasWhenever = false;
@@ -82,12 +88,15 @@ export class Warnings {
     this.state = state;
     this.standIns = new StandInNotes(state);
     this.laterMeanings = new LaterMeanings(state);
+    this.blindWatches = new BlindWatches(state);
   }
 
   copyFor(state: RunState): Warnings {
     const copy = new Warnings(state);
     copy.standIns = this.standIns.copyFor(state);
     copy.laterMeanings = new LaterMeanings(state, this.laterMeanings);
+    copy.blindWatches = new BlindWatches(state, this.blindWatches);
+    copy.blind = this.blind;
     copy.last = this.last;
     copy.counts = new Map(this.counts);
     copy.certain = new Map(this.certain);
@@ -192,6 +201,7 @@ export class Warnings {
   /** Call it after the last statement. */
   end(): void {
     this.endedAt = momentOf(this.state.world);
+    this.blind = this.blindWatches.end();
   }
 
   /**
@@ -201,7 +211,8 @@ export class Warnings {
   listNotes(verdict: Verdict, listed: readonly Warning[]): readonly Warning[] {
     const { misread, faults } = this;
     const { test } = this.state;
-    const notes = misread !== null && verdict === 'failed' ? [misread] : [];
+    const notes = verdict === 'failed' ? this.explainingFailure() : [];
+    if (misread !== null && verdict === 'failed') notes.push(misread);
     if (faults !== null && verdict !== 'skipped')
       notes.push(...faults.caveats().filter(({ place }) => !hasKeepComment(place, test)));
     if (verdict === 'passed') notes.push(...this.substituted());
@@ -212,13 +223,44 @@ export class Warnings {
       .filter(
         ({ span, message }) => !listed.some((one) => one.span === span && one.message === message),
       );
-    if (faults === null || verdict !== 'passed') return caveats;
+    if (verdict !== 'passed') return caveats;
+    // These are warnings in later editions.
+    const later = [...(faults?.idle() ?? []), ...(test.suite === undefined ? this.blind : [])];
     const known = new Set([...listed, ...caveats].map(({ span }) => span));
-    return [...caveats, ...this.warningsOf(faults.idle()).filter(({ span }) => !known.has(span))];
+    return [...caveats, ...this.warningsOf(later).filter(({ span }) => !known.has(span))];
   }
 
   /** The warnings so far. */
   list(): readonly Warning[] {
+    const found = this.remarksByStatement();
+    const { edition } = this.state.world;
+    const later = [
+      ...(edition.failsOnIdleFaults === true ? (this.faults?.idle() ?? []) : []),
+      ...(edition.failsOnBlindWatches === true ? this.blind : []),
+    ];
+    for (const noted of later)
+      if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
+    const isStrict = edition.failsOnSubstitutes === true;
+    return this.warningsOf([...found.values(), ...(isStrict ? this.substituted() : [])]);
+  }
+
+  /**
+   * The last few lines that did less than they say, such as a wait that was over at once. The
+   * user did not write the suite's lines, so those are left out.
+   */
+  private explainingFailure(): StatementRemark[] {
+    const { test } = this.state;
+    if (test.suite !== undefined) return [];
+    return [...this.remarksByStatement().values()]
+      .filter(({ remark }) => remark.kind !== 'cannot-fail')
+      .filter(({ place }) => !hasKeepComment(place, test))
+      .filter(({ place }) => place.statement !== this.misread?.place.statement)
+      .toSorted((one, other) => one.place.statement.span.line - other.place.statement.span.line)
+      .slice(-EXPLAINING_NOTES_MAX);
+  }
+
+  /** The remarks that need one execution, and those that held for every execution of a line. */
+  private remarksByStatement(): Map<Statement, StatementRemark> {
     const idle = new Map<Statement, number>();
     const found = new Map(this.certain);
     this.sent = null;
@@ -231,12 +273,7 @@ export class Warnings {
       if (count >= (this.counts.get(place.statement) ?? 1))
         found.set(place.statement, { place, remark });
     }
-    if (this.state.world.edition.failsOnIdleFaults === true) {
-      for (const noted of this.faults?.idle() ?? [])
-        if (!found.has(noted.place.statement)) found.set(noted.place.statement, noted);
-    }
-    const isStrict = this.state.world.edition.failsOnSubstitutes === true;
-    return this.warningsOf([...found.values(), ...(isStrict ? this.substituted() : [])]);
+    return found;
   }
 
   /** The lines that got another node or method than they name, in at least one execution. */
@@ -369,7 +406,10 @@ export class Warnings {
     return {
       kind: 'already-true',
       message: `was already true at tick ${world.now}`,
-      hint: `wait for something else, or write \`${check}\``,
+      hint:
+        unfinishedRequests(world).length > 0
+          ? 'to wait for the requested change, write `tick until the operator is done`'
+          : `wait for something else, or write \`${check}\``,
     };
   }
 }

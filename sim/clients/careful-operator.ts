@@ -30,9 +30,20 @@ export interface OperatorOrder extends Route {
    * final.
    */
   readonly overlaps: boolean;
+  /**
+   * For an order that names a role: what it asks for now, or undefined if no node has the role.
+   * It must not change the world.
+   */
+  readonly lookUp?: (world: World) => OrderTarget | undefined;
 }
 
+export type OrderTarget = Pick<OperatorOrder, 'ask' | 'through'>;
+
 interface OpenOrder extends OperatorOrder {
+  ask: OperatorOrder['ask'];
+  through: NodeId | null;
+  /** The tick since which only a role that no node has keeps the order from being sent. */
+  lacksRoleSince?: number;
   /** The order's first request. An order that adds a wiped node has two, because it removes the node first. */
   readonly request: RequestId;
   /** The cluster as it was when the current request was first sent; null while the order waits. */
@@ -50,11 +61,14 @@ interface OpenOrder extends OperatorOrder {
  * Something that went wrong with an order.
  * - `given-up`: the leader was busy until the order timed out.
  * - `abandoned`: the order was never sent, because an earlier one timed out.
+ * - `no-node`: the order was never sent, because no node had its role when its turn came.
+ * - `role-moved`: an edition before 1.2 sent the order for a node that no longer had its role.
  * - `sent-early`, `not-retried`, `repeated`: what an edition before 1.1 did, where the operator would have
  *   waited, retried, or left out a repeat.
  */
 export interface OrderIncident {
-  readonly kind: 'given-up' | 'abandoned' | 'sent-early' | 'not-retried' | 'repeated';
+  readonly kind:
+    'given-up' | 'abandoned' | 'no-node' | 'role-moved' | 'sent-early' | 'not-retried' | 'repeated';
   readonly request: RequestId;
   /** The earlier order that is the reason, if there is one. */
   readonly earlier?: Ask;
@@ -76,6 +90,8 @@ export class CarefulOperator {
   private finished: RequestId[] = [];
   /** By client: the sequence numbers of requests whose late copies could undo a later order. */
   private obsolete = new Map<number, readonly number[]>();
+  /** Set during a look-up, which in every edition must see the orders as edition 1.2 does. */
+  private isLookingUp = false;
 
   constructor(world: World) {
     this.world = world;
@@ -98,11 +114,7 @@ export class CarefulOperator {
   take(given: OperatorOrder): number {
     const { world } = this;
     this.advance();
-    if (given.ask.kind === 'change') {
-      const { configuration } = world.checker.committedConfiguration;
-      const planned = this.isEnabled ? this.afterOrders(configuration) : configuration;
-      prepareChange(world, given.ask.change, planned);
-    }
+    this.prepare(given);
     const client = freeOperator(world);
     const sequence = (world.clients.get(client)?.newestSequence ?? 0) + 1;
     const order = {
@@ -113,14 +125,60 @@ export class CarefulOperator {
       isPutOff: false,
     };
     this.orders.push(order);
-    const earlier = this.blockerOf(order)?.ask;
-    if (earlier !== undefined && this.intervenes('sent-early', order.request, earlier)) {
+    const earlier = this.blockerOf(order);
+    if (earlier !== undefined && this.intervenes('sent-early', order.request, earlier.ask)) {
       // Create the client now. Clients act in the order of their creation, which must not depend on who looks
       // them up first.
       clientOf(world, client);
-      world.remark('note', `\`${askText(order.ask)}\` waits for \`${askText(earlier)}\``);
-    } else this.send(order);
+      world.remark('note', `${this.textOf(order)} waits for ${this.textOf(earlier)}`);
+    } else if (order.lookUp === undefined || order.lookUp(world) !== undefined) this.send(order);
+    else clientOf(world, client);
     return client;
+  }
+
+  /** Starts the new nodes of an order, so that the lines below it can name them. */
+  private prepare({ ask }: OperatorOrder): void {
+    if (ask.kind !== 'change') return;
+    const { configuration } = this.world.checker.committedConfiguration;
+    const planned = this.isEnabled ? this.afterOrders(configuration) : configuration;
+    prepareChange(this.world, ask.change, planned);
+  }
+
+  /** Whether it is still open which nodes an order is about. */
+  private awaitsLookUp({ lookUp, sent }: OpenOrder): boolean {
+    if (lookUp === undefined || sent !== null) return false;
+    return this.isLookingUp || this.world.edition.looksUpRolesAtSend === true;
+  }
+
+  private textOf(order: OpenOrder): string {
+    return this.awaitsLookUp(order) ? 'a request that names a role' : `\`${askText(order.ask)}\``;
+  }
+
+  /** Sends the first order that waits, if it can be sent now. Returns whether it was. */
+  private sendIfDue(order: OpenOrder): boolean {
+    const { world } = this;
+    const isOpen = this.awaitsLookUp(order);
+    this.isLookingUp = true;
+    const found = order.lookUp?.(world);
+    this.isLookingUp = false;
+    // `blockerOf` needs the nodes, since an order may cancel an earlier one.
+    if (isOpen && found !== undefined) Object.assign(order, found);
+    if (this.blockerOf(order) !== undefined) return false;
+    if (isOpen && found === undefined) {
+      order.lacksRoleSince ??= world.now;
+      if (world.now - order.lacksRoleSince >= world.settings.clientTimeout) this.giveUpRole(order);
+      return false;
+    }
+    if (isOpen) this.prepare(order);
+    else if (order.lookUp !== undefined && !hasSameTarget(order, found))
+      this.record('role-moved', order.request);
+    this.send(order);
+    return true;
+  }
+
+  private giveUpRole(order: OpenOrder): void {
+    this.record('no-node', order.request);
+    this.orders = this.orders.filter((one) => one !== order);
   }
 
   /** Closes the orders that are over, and sends those whose turn has come. */
@@ -128,8 +186,7 @@ export class CarefulOperator {
     for (const order of this.orders) {
       if (this.world.halted || !this.orders.includes(order)) return;
       if (order.sent !== null) this.closeIfOver(order);
-      else if (this.blockerOf(order) === undefined) this.send(order);
-      else return;
+      else if (!this.sendIfDue(order)) return;
     }
   }
 
@@ -137,12 +194,23 @@ export class CarefulOperator {
   get waiting(): readonly Omit<OrderIncident, 'kind'>[] {
     return this.orders
       .filter(({ sent }) => sent === null)
-      .map((order) => ({ request: order.request, earlier: (this.blockerOf(order) ?? order).ask }));
+      .map((order) => {
+        const earlier = this.blockerOf(order) ?? order;
+        return {
+          request: order.request,
+          ...(!this.awaitsLookUp(earlier) && { earlier: earlier.ask }),
+        };
+      });
   }
 
-  /** What the open orders ask for. */
+  /** Whether an earlier order would keep a new one waiting. */
+  isBusy(overlaps: boolean): boolean {
+    return this.orders.some((one) => one.sent === null || (!overlaps && this.isInProgress(one)));
+  }
+
+  /** What the open orders ask for. Null stands for one whose role has not been looked up yet. */
   get unfinished(): readonly (Ask | null)[] {
-    return this.orders.map(({ ask }) => ask);
+    return this.orders.map((order) => (this.awaitsLookUp(order) ? null : order.ask));
   }
 
   /** Whether a client is kept for an order that is not sent yet. */
@@ -168,8 +236,9 @@ export class CarefulOperator {
 
   /** The configuration once all open orders have taken effect. */
   afterOrders(from: Configuration): Configuration {
-    return this.orders.reduce((configuration, { ask }) => {
-      if (ask.kind !== 'change') return configuration;
+    return this.orders.reduce((configuration, order) => {
+      const { ask } = order;
+      if (ask.kind !== 'change' || this.awaitsLookUp(order)) return configuration;
       const { voters, learners, staged } = membersAfter(configuration, ask.change);
       return configurationOf(voters, learners, staged);
     }, from);
@@ -342,6 +411,10 @@ export class CarefulOperator {
     const timeout = Math.max(...nodes.map(({ options }) => options.electionTimeoutTicksMax));
     return now - since < GRACE_TIMEOUTS * timeout;
   }
+}
+
+function hasSameTarget({ ask, through }: OrderTarget, other: OrderTarget | undefined): boolean {
+  return other?.through === through && askText(other.ask) === askText(ask);
 }
 
 /**

@@ -241,6 +241,8 @@ const REPLICATION_CLAUSE_TEXTS = {
     `${node} got the entries up to ${index} from the log, so it needed no snapshot`,
   'counted-elsewhere': (_: NodeNames, { event, role }: { event: string; role: string }) =>
     `the event \`${event}\` happens on the ${role}`,
+  'found-on-disk': ([node]: NodeNames, { event, id }: { event: string; id: number }) =>
+    `the event \`${event}\` is only for what arrives in a message; ${node} found the damage on its own disk, so write \`check ${id}.state is corrupt\``,
   'needs-no-snapshot': ([node]: NodeNames) => `${node} needs no snapshot now`,
   'keeps-log': ([leader, node]: NodeNames, { base, covered }: NumberFields<'base' | 'covered'>) => {
     const kept = retainedLogText(base);

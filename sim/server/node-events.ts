@@ -26,6 +26,8 @@ export interface NodeEvent {
   readonly node: NodeId;
   /** The receiver of the message that the event is about; `NOBODY` if there is none. */
   readonly peer: NodeId;
+  /** Whether only the node's state shows the event, and the node did not report it. */
+  readonly isDerived?: boolean;
 }
 
 export function countEvent(

@@ -18,6 +18,7 @@ import { send } from '../send.ts';
 import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
+import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts';
 import type { PendingWrite } from './disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
@@ -90,9 +91,12 @@ export function afterCall(world: World, server: Server, core: Node, peer: NodeId
     if (core.currentTerm > before.term) countEvent(world, server, 'term-raised');
     if (core.role.kind === 'leader' && before.role !== 'leader')
       countEvent(world, server, 'elected');
+    if (core.role.kind !== before.role || core.currentTerm !== before.term)
+      deriveRoleEvents(world, server, core);
     hashState(world, server, core);
     for (const listener of on.advanced) listener.advanced(server, core, before);
   }
+  if (core.configuration !== before.configuration) deriveConfigurationEvent(world, server, core);
   if (mayAffectRules(before, core, changedFrom, peer)) {
     for (let offset = 0; offset < on.changed.length; offset++) {
       on.changed[offset].changed(server, core, before, changedFrom, peer);

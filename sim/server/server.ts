@@ -306,6 +306,8 @@ export class Server {
   campaigns: readonly number[] = [];
   /** How often each kind of event has happened on this node. */
   eventCounts = new Map<CoreEvent['kind'] | 'vote-granted', number>();
+  /** @internal The same for the events of derived-events.ts. Replaced, never changed. */
+  derivedEventCounts: Readonly<Partial<Record<string, number>>> = {};
   /** Tick in which the node last accepted a command; -1 before the first. */
   acceptedAt = -1;
   /** Tick in which the present role began. */

@@ -43,8 +43,8 @@ export const EVENTS: Glossary<NodeEventKind> = {
   'append-refused': 'a follower rejected an append',
   'log-truncated': 'a node removed or replaced its last entries, not by a snapshot',
   'read-requested': 'a node received a read from a client or another node',
-  'checksum-mismatch': 'a follower rejected a corrupt entry',
-  'stepped-down': 'a leader lost its quorum, was removed, or was told to step down',
+  'checksum-mismatch': 'a follower rejected a corrupt entry in a message',
+  'stepped-down': 'a leader stopped leading, for any reason but a crash',
   'leader-forgotten': 'a follower obeyed `forget leader`',
   'configuration-adopted': 'a node started to use a configuration from its log or snapshot',
   'configuration-rolled-back': 'a truncation removed the entry of a node’s configuration',
@@ -61,6 +61,67 @@ export const EVENTS: Glossary<NodeEventKind> = {
   attached: 'a read-only peer started to copy from a node',
   'source-lost': 'a read-only peer timed out waiting for its source',
   'attach-refused': 'a node rejected a read-only peer, to avoid a loop',
+};
+
+/** A change of a node's state: a condition `begins` or `ends`, or a property moves. */
+export type StateChange = readonly [
+  of: string,
+  how: 'begins' | 'ends' | 'rises' | 'falls' | 'changes',
+];
+
+const LEADS = 'state is leader';
+const UP = 'state is not down';
+
+/**
+ * The changes of state that each event stands for. No such change happens without one of its
+ * events. An event that `repeats` can also leave the state as it is.
+ */
+export const EVENT_STATES: Readonly<
+  Record<
+    NodeEventKind,
+    { readonly changes: readonly StateChange[]; readonly repeats?: true } | null
+  >
+> = {
+  'node-started': { changes: [[UP, 'begins']] },
+  'node-crashed': { changes: [[UP, 'ends']] },
+  'term-raised': { changes: [['term', 'rises']] },
+  'campaign-started': {
+    changes: [['state in {pre-candidate candidate}', 'begins']],
+    repeats: true,
+  },
+  elected: { changes: [[LEADS, 'begins']] },
+  'stepped-down': { changes: [[LEADS, 'ends']] },
+  'log-truncated': { changes: [['lastIndex', 'falls']], repeats: true },
+  'configuration-adopted': { changes: [['config', 'changes']], repeats: true },
+  'configuration-rolled-back': { changes: [['config', 'changes']], repeats: true },
+  'configuration-changed': { changes: [['committedConfig', 'changes']], repeats: true },
+  'snapshot-taken': { changes: [['snapshotIndex', 'rises']] },
+  'log-compacted': { changes: [['firstIndex', 'rises']] },
+  'snapshot-installed': {
+    changes: [
+      ['snapshotIndex', 'rises'],
+      ['firstIndex', 'rises'],
+      ['lastIndex', 'falls'],
+      ['committedConfig', 'changes'],
+    ],
+  },
+  // These are about a message or a request, and no property shows them.
+  'vote-requested': null,
+  'vote-granted': null,
+  'vote-refused': null,
+  'append-refused': null,
+  'read-requested': null,
+  'checksum-mismatch': null,
+  'leader-forgotten': null,
+  'learner-caught-up': null,
+  'snapshot-sent': null,
+  'snapshot-refused': null,
+  'transfer-started': null,
+  'timeout-now-sent': null,
+  'transfer-aborted': null,
+  attached: null,
+  'source-lost': null,
+  'attach-refused': null,
 };
 
 export const MESSAGES: Glossary<PacketKind> = {

@@ -90,7 +90,14 @@ const TABLES: Readonly<Record<string, () => string>> = {
     ),
   conditions: () => words('example', 'true if', CONDITION_HELP),
   states: () => inline(glossary.STATES),
-  events: () => words('event', 'meaning', glossary.EVENTS),
+  events: () =>
+    table(
+      ['event', 'meaning', 'change of state'],
+      (Object.keys(glossary.EVENTS) as (keyof typeof glossary.EVENTS)[]).map((name) => {
+        const change = glossary.EVENT_STATES[name]?.changes[0];
+        return [code(name), glossary.EVENTS[name], change ? `${code(change[0])} ${change[1]}` : ''];
+      }),
+    ),
   messages: () => inline(glossary.MESSAGES),
   capabilities: () =>
     words(

@@ -31,6 +31,14 @@ export function unsentProblem(
       why: [...why(), `a line can also overlap with an earlier change; ${overlapping}`],
     };
   }
+  if (kind === 'no-node') {
+    return {
+      message: 'this was never sent, because no node had its role',
+      expected: 'a node with that role, once the earlier lines have taken effect',
+      observed: `none in ${ticks} ticks`,
+      why: why(),
+    };
+  }
   if (kind !== 'given-up') return undefined;
   const refusal = clientOf(world, request.client).outcomeOf(request.sequence)?.refusal;
   return {

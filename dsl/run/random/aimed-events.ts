@@ -38,7 +38,9 @@ export class AimedEvents {
     const event = this.events[this.seenCount];
     this.seenCount += 1;
     const random = frames.top?.random;
-    if (!random) return [];
+    // The generator aims only at reported events. A derived one would take a replay's `when`, so it
+    // hides the later ones of its kind.
+    if (!random || event.isDerived === true) return [];
     const place = { ...frames.pin(test.file, random.place), isGenerated: true };
     const reactions: readonly Statement[] = random.stream.aimAt?.(event, world) ?? [];
     return reactions.map((statement) => ({ ...place, statement }));

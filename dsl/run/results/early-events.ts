@@ -2,15 +2,18 @@
 
 import type { World } from '../../../sim/index.ts';
 import { holds } from '../../conditions/evaluate.ts';
+import { eventCounts, type EventTallies } from '../../conditions/event.ts';
 import type { EventCountBaseline } from '../../conditions/predicate-kind.ts';
 import type { Condition } from '../../syntax/ast.ts';
 import type { Scope } from '../scope.ts';
 
-/** By node, how often each event has happened. */
-export type EventTallies = readonly ReadonlyMap<string, number>[];
-
-export function eventTallies({ nodes }: World): EventTallies {
-  return nodes.map(({ eventCounts }) => new Map(eventCounts));
+/** Records how often each event has happened so far. */
+export function eventTallies(world: World): EventTallies {
+  const nodes = world.nodes.map((server) => ({
+    eventCounts: new Map(server.eventCounts),
+    derivedEventCounts: server.derivedEventCounts,
+  }));
+  return { nodes };
 }
 
 /**
@@ -22,13 +25,11 @@ export function earlyEventHints(
   text: string,
   scope: Scope,
   marks: EventCountBaseline,
-  beforeAction: EventTallies = [],
+  beforeAction: EventTallies = { nodes: [] },
 ): readonly string[] {
-  const earlier = new Map(
-    [...marks.keys()].map((name) => [name, beforeAction.map((counts) => counts.get(name) ?? 0)]),
-  );
+  const earlier = new Map([...marks.keys()].map((name) => [name, eventCounts(name, beforeAction)]));
   if (earlier.size === 0 || !holds(condition, scope, 'eventually', earlier)) return [];
-  const hasOlder = [...earlier.values()].flat().some((count) => count > 0);
+  const hasOlder = [...earlier.values()].flat().some((count) => count.reported + count.derived > 0);
   const advice = hasOlder
     ? 'wait for it before any other line lets time pass'
     : `write \`check ${text}\``;

@@ -79,7 +79,7 @@ export function compareWords(
   const scope = { ...run.scope, laterEdition: EDITIONS[NEWEST_EDITION] };
   const { world } = scope;
   const settings = { ...world.node(0).options };
-  const counts = new Map(Object.keys(EVENTS).map((name) => [name, eventCounts(name, world)]));
+  const counts = new Map(Object.keys(EVENTS).map((name) => [name, totalsOf(name, world)]));
   const first = world.trace?.count ?? 0;
   const ticks: { tick: number; count: number; answers: Answer[] }[] = [];
   world.listen({
@@ -203,7 +203,7 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
   for (const [name, define] of Object.entries(EVENTS)) {
     if (typeof define === 'string' || world.raft.about.unreported.has(name)) continue;
     const word = `event ${name}`;
-    const now = eventCounts(name, world);
+    const now = totalsOf(name, world);
     for (const [id, count] of now.entries()) {
       yield {
         word,
@@ -221,6 +221,10 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
     }
     counts.set(name, now);
   }
+}
+
+function totalsOf(name: string, world: Scope['world']): readonly number[] {
+  return eventCounts(name, world).map(({ reported, derived }) => reported + derived);
 }
 
 const conditions = new Map<string, Condition>();

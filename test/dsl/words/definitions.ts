@@ -93,7 +93,7 @@ export const COUNTS: Readonly<Record<string, Group | string>> = {
   followers: inRole('follower'),
   'pre-candidates': inRole('pre-candidate'),
   candidates: inRole('candidate'),
-  leaders: inRole('leader'),
+  leaders: inState('leader'),
   'read-only': inState('read-only'),
   nodes: those(({ isUp }) => isUp),
   voters,
@@ -296,13 +296,7 @@ export const EVENTS: Readonly<Record<string, Event | string>> = {
     );
   }),
   'checksum-mismatch': noted('checksum-mismatch'),
-  'stepped-down': (steps) =>
-    steps.some(
-      ({ event, before }, at) =>
-        event.kind === 'role' &&
-        before.state === 'leader' &&
-        !['term', 'vote'].includes(steps[at - 1]?.event.kind),
-    ),
+  'stepped-down': some(({ event, before }) => event.kind === 'role' && before.state === 'leader'),
   'leader-forgotten': noted('leader-forgotten'),
   'configuration-adopted': unless(
     some(({ event, after }) => event.change?.kind === 'install' && membersOf(after) === UNTOLD),

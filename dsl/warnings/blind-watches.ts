@@ -1,0 +1,145 @@
+// Finds each `always` and `never` that passed without seeing what it is about.
+
+import { askText, grouped, unfinishedRequests } from '../../sim/index.ts';
+import { describeObservedValues, isDecidedByKnownNodes } from '../conditions/evaluate.ts';
+import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
+import type { StatementContext } from '../run/frames.ts';
+import { nodesMatchingWord } from '../run/roles.ts';
+import type { RunState } from '../run/run.ts';
+import type { Scope } from '../run/scope.ts';
+import type { Condition, Statement } from '../syntax/ast.ts';
+import type { StatementRemark } from './effects/fault-watch.ts';
+import type { Remark } from './warning.ts';
+import { subjectsOf, type WatchSubjects } from './watch-subjects.ts';
+
+interface Sight {
+  readonly kind: 'always' | 'never';
+  readonly place: StatementContext;
+  readonly condition: Condition;
+  readonly marks: EventCountBaseline;
+  readonly subjects: WatchSubjects;
+  /** The roles that the condition names, and that no node has had yet. */
+  missingRoles: readonly string[];
+  ticks: number;
+  /** The ticks at whose end the condition could not be read. */
+  blindTicks: number;
+}
+
+/** Looking must not change the run. Recorded runs and generated statements get no remarks. */
+export class BlindWatches {
+  private readonly state: RunState;
+  private sights: Sight[];
+  /** The last line that acted on the cluster. */
+  private lastAction: { readonly line: number; readonly tick: number } | null;
+  private hadLeader: boolean;
+
+  constructor(state: RunState, copied?: BlindWatches) {
+    this.state = state;
+    this.sights = copied?.sights.map((sight) => ({ ...sight })) ?? [];
+    this.lastAction = copied?.lastAction ?? null;
+    this.hadLeader = copied?.hadLeader ?? false;
+  }
+
+  add(watch: Pick<Sight, 'kind' | 'place' | 'condition' | 'marks'>): void {
+    const { kind, place, condition, marks } = watch;
+    if (this.state.isPlan || place.isGenerated === true) return;
+    const subjects = subjectsOf(condition, place.variables);
+    const seen = { missingRoles: subjects.roles, ticks: 0, blindTicks: 0 };
+    this.sights.push({ kind, place, condition, marks, subjects, ...seen });
+  }
+
+  drop(statement: Statement | undefined): void {
+    this.sights = this.sights.filter(({ place }) => place.statement !== statement);
+  }
+
+  /** Call this for each line of the test that acts on the cluster. */
+  acted(place: StatementContext): void {
+    const { test, frames, world } = this.state;
+    // `explore` goes on from the last action, and evaluates the watches in every state.
+    const isSearch = place.statement.action.kind === 'explore';
+    this.lastAction = isSearch ? null : { line: frames.lineIn(test.file, place), tick: world.now };
+  }
+
+  afterEvent(): void {
+    const { world } = this.state;
+    for (const sight of this.sights) {
+      if (sight.missingRoles.length === 0) continue;
+      sight.missingRoles = sight.missingRoles.filter(
+        (role) => nodesMatchingWord(role, world, world.edition).length === 0,
+      );
+    }
+  }
+
+  afterTick(): void {
+    if (this.sights.length === 0) return;
+    const isFirstLeader = !this.hadLeader && this.state.world.checker.lastElected.length > 0;
+    this.hadLeader ||= isFirstLeader;
+    for (const sight of this.sights) {
+      const { kind, condition, marks, subjects } = sight;
+      // A watch of the leader misses nothing while the cluster is starting.
+      if (isFirstLeader && subjects.roles.includes('leader')) sight.ticks = sight.blindTicks = 0;
+      sight.ticks += 1;
+      if (!isDecidedByKnownNodes(condition, this.scopeOf(sight), kind, marks))
+        sight.blindTicks += 1;
+    }
+  }
+
+  /** Call this after the last statement. */
+  end(): readonly StatementRemark[] {
+    const remarks = this.sights.flatMap((sight) => {
+      const remark = this.ofSubjects(sight) ?? this.ofTicks(sight) ?? this.ofEnd();
+      return remark === undefined ? [] : { place: sight.place, remark };
+    });
+    this.sights = [];
+    return remarks;
+  }
+
+  private ofSubjects({ subjects, missingRoles }: Sight): Remark | undefined {
+    const { clients, checker } = this.state.world;
+    const client = subjects.clients.find((number) => !clients.get(number)?.newestSequence);
+    if (client !== undefined)
+      return blind(`client ${client} made no request`, 'name the client that sends the request');
+    const role = missingRoles.find((one) => one !== 'leader' || checker.lastElected.length === 0);
+    if (role === undefined) return undefined;
+    const instead = role === 'leader' ? 'write `always no leader`' : 'name the nodes by number';
+    return blind(`\`${role}\` never matched a node`, `if that is intended, ${instead}`);
+  }
+
+  private ofTicks(sight: Sight): Remark | undefined {
+    const { condition, marks, subjects, ticks, blindTicks } = sight;
+    // A campaign is short, so a healthy cluster has no candidate in most ticks.
+    if (2 * blindTicks <= ticks || subjects.roles.includes('candidates')) return undefined;
+    const scope = this.scopeOf(sight);
+    const now = isDecidedByKnownNodes(condition, scope, sight.kind, marks)
+      ? ''
+      : ` (at the end, ${describeObservedValues(condition, scope, marks).join('; ')})`;
+    return blind(
+      `its condition was unknown in ${grouped(blindTicks)} of its ${grouped(ticks)} ticks${now}`,
+      'ask about something that is known, such as a node’s `state` or `term`',
+    );
+  }
+
+  private ofEnd(): Remark | undefined {
+    const { world } = this.state;
+    const ask = unfinishedRequests(world).at(0);
+    if (ask) {
+      const reason = `the test ended before \`${askText(ask)}\` did`;
+      return blind(reason, 'end the test with `tick until the operator is done`');
+    }
+    if (this.lastAction?.tick !== world.now) return undefined;
+    const reason = `no tick follows line ${this.lastAction.line}`;
+    return blind(reason, 'end the test with a wait, such as `tick 3 timeouts`');
+  }
+
+  private scopeOf({ place }: Sight): Scope {
+    return { world: this.state.world, variables: place.variables };
+  }
+}
+
+function blind(reason: string, change: string): Remark {
+  return {
+    kind: 'cannot-fail',
+    message: `could not see what it watches: ${reason}`,
+    hint: `${change}, or add \`# keep: REASON\``,
+  };
+}
