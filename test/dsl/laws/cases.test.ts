@@ -1,0 +1,135 @@
+// Examples of each law of conditions: the result in edition 1.2, and the note in edition 1.1.
+
+import { expect, it } from 'vitest';
+import { TestRun } from '../../../dsl/index.ts';
+import { parse, run } from '../helpers.ts';
+
+function textOf(edition: string, lines: string): string {
+  const [first, ...rest] = lines.split('; ');
+  const start = first.startsWith('cluster') ? [first] : ['cluster of 3', 'elect 0', first];
+  return [`edition ${edition}`, ...start, ...rest].join('\n');
+}
+
+const runIn = (edition: string, lines: string) => run(textOf(edition, lines));
+
+const STALE =
+  'cluster of 3 with checkQuorum off; elect 0; isolate 0; tick until leader in {1 2}; remove 0; ' +
+  'tick until the operator is done';
+const DEPOSED = 'cluster of 3 with preVote off; elect 0; isolate 2; tick until 2.term > 5; heal';
+const LEARNER = 'tick 9; isolate 2; add 3 as learner; tick until the operator is done';
+
+it.each([
+  ['always leader is 0; crash 1 2; tick 20', 'failed', 'needs a leader'],
+  ['tick 9; always leader hears a quorum; crash 0; tick', 'failed', 'needs a leader'],
+  ['tick 9; always 1 follows leader; crash 0; tick', 'failed', 'needs a leader'],
+  ['tick 9; always 1.leader is leader; crash 0; tick', 'failed', 'needs a leader'],
+  ['never not leader is 0; crash 0; tick', 'failed', 'needs a leader'],
+  ['always 0.settledConfig is {0 1 2}; crash 1 2; add 3; tick 5', 'failed', 'settled'],
+  ['crash 1 2; remove 2; tick 2; check not 0.settledConfig is {0 1 2}', 'passed', 'settled'],
+  [`${STALE}; check exactly one leader`, 'failed', 'removed node'],
+  [`${STALE}; check 2 leaders`, 'passed', 'removed node'],
+  [`${LEARNER}; check all agree on the configuration`, 'failed', 'same learners'],
+  [`${LEARNER}; check 2.config is not 0.config`, 'passed', 'same learners'],
+  [`${DEPOSED}; eventually event stepped-down on 0`, 'passed', 'deposed'],
+  [`${DEPOSED}; never event stepped-down; tick 50`, 'failed', 'deposed'],
+  ['transfer leadership to 1; remove leader; tick 60; check 1 in voters', 'failed', 'looks up'],
+  [
+    'remove leader; remove leader; tick until the operator is done; check 1 voter',
+    'passed',
+    'looks up',
+  ],
+])(
+  '`%s` has %s in edition 1.2, and 1.1 has the other verdict and a note',
+  (lines, verdict, rule) => {
+    const [newer, older] = ['1.2', '1.1'].map((edition) => runIn(edition, lines));
+    expect(newer.verdict).toBe(verdict);
+    expect(newer.notes.filter((note) => note.includes('in edition'))).toEqual([]);
+    expect(older.verdict).toBe(verdict === 'passed' ? 'failed' : 'passed');
+    expect(older.notes.filter((note) => note.includes('in edition 1.2'))).toEqual([
+      expect.stringContaining(rule),
+    ]);
+    // Only `doubts` fail a strict run.
+    expect(older.doubts?.map(({ kind }) => kind) ?? []).not.toContain('ambiguous');
+  },
+);
+
+it.each([
+  'cluster of 3; always leader.term < 5; elect 0; tick 3',
+  'cluster of 3; isolate 2; always leader is not 2; tick 100',
+  'always leader.term < 5; crash 0; tick 100',
+  'never old-leader not in leader; tick 50',
+  'always no leader or leader is 0; crash 1 2; tick 100',
+  'isolate 2; always candidates in {1}; crash 0; heal; time out 1; set 2.leaderTimeout to 99; tick 60',
+  'crash 0 1; never leader is 2; tick 100',
+  'never 3 in learners; add 3; tick until the operator is done',
+  'remove a follower; remove a follower; tick until the operator is done; check 1 voter',
+  'client a; tick 9; wipe 2; add 2; tick until the operator is done; check 2 in voters',
+  'transfer leadership to 1; tick until the operator is done; check 1.state is leader',
+])('`%s` passes without a note about a watch or an edition', (lines) => {
+  const { verdict, notes } = runIn('1.2', lines);
+  expect([verdict, notes.filter((note) => /`(?:always|never)/.test(note))]).toEqual(['passed', []]);
+});
+
+it('two queued removals of a follower get no note in edition 1.1', () => {
+  expect(runIn('1.1', 'remove a follower; remove a follower; tick 60').notes).toEqual([]);
+});
+
+it.each([
+  ['always 2.commitIndex < 2; tick; crash 2; client foo; tick 50', 'unknown in 50 of its 51 ticks'],
+  ['always leader.term < 2; crash 1 2; tick 100', 'unknown in'],
+  ['never leader is not 0; crash 1 2; tick 100', 'unknown in'],
+  ['always 0.state is leader; tick; crash 1 2', 'no tick follows line 6'],
+  ['always 0.state is leader; remove 0; tick', 'the test ended before `remove n0` did'],
+  ['never client 2 got not-leader; client 1 sends foo; tick 9', 'client 2 made no request'],
+  ['always 1.term is 1 or learners.term > 0; tick 9', '`learners` never matched a node'],
+  ['always no learner has foo; client foo; tick 9', '`learners` never matched a node'],
+])('`%s` gets a note, which fails a strict run only in edition 1.2', (lines, reason) => {
+  const [newer, older] = ['1.2', '1.1'].map((edition) => runIn(edition, lines));
+  expect(newer.doubts?.map(({ message }) => message)).toEqual([expect.stringContaining(reason)]);
+  expect(older.notes).toEqual([expect.stringContaining(reason)]);
+  expect([older.verdict, older.doubts]).toEqual(['passed', undefined]);
+  const kept = lines.replace(/(?:always|never) [^;]*/, '$& # keep: on purpose');
+  expect([runIn('1.2', kept).notes, runIn('1.1', kept).notes]).toEqual([[], []]);
+});
+
+it('a queued change may name a role that no node has yet', () => {
+  const lines =
+    'add 3 as learner; promote a learner; tick until the operator is done; check 4 voters';
+  expect(runIn('1.2', lines)).toMatchObject({ verdict: 'passed', notes: [] });
+});
+
+it('a queued change fails at its line if no node gets its role', () => {
+  const { failure } = runIn('1.2', 'add 3; promote a learner');
+  expect(failure).toMatchObject({
+    statement: 'promote a learner',
+    message: 'this was never sent, because no node had its role',
+  });
+});
+
+it('a copy of a run looks up a queued role in its own cluster', () => {
+  const [test] = parse(textOf('1.2', 'transfer leadership to 1; remove leader; tick 60')).tests;
+  const original = new TestRun(test);
+  while (original.statements < 4) original.advance(1);
+  const copy = original.copy();
+  for (const each of [copy, original]) while (!each.advance(100));
+  expect(copy.result()).toEqual(original.result());
+});
+
+it('a failure keeps the note on a wait that was over at once', () => {
+  const { verdict, notes } = runIn(
+    '1.2',
+    'client a; tick 9; wipe 2; add 2; eventually leader.settledConfig is {0 1 2}; check 2 has a',
+  );
+  expect(verdict).toBe('failed');
+  expect(notes).toEqual([expect.stringMatching(/already true.*until the operator is done/)]);
+});
+
+it.each([
+  ['always leader is 0; crash 0', 'write `always no leader or leader is 0`'],
+  [
+    'client a b; tick 9; crash 2; corrupt 2 entry 2; restart 2; eventually event checksum-mismatch on 2 within 9',
+    'write `check 2.state is corrupt`',
+  ],
+])('`%s` fails, and says what to write', (lines, hint) => {
+  expect(runIn('1.2', lines).failure?.why).toContainEqual(expect.stringContaining(hint));
+});
