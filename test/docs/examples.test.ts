@@ -12,13 +12,13 @@ import { runCommandLine } from '../../apps/cli/program.ts';
 import { parseFile, renderDiagnostic, runTest } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
 import { withoutThreads } from '../cli/fuzz/local-workers.ts';
+import { NEWEST_EDITION } from '../../sim/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 import { type Block, blocksOf, PAGES } from '../../tools/docs/pages.ts';
 import { fast, long, slow } from '../setup/tier.ts';
 import { assertShown, commandsOf } from './transcripts.ts';
 
-const WITHIN =
-  'edition 1.0\ncluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n';
+const WITHIN = `edition ${NEWEST_EDITION}\ncluster of 5\nset 0.leaderTimeout to 0\ntick until all.commitIndex is 1\n`;
 
 /** A folder per page, with its files and the scenarios that ship. */
 const folders = new Map<string, string>();
