@@ -1,6 +1,6 @@
 // The line that says what `run random` did.
 
-import { counted } from '../../../sim/view/index.ts';
+import { grouped } from '../../../sim/index.ts';
 import type { RandomActivity } from '../results/result.ts';
 
 const NOUNS = [
@@ -13,8 +13,10 @@ const NOUNS = [
 /** With `earlier`, the line counts only what has happened since those totals. */
 export function randomActivityLine(activity: RandomActivity, earlier?: RandomActivity): string {
   const parts = NOUNS.flatMap(([field, noun]) => {
-    const count = activity[field];
-    return count === undefined ? [] : counted(count - (earlier?.[field] ?? 0), noun);
+    const total = activity[field];
+    if (total === undefined) return [];
+    const count = total - (earlier?.[field] ?? 0);
+    return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
   });
   return `random: ${parts.join(', ')}`;
 }
