@@ -9,7 +9,11 @@ import type { KnownSummary } from '../../apps/system/known/summary.ts';
 import { observeAction } from './action.ts';
 import { entriesOf } from './declarations.ts';
 import { contentsOf } from './junit.ts';
-import { observeServerProjects, observeServerSuites } from './server-projects.ts';
+import {
+  observeKitUpdates,
+  observeServerProjects,
+  observeServerSuites,
+} from './server-projects.ts';
 import { compareSignatures } from './signatures.ts';
 import { fieldsOf, type Line, type Printed, type Workspace } from './workspace.ts';
 
@@ -58,8 +62,7 @@ export const PARTS: Record<string, Part> = {
       if (programTexts.has(text) && user.leavesToNewest(`program ${name}`)) continue;
       programTexts.add(text);
       const { status, stderr } = user.node(`programs/${name}`);
-      const error = /^\w*(Error|Failure).*/m.exec(stderr)?.[0] ?? 'fails';
-      user.gives(`program ${name}`, status === 0 ? 'runs' : error);
+      user.gives(`program ${name}`, status === 0 ? 'runs' : errorIn(stderr));
     }
   },
   scenarios(user) {
@@ -150,6 +153,14 @@ export const PARTS: Record<string, Part> = {
     const { stdout } = user.node('servers.mjs', user.project, user.path('server-data'));
     user.gives('data of the example server', stdout.trim());
   },
+  host(user) {
+    const { status, stdout, stderr } = user.node('hosts.mjs', 'host-data');
+    if (status !== 0) throw new Error(`hosts.mjs fails: ${errorIn(stderr)}`);
+    for (const line of stdout.trim().split('\n')) {
+      const { what, value } = JSON.parse(line) as { what: string; value: unknown };
+      user.gives(`store of Host: ${what}`, JSON.stringify(value));
+    }
+  },
   junit(user) {
     for (const [name, words] of Object.entries({
       tests: ['passing.raft', 'failing.raft'],
@@ -219,6 +230,8 @@ export const PARTS: Record<string, Part> = {
   },
   'server-projects': observeServerProjects,
   'server-suites': observeServerSuites,
+  // It replaces the kits that the two parts above test.
+  'kit-updates': observeKitUpdates,
   lab(user) {
     if (user.leavesToNewest('lab')) return;
     const { of, stderr } = user.whitewater(LAB);
@@ -299,6 +312,10 @@ function totals(user: Workspace, name: string, { of, stderr }: Printed): void {
 function staleText(summary: Record<string, unknown> | undefined): string | undefined {
   const list = summary?.knownFindings as KnownSummary | undefined;
   return list && `${list.stale.length} stale cases`;
+}
+
+function errorIn(stderr: string): string {
+  return /^\w*(Error|Failure).*/m.exec(stderr)?.[0] ?? 'fails';
 }
 
 function firstLine(text: string): string {

@@ -43,6 +43,12 @@ const ADAPTER_FILES = [
   '!**/*_test.go',
 ];
 
+const PROGRAM_PAGES = [
+  'docs/reference/api.md',
+  'docs/internals/embedding.md',
+  'examples/embedding/README.md',
+];
+
 /** Returns the new folder in `corpora`. Inputs such as histories come from the release before. */
 export async function record(project: string, corpora: string): Promise<string> {
   const user = new Workspace(join(CORPORA, releases().at(-1) ?? ''), project);
@@ -53,10 +59,11 @@ export async function record(project: string, corpora: string): Promise<string> 
     for (const name of names) rmSync(user.path(name), { recursive: true, force: true });
   };
   remove('changes.jsonl', 'types', 'scenarios', 'programs', 'campaign', 'failures', 'server-data');
-  remove('known.json', 'known', 'shards', 'course', 'lab', 'with-adapter');
+  remove('known.json', 'known', 'shards', 'course', 'lab', 'with-adapter', 'host-data');
   copyShipped(user);
   packAdapters(user);
   await writeStored(user);
+  writeHostData(user);
   writeKnown(user);
   writeShards(user);
   writeLab(user);
@@ -95,11 +102,10 @@ function copyShipped(user: Workspace): void {
   ]) {
     execFileSync('tar', ['czf', user.path(`${name}.tar.gz`), '--numeric-owner', name], { cwd });
   }
-  const apiPage = existsSync(join(project, 'docs/api.md')) ? 'api.md' : 'reference/api.md';
-  const page = readFileSync(join(project, 'docs', apiPage), 'utf8');
+  const pages = PROGRAM_PAGES.map((page) => readFileSync(join(project, page), 'utf8')).join('\n');
   mkdirSync(user.path('programs'));
   // A block that is followed by its output is a whole program.
-  const blocks = page.matchAll(/^```ts\n((?:(?!```).*\n)*)```\n(?:(?!```).*\n)*```text$/gm);
+  const blocks = pages.matchAll(/^```ts\n((?:(?!```).*\n)*)```\n(?:(?!```).*\n)*```text$/gm);
   for (const [offset, [, source]] of [...blocks].entries()) {
     writeFileSync(
       user.path(`programs/${offset + 1}.mjs`),
@@ -168,6 +174,12 @@ async function writeStored(user: Workspace): Promise<void> {
     )
       rmSync(file, { force: true });
   }
+}
+
+function writeHostData(user: Workspace): void {
+  mkdirSync(user.path('host-data'));
+  const { status, stderr } = user.node('hosts.mjs', 'host-data', 'create');
+  if (status !== 0) throw new Error(`hosts.mjs writes no stores: ${stderr}`);
 }
 
 /** A list with a failed statement and the failures of random runs, and the edition of those runs. */

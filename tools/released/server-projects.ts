@@ -48,3 +48,13 @@ export function observeServerSuites(user: Workspace): void {
     user.gives(`${folder}: failed tests of the suite`, failed.join('; ') || 'none');
   }
 }
+
+/** `init --update` must read the stamp of the release's kit, and find none of its files edited. */
+export function observeKitUpdates(user: Workspace): void {
+  for (const language of LANGUAGES) {
+    const folder = `${FOLDER}/${language}`;
+    user.whitewaterIn(folder, 'init --update');
+    if (!user.leavesToWhole(`${folder}: exit status of run`))
+      user.whitewaterIn(folder, 'run scenarios');
+  }
+}
