@@ -2,6 +2,7 @@
 // try next. Everything that does not pass goes to the usual report, which shows it in full.
 
 import { basename, dirname } from 'node:path';
+import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, raftName } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import { lineWidth, type Output } from '../../system/host.ts';
@@ -72,7 +73,7 @@ export class StartScreenReporter implements Reporter {
       ...summaryLines(summary, this.subject, paintFor(this.out), lineWidth(this.out)),
       '',
       'Next, list the tests of a topic, find a planted bug, or open the playground:',
-      `  ${commandName()} run scenarios/reconfiguration`,
+      `  ${commandName()} run scenarios/reconfiguration --edition ${NEWEST_EDITION}`,
       `  ${commandName()} fuzz --bail --bug ${PLANTED_BUG}`,
       `  ${commandName()} play`,
     ];
