@@ -41,6 +41,21 @@ describe('the edition', () => {
     expect(ended.out).not.toContain(`--edition ${String(edition)}`);
   });
 
+  test.each([
+    [undefined, 'tests', true],
+    [undefined, 'tests pinned.raft', true],
+    [undefined, 'pinned.raft', false],
+    [undefined, 'tests --edition 0.5', false],
+    ['0.5', 'tests', false],
+  ])('%s, with `run %s`, is named in the summary: %s', async (edition, words, isNamed) => {
+    const folder = project(edition, { 'pinned.raft': 'edition 0.5\ncluster of 1\ntick\n' });
+    const line = `run ${words} --built-in --no-cause`;
+    const { out } = await typed(folder, line);
+    expect(/default edition ([\d.]+)/.exec(out)?.[1], out).toBe(isNamed ? '0.5' : undefined);
+    const json = await typed(folder, `${line} --json`);
+    expect(json.out.includes('"defaultEdition":"0.5"')).toBe(isNamed);
+  });
+
   test('counts for the project’s adapter, and yields to a line of the file', async () => {
     const text = 'cluster of 3\nno convergence\nshut down 0\n';
     const folder = project('0.6', { 'b.raft': text, 'c.raft': `edition 0.7\n${text}` });

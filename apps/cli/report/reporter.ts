@@ -2,7 +2,14 @@
 // they come, then one `end`, also when the run was interrupted.
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
-import type { Implementation, Level, RequestPath, Stage, TraceEvent } from '../../../sim/index.ts';
+import type {
+  EditionName,
+  Implementation,
+  Level,
+  RequestPath,
+  Stage,
+  TraceEvent,
+} from '../../../sim/index.ts';
 import type { Change } from '../../system/code/checksums.ts';
 import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownMatch } from '../../system/known/list.ts';
@@ -153,6 +160,8 @@ export interface RunSummary extends Account {
   /** With `--seeds`: the range, all runs, and the tests that ran once because they have a `seed` line. */
   readonly seeds?: SeedRange & { readonly runs: number; readonly pinned: number };
   readonly suite?: SuiteSummary | undefined;
+  /** The edition of the tests for which no line, flag or project file names one, if any ran. */
+  readonly defaultEdition?: EditionName;
   readonly milliseconds: number;
   readonly status: ExitStatus;
 }

@@ -18,12 +18,13 @@ export function summaryLines(
 ): string[] {
   const seconds = (summary.milliseconds / 1000).toFixed(summary.milliseconds < 10_000 ? 2 : 0);
   const files = counted(summary.files, 'file');
-  const { seeds } = summary;
+  const { seeds, defaultEdition } = summary;
   const which =
     seeds === undefined
       ? `default seed ${seed}`
       : `seeds ${seeds.first}..${seeds.last}, ${counted(seeds.runs, 'run')}`;
-  const tail = `(${files}, ${which}, ${seconds} s)`;
+  const edition = defaultEdition === undefined ? '' : `, default edition ${defaultEdition}`;
+  const tail = `(${files}, ${which}${edition}, ${seconds} s)`;
   const parts = partsOf(summary, style);
   const head = parts.map(({ text }) => text).join(', ');
   const on = `on ${raft}`;

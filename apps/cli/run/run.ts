@@ -22,7 +22,7 @@ import { Tally } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
 import type { RunTools } from './tools.ts';
 import { rewriteGolden, withUnshown } from './update.ts';
-import { atStage, CORE } from '../../../sim/index.ts';
+import { atStage, CORE, DEFAULT_EDITION } from '../../../sim/index.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
 /** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
@@ -86,6 +86,7 @@ class Run {
   private readonly failures: TestResult[] = [];
   /** The last tests in a row in which the implementation did not answer. */
   private silent = 0;
+  private usesDefaultEdition = false;
   private notable: RunEnd['notable'];
   private failed: FailedTest | undefined;
 
@@ -150,6 +151,7 @@ class Run {
       ];
       reporter.end({
         ...counts,
+        ...(this.usesDefaultEdition && { defaultEdition: DEFAULT_EDITION }),
         stage,
         suggestedStage: stageAdvice(this.tally.suggestedStage, tested, this.tools.commandWith),
         rules: this.tally.rulesOn(staged),
@@ -333,6 +335,7 @@ class Run {
       if (this.stopped) this.tally.notRun += 1;
       else {
         const test = await this.prepared(picked);
+        this.usesDefaultEdition ||= test.edition === undefined;
         const outcome = await this.runner.run(test, loaded);
         const { file, parsed } = loaded;
         const { seed, skipped } = outcome.result;
