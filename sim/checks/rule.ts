@@ -117,11 +117,12 @@ export function rule<
 }
 
 /** The fields that a related rule inherits from this one, for use as `...like(firstRule)`. */
-export function like({ property, evidence, source, needs, reports, parts }: Rule) {
+export function like({ property, evidence, guardsSafety, source, needs, reports, parts }: Rule) {
   return {
     property,
     evidence,
     source,
+    ...(guardsSafety !== undefined && { guardsSafety }),
     ...(needs && { needs }),
     ...(reports && { reports }),
     ...(parts && { parts }),

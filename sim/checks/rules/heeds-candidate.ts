@@ -45,7 +45,6 @@ export const followerHeedsCandidate = rule({
   ...like(leaderHeedsCandidate),
   code: 'follower-heeds-candidate',
   headline: 'Follower leaves a live leader for a candidate',
-  guardsSafety: 'with-leases',
   says: 'A follower with check-quorum ignores unforced campaigns while it hears a live leader.',
   exemptions: {
     'during-write': PRE_VOTE_ONLY_EXEMPTION,

@@ -55,7 +55,6 @@ export const voteChanged = rule({
   ...like(voteCleared),
   code: 'vote-changed',
   headline: 'Vote changed within its term',
-  guardsSafety: true,
   says: 'Within a term, a vote changes only to the winner.',
   exemptions: { 'unsent-vote': UNSENT_VOTE_EXEMPTION },
   on: {
