@@ -68,14 +68,14 @@ export function recoverEach(
 
 /**
  * The survivor whose committed entries the new cluster is sure to keep: among those that can win an election,
- * the one with the fewest. It must also have all that any survivor's snapshot or durable state machine holds,
- * because that cannot be undone.
+ * the one with the fewest. It must also have all that any survivor's snapshot holds, because that
+ * cannot be undone.
  */
 function survivorWithGuaranteedLog({ checker }: World, survivors: readonly Server[]): Server {
   const held = (server: Server): number => checker.heldBy(server) ?? 0;
   const canWin = (server: Server): boolean =>
     2 * survivors.filter((other) => newestFirst(server, other) <= 0).length > survivors.length;
-  const applied = survivors.map(({ disk }) => disk.read().applied ?? disk.snapshot?.index ?? 0);
+  const applied = survivors.map(({ disk }) => disk.snapshot?.index ?? 0);
   const winners = survivors.filter(canWin).sort(newestFirst);
   const enough = winners.filter((server) => held(server) >= Math.max(...applied));
   return enough.sort((one, other) => held(one) - held(other)).at(0) ?? winners[0];
@@ -111,6 +111,7 @@ function restartAll(world: World, recovery: Recovery): void {
   const what = `an operator made ${endpointNames(voters)} ${role} in tick ${world.now}`;
   const facts = [...(recovery.facts ?? []), ...describeUnfencedNodes(world, voters)];
   world.notes.push([`unsafe: ${what}${how}`, ...facts].join('; '));
+  if (world.setup.hasDurableMachines === true) world.notes.push(describeResetMachines(voters));
   suspendChecksForRecovery(world, what, fencing);
   beginGeneration(world, recovery);
   for (const server of survivors) {
@@ -201,4 +202,10 @@ function describeUnfencedNodes({ nodes }: World, voters: readonly NodeId[]): rea
     .map(({ id }) => id);
   if (ids.length === 0) return [];
   return [`${endpointNames(ids)} ${ids.length === 1 ? 'is' : 'are'} not fenced`];
+}
+
+/** The new log may lack entries that a state machine has applied, so none is kept. */
+function describeResetMachines(voters: readonly NodeId[]): string {
+  const machines = voters.length === 1 ? 'machine' : 'machines';
+  return `\`recover\` empties the durable state ${machines} of ${endpointNames(voters)}; a node starts from its snapshot, if it has one, and applies the rest once the new cluster has committed it`;
 }

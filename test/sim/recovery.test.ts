@@ -50,6 +50,33 @@ describe('after a forced recovery, the note that lists lost writes', () => {
   });
 });
 
+describe.each(['0.5', '1.1'])('in edition %s, a forced recovery', (edition) => {
+  const recovering = (cluster: string, recover: string): TestResult =>
+    run(
+      `edition ${edition}; ${cluster}; elect 0; client 1 writes x = 5; tick 10; ${recover}, fencing 0; check 1.applied is 0; eventually 1.stateMachine.x is 5`.replaceAll(
+        '; ',
+        '\n',
+      ),
+    );
+  const notesOnMachines = ({ notes }: TestResult): string[] =>
+    notes.filter((note) => note.includes('state machine'));
+
+  it.each(['recover 1 2 as voters', 'recover 1 2 as voters, each from its own disk'])(
+    'says that it empties durable state machines: %s',
+    (recover) => {
+      const result = recovering('cluster of 3 with durable state machine', recover);
+      expect(result.verdict).toBe('passed');
+      expect(notesOnMachines(result)).toEqual([expect.stringContaining('of n1 and n2')]);
+    },
+  );
+
+  it('does not mention state machines that are only in memory', () => {
+    const result = recovering('cluster of 3', 'recover 1 2 as voters');
+    expect(result.verdict).toBe('passed');
+    expect(notesOnMachines(result)).toEqual([]);
+  });
+});
+
 describe('a split brain after a forced recovery', () => {
   it.each([
     ['no client asks the old majority', UNFENCED],
