@@ -85,7 +85,8 @@ export {
   isReadCommand,
   readCommand,
 } from './common/command.ts';
-export { Convergence, type ConvergenceState, isAdapterHint } from './liveness/convergence.ts';
+export { Convergence, type ConvergenceState } from './liveness/convergence.ts';
+export { isAdapterHint } from './liveness/stall-report.ts';
 export { Coverage, type CoverageData, type Receiver, RECEIVERS } from './coverage/coverage.ts';
 export {
   FAMILIES,

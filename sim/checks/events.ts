@@ -32,6 +32,7 @@ import type { ClientRequest, ClientResponse, Packet } from '../common/packet.ts'
 import type { Raft } from '../common/raft.ts';
 import type { ClientOrReadRequest } from '../listener.ts';
 import type { Stall } from '../liveness/recovery.ts';
+import type { UnservedClients } from '../liveness/waiting-clients.ts';
 import type { Before } from '../server/before.ts';
 import type { PendingRead, Server } from '../server/server.ts';
 import type { CommandApplication } from './facts/replication/applied-commands.ts';
@@ -313,16 +314,8 @@ export interface RuleEvents {
   ): void;
   /** An adapter-defined operation on a member has not returned, `ticks` after the cluster recovered. */
   operationOverdue(server: Server, operation: OpenOperation, ticks: number): void;
-  /**
-   * The cluster has recovered, but these clients have retried for `ticks` without a result. For `idleTicks`
-   * of that time the cluster did nothing, or with `isLivelock` it only held elections and committed no-ops.
-   */
-  leftWaiting(
-    clients: readonly Client[],
-    ticks: number,
-    idleTicks: number,
-    isLivelock: boolean,
-  ): void;
+  /** The cluster has recovered, but some clients get no result. */
+  leftWaiting(wait: UnservedClients): void;
   /**
    * A stall is exempt because messages or writes are slow. `missing` says what the cluster has not achieved
    * in `ticks`, and `trial` how a comparison cluster did.

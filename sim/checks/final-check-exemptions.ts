@@ -5,8 +5,16 @@ import { type AppliedExemption, GAP_REASONS } from '../common/findings/gaps.ts';
 import type { ExemptionId } from './catalogue.ts';
 import type { Exemption } from './waivers.ts';
 
+/** How a copy of a stalled cluster is cured of the cause that an exemption blames. */
+export type TrialKind = 'better-timing' | 'without-node' | 'fast-disks' | 'restart';
+
+/** Such a trial is made only in a run that would fail, and counts only if the copy passes. */
+export function isLastResort(kind: TrialKind): boolean {
+  return kind === 'fast-disks' || kind === 'restart';
+}
+
 const RECOVERS_WITHOUT_CULPRIT =
-  'the other nodes recover without that node, in a copy of the cluster';
+  'the other nodes recover without that node, in a copy of the cluster, unless that copy is exempt too';
 
 type FinalCheckExemptionCode =
   AppliedExemption['code'] | 'leader-changed' | 'unknown-leader' | 'still-busy' | 'long-command';
@@ -17,8 +25,8 @@ interface ExemptionConditions extends Pick<Exemption, 'still'> {
    * that this exemption's rule cannot be met.
    */
   readonly proves?: ExemptionId;
-  /** Whether the exemption applies only if a copy of the cluster recovers with better timing. */
-  readonly blamesTiming?: true;
+  /** The copy in which the stalled step must not fail. Without one, the reason alone is enough. */
+  readonly trial?: TrialKind;
 }
 
 export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, ExemptionConditions>> =
@@ -32,27 +40,35 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       still: 'the cluster recovers if the voting rules let any running node win',
       proves: 'no-write/open-change',
     },
-    'damaged-leader': { still: RECOVERS_WITHOUT_CULPRIT, proves: 'member-behind/damaged-leader' },
-    'removed-disturber': { still: RECOVERS_WITHOUT_CULPRIT },
+    'damaged-leader': {
+      still: RECOVERS_WITHOUT_CULPRIT,
+      trial: 'without-node',
+      proves: 'member-behind/damaged-leader',
+    },
+    'removed-disturber': { still: RECOVERS_WITHOUT_CULPRIT, trial: 'without-node' },
     'slow-messages': {
-      still: 'a copy of the cluster recovers once messages and writes are fast',
-      blamesTiming: true,
+      still:
+        'a copy of the cluster recovers once messages and writes are fast, unless that copy is exempt too',
+      trial: 'better-timing',
     },
     'slow-disk': {
       still: 'a copy of the stalled cluster passes the final check once only its disks are fast',
+      trial: 'fast-disks',
       proves: 'member-behind/slow-disk',
     },
     'equal-timeouts': {
-      still: 'nodes keep campaigning, and the cluster recovers under a leader that lasts',
-      blamesTiming: true,
+      still:
+        'nodes keep campaigning, and a copy of the cluster recovers once the tie is broken, unless that copy is exempt too',
+      trial: 'better-timing',
     },
     'short-terms': {
-      still: 'a copy of the cluster recovers without that limit',
-      blamesTiming: true,
+      still: 'a copy of the cluster recovers without that limit, unless that copy is exempt too',
+      trial: 'better-timing',
     },
     'withheld-ticks': {
       still:
         'a copy of the stalled cluster passes the final check once only that node has restarted',
+      trial: 'restart',
       proves: 'no-leader/withheld-ticks',
     },
     'lost-data': {

@@ -3,59 +3,69 @@
 // Source: paper section 5.3, "the leader retries AppendEntries RPCs indefinitely".
 
 import type { LogIndex, NodeId } from '../../core/index.ts';
-import { notCheckedGap, type Gap } from '../common/findings/gaps.ts';
+import { type GapReason, notCheckedGap } from '../common/findings/gaps.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { World } from '../world.ts';
 import { Deadline } from './deadline.ts';
 import { liveServers } from './electable.ts';
-import {
-  recordStallExemption,
-  stallExemptionFor,
-  copyWithBetterTiming,
-} from './stall-exemptions.ts';
+import type { Trial } from './exemption-trials.ts';
+import { type FailedTrial, RecoveryProgress } from './recovery.ts';
+import { type Attempt, stallExemptionOf, tryExemption } from './stall-exemptions.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-import { adoptViolationsOfCopy } from './trials.ts';
-import { whyUnrecoverable } from './unrecoverable.ts';
+import type { TrialKind } from '../checks/final-check-exemptions.ts';
 import { isHeldUp } from '../checks/hold-ups.ts';
 
-/**
- * The members that have not applied the log up to `owed`. If they are exempt, `behind` is empty, and `gap`
- * says why.
- */
-interface LaggingMembers {
+/** The members that have not applied the log up to `owed`. */
+export interface LaggingMembers {
   readonly behind: readonly NodeId[];
   readonly owed: LogIndex;
-  readonly gap?: Gap;
+  /** If that trial is shown, members lag only there, and `behind` is empty. */
+  readonly failedTrial?: FailedTrial;
 }
 
-/**
- * Waits for all members to catch up without a new write. Returns those that lag at the deadline, or undefined
- * if none does.
- */
+/** Why the phase demands nothing. */
+interface NotChecked {
+  readonly reason: GapReason;
+  readonly detail?: string;
+}
+
+/** How the phase has ended. Undefined if all members have caught up. */
+type CatchUpEnd = LaggingMembers | NotChecked | undefined;
+
+/** Waits for all members to catch up without a new write. */
 export function* awaitCatchUp(
   world: World,
   deadline: Deadline,
-  isRetimed = false,
+  within: TrialKind | undefined,
   isWorthWaiting?: () => boolean,
-) {
+): Generator<'waiting', CatchUpEnd> {
   // Fix the target now: clients may still add to the log, and members would never reach a moving target.
   const end = catchUpTarget(world);
   while (!world.halted && !hasCaughtUp(world, end)) {
     if (deadline.hasPassed()) {
-      const lag = findLaggingMembers(world, end, isRetimed);
-      const fails = lag !== undefined && lag.behind.length > 0;
-      if (!fails || !deadline.extendForRepair(isWorthWaiting)) return lag;
+      const result = judgeAtDeadline(world, end, within);
+      if (!isLag(result) || !deadline.extendForRepair(isWorthWaiting)) return result;
     }
-    yield 'waiting' as const;
+    yield 'waiting';
   }
   return undefined;
 }
 
-export function catchUpInCopy(copy: World, isRetimed = false): LaggingMembers | undefined {
+export function catchUpInCopy(copy: World, within: TrialKind | undefined): CatchUpEnd {
   const deadline = new Deadline(copy);
-  return deadline.finish(awaitCatchUp(copy, deadline, isRetimed));
+  return deadline.finish(awaitCatchUp(copy, deadline, within));
+}
+
+export function isLag(result: CatchUpEnd): result is LaggingMembers {
+  return result !== undefined && 'behind' in result;
+}
+
+/** Reports the phase as not checked, if it has ended so. */
+export function noteUncheckedCatchUp(world: World, result: CatchUpEnd): void {
+  if (result === undefined || isLag(result)) return;
+  world.noteGap(notCheckedGap('catch-up', result.reason, result.detail));
 }
 
 /** Whether all members have applied all that their leader can commit without a new write. */
@@ -93,39 +103,44 @@ function recordCatchUpExemptions(world: World, owed: LogIndex, end: LogIndex): v
     checks.rules.exempt('idle-member-behind/only-commands');
 }
 
-function findLaggingMembers(
-  world: World,
-  end: LogIndex,
-  isRetimed: boolean,
-): LaggingMembers | undefined {
+function judgeAtDeadline(world: World, end: LogIndex, within: TrialKind | undefined): CatchUpEnd {
   const members = membersOf(world);
   const owed = Math.min(end, requiredAppliedIndex(world, members));
-  let behind: readonly NodeId[] = members
-    .filter((one) => !hasAppliedUpTo(one, owed))
-    .map(({ id }) => id);
-  if (behind.length === 0) {
-    // Without a leader, the next phase reports the stall or exempts it.
-    if (world.currentLeader() !== undefined) recordCatchUpExemptions(world, owed, end);
+  const behind = members.filter((one) => !hasAppliedUpTo(one, owed)).map(({ id }) => id);
+  const hasStatus = isReported(world.raft.about, 'status');
+  const isLed = world.currentLeader() !== undefined;
+  if (behind.length === 0 && (isLed || !hasStatus)) {
+    if (isLed) recordCatchUpExemptions(world, owed, end);
     return undefined;
   }
-  if (!isReported(world.raft.about, 'status') && members.some(({ options }) => !options.noOp)) {
+  if (!hasStatus && members.some(({ options }) => !options.noOp)) {
     world.checks.rules.exempt('idle-member-behind/unknown-leader');
-    return { behind: [], owed, gap: notCheckedGap('catch-up', 'unknown-leader') };
+    return { reason: 'unknown-leader' };
   }
-  const exemption = whyUnrecoverable(world);
-  if (!exemption || !stallExemptionFor(world, exemption.code, 'idle-member-behind'))
-    return { behind, owed };
-  if (exemption.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world)))
-    behind = behindDespiteDamage(world, behind);
-  else {
-    const copy = isRetimed ? undefined : copyWithBetterTiming(world, exemption);
-    const again = copy && catchUpInCopy(copy, true);
-    if (copy !== undefined) adoptViolationsOfCopy(world, copy, 'a better timing');
-    behind = behind.filter((id) => again?.behind.includes(id));
+  const exemption = stallExemptionOf(world, within);
+  if (exemption?.code === 'damaged-leader' && hasSteadyLeader(world, liveServers(world))) {
+    const unaffected = behindDespiteDamage(world, behind);
+    if (unaffected.length > 0) return { behind: unaffected, owed };
   }
-  if (behind.length > 0) return { behind, owed };
-  recordStallExemption(world, exemption.code, 'idle-member-behind');
-  return { behind, owed, gap: notCheckedGap('catch-up', exemption.code, exemption.detail) };
+  const verdict = tryExemption(world, exemption, { rule: 'idle-member-behind', within, retry });
+  if (verdict.kind === 'exempt')
+    return { reason: verdict.exemption.code, detail: verdict.exemption.detail };
+  // Without a leader, nothing says what members owe. The next phase waits for one.
+  if (verdict.kind === 'stands')
+    return behind.length > 0 ? { behind, owed } : { reason: 'no-leader' };
+  const { trial, failure } = verdict;
+  const inBoth = behind.filter((id) => failure.idle?.behind.includes(id));
+  const failedTrial = { trial, recovery: failure, isShown: inBoth.length === 0 };
+  return { behind: inBoth, owed, failedTrial };
+}
+
+function retry({ kind, copy }: Trial): Attempt<RecoveryProgress> {
+  const recovery = new RecoveryProgress(copy, null, { isWhole: true, within: kind });
+  const result = recovery.deadline.finish(awaitCatchUp(copy, recovery.deadline, kind));
+  if (result === undefined) return { kind: 'passed' };
+  if (!isLag(result)) return { kind: 'undecided', reason: result.reason };
+  recovery.failCatchUp(result, false);
+  return { kind: 'failed', failure: recovery };
 }
 
 /**

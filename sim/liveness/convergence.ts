@@ -4,51 +4,39 @@
 // again at the deadline, because a node may discover damage in between.
 
 import type { NodeId } from '../../core/index.ts';
-import { findRule } from '../checks/catalogue.ts';
 import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
+import { isLastResort } from '../checks/final-check-exemptions.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
 import { notCheckedGap, type AppliedExemption } from '../common/findings/gaps.ts';
-import { isReported } from '../common/declared/model.ts';
 import { grouped } from '../common/text/grouped.ts';
-import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
-import { type Reason, reasonText, whyStalled } from '../explain/index.ts';
+import { type Reason, reasonText } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
 import type { Server } from '../server/server.ts';
-import { mergeExemptionsAndWaivers } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
 import { builtInClusterWithSameTiming } from './built-in-twin.ts';
-import { liveServers } from './electable.ts';
+import type { Trial } from './exemption-trials.ts';
 import {
+  type Attempt,
   recordStallExemption,
-  stallExemptionFor,
-  copyWithBetterTiming,
+  stallExemptionOf,
+  type StallVerdict,
+  tryExemption,
 } from './stall-exemptions.ts';
-import { freezeOthers, silenceOthers, adoptViolationsOfCopy, unlessCrashed } from './trials.ts';
-import { lostTermRaceExemption } from './term-race.ts';
-import { phasesOf, type RunningPhase } from './phases.ts';
+import { freezeOthers, silenceOthers, unlessCrashed } from './trials.ts';
+import { type Experiments, phasesOf, type RunningPhase } from './phases.ts';
 import { usualRecoveryTicks } from './recovery-time.ts';
-import { RecoveryProgress } from './recovery.ts';
+import { type CheckScope, RecoveryProgress } from './recovery.ts';
 import { slowDiskExemption } from './slow-disk.ts';
-import { fasterRival, fasterRivalText } from './faster-rival.ts';
-import { stallDetails, stallFacts } from './stall-facts.ts';
-import { type StallExemption, whyUnrecoverable } from './unrecoverable.ts';
+import {
+  reportedCheck,
+  stallCause,
+  type StallCause,
+  stalledWorldOf,
+  stallReasons,
+  stallViolation,
+} from './stall-report.ts';
+import { lostQuorumExemption, type StallExemption } from './unrecoverable.ts';
 import { withheldTicksExemption } from './withheld-ticks.ts';
-
-const RECOVERS_WITH_WRITE_NOTE = 'with one more write, the cluster recovers';
-const STALLS_WITH_BETTER_TIMING_NOTE =
-  'the timing of this test does not explain the stall: this report shows a copy of the cluster with a better timing, such as fast messages and writes, which stalls too';
-const NO_OP_ADAPTER_HINT =
-  'this assumes that a new leader appends an empty entry; if the library does not, declare `fixed.noOp: false` in the adapter, but first rule out a bug that looks the same: a new leader may forget its no-op';
-const LEADER_FIELD_ADAPTER_HINT =
-  'if the library does not track its leader, let the adapter report the sender of the last AppendEntries that the node accepted in its term, or take `status` out of `reports`';
-
-/**
- * Whether a line of a stall's explanation suggests a change to the adapter. Even short reports show such
- * lines.
- */
-export function isAdapterHint(reason: string): boolean {
-  return reason === NO_OP_ADAPTER_HINT || reason === LEADER_FIELD_ADAPTER_HINT;
-}
 
 /**
  * The state of the liveness check. `impossible`: even a correct Raft might not recover, so the run is exempt.
@@ -78,13 +66,8 @@ export class Convergence {
    * nodes.
    */
   private readonly isFinal: boolean;
-  /**
-   * Set if a copy of the cluster with better timing has stalled too. Reports then describe that copy's check.
-   */
-  private retimed: Convergence | undefined;
-  private isRetimed = false;
   /** Whether this is an experiment whose result only another `Convergence` reads. */
-  private isTrial: boolean;
+  private readonly isExperiment: boolean;
 
   /**
    * Ends all faults of the world and restarts nodes. With `among`, only these nodes recover; the
@@ -92,26 +75,24 @@ export class Convergence {
    */
   constructor(world: World, among?: readonly NodeId[] | null);
   /**
-   * Starts at the write phase, in a copy of a world whose faults have already ended.
+   * An experiment in a copy of a world whose faults have already ended.
    * @internal
    */
-  constructor(world: World, among: readonly NodeId[] | null, from: 'write');
-  constructor(world: World, among: readonly NodeId[] | null = null, from?: 'write') {
+  constructor(world: World, among: readonly NodeId[] | null, experiment: CheckScope);
+  constructor(world: World, among: readonly NodeId[] | null = null, experiment?: CheckScope) {
     this.world = world;
     this.startedAt = world.now;
-    this.isFinal = among === null && from !== 'write';
-    this.isTrial = from === 'write';
-    this.recovery = new RecoveryProgress(world, among);
+    this.isExperiment = experiment !== undefined;
+    this.isFinal = among === null && !this.isExperiment;
+    this.recovery = new RecoveryProgress(world, among, experiment ?? { isWhole: this.isFinal });
     this.ticks = this.runPhases();
-    if (from === 'write') return;
+    if (this.isExperiment) return;
     world.remark('phase', 'convergence begins');
     clearFaults(world, among);
-    // The newest configuration on a running node may differ from the newest committed one, for
-    // instance after a recovery. A quorum of either is enough.
-    const missing = missingQuorum(world, world.checker.committedConfiguration.configuration);
-    if (missing !== undefined && missingQuorum(world, newestConfiguration(world)) !== undefined) {
-      this.endAsImpossible({ code: 'no-majority', detail: missing });
-    }
+    const exemption = lostQuorumExemption(world);
+    if (exemption === undefined) return;
+    recordStallExemption(world, exemption.code, stallViolation(this.recovery).rule);
+    this.endAsImpossible(exemption);
   }
 
   /** Lets the nodes `ids` of a world recover, while all others stay silent for good. */
@@ -149,8 +130,6 @@ export class Convergence {
     this.state = 'impossible';
     this.reason = detail;
     this.code = code;
-    if (this.world.checker.checks('convergence'))
-      recordStallExemption(this.world, code, this.stallViolation().rule);
     this.world.suspend('convergence', detail, code);
   }
 
@@ -172,8 +151,12 @@ export class Convergence {
   }
 
   private *runPhases(): RunningPhase {
-    for (const phase of phasesOf(this.world, this.isFinal))
-      yield* phase(this.recovery, (world) => Convergence.tryWrite(world));
+    const experiments: Experiments = {
+      tryWrite: (world) => Convergence.tryWrite(world),
+      stallsWithSteadyLeader: () => this.stallsWithSteadyLeader(),
+    };
+    for (const phase of phasesOf(this.world, this.recovery.scope.isWhole))
+      yield* phase(this.recovery, experiments);
     this.endAsConverged();
   }
 
@@ -190,7 +173,7 @@ export class Convergence {
    */
   private static tryWrite(world: World): ConvergenceState {
     const copy = world.copy();
-    const rest = new Convergence(copy, null, 'write');
+    const rest = new Convergence(copy, null, { isWhole: false });
     return unlessCrashed('stalled', () => {
       rest.resumePhase();
       const state = rest.finish();
@@ -200,26 +183,69 @@ export class Convergence {
   }
 
   private checkStall(): void {
-    const { world } = this;
-    // A retimed copy has already held back the nodes whose shorter timeouts prevent an election, so
-    // those timeouts explain no stall there.
-    const exemption: StallExemption | undefined =
-      whyUnrecoverable(world) ?? (this.isRetimed ? undefined : lostTermRaceExemption(world));
-    if (
-      exemption === undefined ||
-      stallExemptionFor(world, exemption.code, this.stallViolation().rule) === undefined ||
-      this.stallsWithout(exemption.culprit) ||
-      this.stallsRetimed(exemption)
-    ) {
-      // Extend the deadline only for a run that would otherwise fail, so that all other runs keep their
-      // hashes.
-      const isProven = world.halted || this.retimed !== undefined;
-      if (isProven || !this.recovery.deadline.extendForLateLeader()) this.endAsStalled();
-      if (!isProven && this.state === 'stalled' && this.awaitsRepair()) this.state = 'running';
-    } else {
-      if (exemption.code === 'slow-messages') this.compareWithBuiltIn();
-      this.endAsImpossible(exemption);
+    const { world, recovery } = this;
+    const verdict = this.tryExemption(stallExemptionOf(world, recovery.scope.within));
+    if (verdict.kind === 'exempt') {
+      if (verdict.exemption.code === 'slow-messages') this.compareWithBuiltIn();
+      return this.endAsImpossible(verdict.exemption);
     }
+    if (verdict.kind === 'disproved') {
+      const { trial, failure } = verdict;
+      // Under a bad timing, the cluster shows nothing of the bug. Nor does it if the bug needs an
+      // idle cluster.
+      const isShown = trial.kind === 'better-timing' || reportedCheck(failure).idle !== undefined;
+      recovery.failedTrial = { trial, recovery: failure, isShown };
+    }
+    // Extend the deadline only for a run that would otherwise fail, so that all other runs keep their
+    // hashes.
+    const { isProven } = this;
+    if (isProven || !recovery.deadline.extendForLateLeader()) this.endAsStalled();
+    if (!isProven && this.state === 'stalled' && this.awaitsRepair()) this.state = 'running';
+    if (this.state === 'running') recovery.failedTrial = undefined;
+  }
+
+  private stallsWithSteadyLeader(): boolean {
+    const { world, recovery } = this;
+    if (!world.checker.checks('convergence')) return false;
+    const exemption = stallExemptionOf(world, recovery.scope.within);
+    const verdict = this.tryExemption(exemption, 'leader-ignores-read');
+    if (verdict.kind === 'disproved')
+      recovery.failedTrial = { trial: verdict.trial, recovery: verdict.failure, isShown: true };
+    return verdict.kind === 'disproved' || world.halted;
+  }
+
+  /** Whether more time or faster disks could not change the verdict. */
+  private get isProven(): boolean {
+    const { failedTrial } = this.recovery;
+    return (
+      this.world.halted || (failedTrial?.trial.kind === 'better-timing' && failedTrial.isShown)
+    );
+  }
+
+  private tryExemption(
+    exemption: StallExemption | undefined,
+    rule?: string,
+  ): StallVerdict<RecoveryProgress> {
+    if (exemption === undefined) return { kind: 'stands' };
+    return tryExemption(this.world, exemption, {
+      rule: rule ?? stallViolation(this.recovery).rule,
+      within: this.recovery.scope.within,
+      retry: (trial) => this.retry(trial),
+    });
+  }
+
+  /** An exemption ends the whole check, so its trial has all the phases, not only the stalled one. */
+  private retry({ kind, copy, among }: Trial): Attempt<RecoveryProgress> {
+    const nodes = among ?? this.recovery.among;
+    const rest = new Convergence(copy, nodes, {
+      isWhole: this.recovery.scope.isWhole,
+      within: kind,
+    });
+    if (isLastResort(kind)) clearFaults(copy, nodes);
+    if (rest.finish() === 'stalled') return { kind: 'failed', failure: rest.recovery };
+    if (rest.code !== undefined) return { kind: 'undecided', reason: rest.code };
+    if (isLastResort(kind)) checkClientHistory(copy);
+    return { kind: 'passed' };
   }
 
   private awaitsRepair(): boolean {
@@ -246,93 +272,40 @@ export class Convergence {
    * last, and never in an experiment, so that they affect only runs that would fail.
    */
   private endAsStalled(): void {
-    const { world, recovery } = this;
+    const { world } = this;
     this.state = 'stalled';
-    const isProven = world.halted || this.retimed !== undefined;
-    if (isProven || this.isTrial || !world.checker.checks('convergence')) return;
-    const recovers = (copy: World): boolean => {
-      const rest = new Convergence(copy, recovery.among);
-      if (rest.finish() !== 'converged') return false;
-      checkClientHistory(copy);
-      return true;
-    };
-    const withheld = withheldTicksExemption(world, recovers);
-    if (withheld !== undefined) return this.endAsImpossible(withheld);
-    const exemption = slowDiskExemption(world, recovers);
-    if (exemption === undefined) return;
-    world.checks.rules.stalledByDelays(
-      this.missing(),
-      world.now - this.startedAt,
-      exemption.detail,
-    );
-    this.endAsImpossible(exemption);
-  }
-
-  /** Whether the other nodes stall even without the node that an exemption blames. Tried in a copy. */
-  private stallsWithout(culprit: NodeId | undefined): boolean {
-    if (culprit === undefined) return false;
-    const others = liveServers(this.world).flatMap(({ id }) => (id === culprit ? [] : id));
-    if (others.length === 0) return false;
-    const copy = this.world.copy();
-    const rest = Convergence.alone(copy, others);
-    rest.isTrial = true;
-    const state = rest.finish();
-    mergeExemptionsAndWaivers(this.world, copy);
-    return state === 'stalled';
-  }
-
-  /**
-   * Whether the cluster stalls even with better timing, if the exemption blames the timing. Tried in a copy.
-   */
-  private stallsRetimed(exemption: AppliedExemption): boolean {
-    const copy = this.isRetimed ? undefined : copyWithBetterTiming(this.world, exemption);
-    if (copy === undefined) return false;
-    const rest = new Convergence(copy, this.recovery.among, 'write');
-    rest.isRetimed = true;
-    const state = rest.finish();
-    if (adoptViolationsOfCopy(this.world, copy, 'a better timing')) return this.world.halted;
-    if (state === 'stalled') this.retimed = rest;
-    return this.retimed !== undefined;
+    if (this.isProven || this.isExperiment || !world.checker.checks('convergence')) return;
+    for (const exemptionOf of [withheldTicksExemption, slowDiskExemption]) {
+      const verdict = this.tryExemption(exemptionOf(world));
+      if (verdict.kind !== 'exempt') continue;
+      const { code, detail } = verdict.exemption;
+      if (code === 'slow-disk')
+        world.checks.rules.stalledByDelays(this.missing(), world.now - this.startedAt, detail);
+      return this.endAsImpossible(verdict.exemption);
+    }
   }
 
   /** One sentence on what a stalled cluster has not achieved. */
   missing(): string {
-    return (this.retimed ?? this).stallViolation().message;
+    return stallViolation(reportedCheck(this.recovery)).message;
   }
 
   /** The code of the rule that a stall breaks, with the facts and details that tell its causes apart. */
-  cause(): {
-    readonly rule: string;
-    readonly facts: readonly string[];
-    readonly details?: readonly string[];
-    readonly evidence?: 'outcome';
-  } {
-    if (this.retimed !== undefined) return this.retimed.cause();
-    const { idle, write, deadline } = this.recovery;
-    const facts = stallFacts(this.world, idle?.owed ?? write.index, deadline.traffic);
-    // A stall is a user-visible failure, even if its rule counts only as a convention during the run.
-    const { rule, details: ofRun = [] } = this.stallViolation();
-    const details = [...ofRun, ...stallDetails(this.world, deadline.traffic)];
-    return { rule, facts, details, evidence: 'outcome' };
+  cause(): StallCause {
+    return stallCause(reportedCheck(this.recovery));
   }
 
   /**
    * The world that a report of the stall should show. That is a copy if the stall was found with reads or
-   * with better timing.
+   * in the trial of an exemption.
    */
   get stalledWorld(): World {
-    if (this.retimed !== undefined) return this.retimed.stalledWorld;
-    const isOfReads = findRule(this.stallViolation().rule)?.parts?.includes('final-reads') === true;
-    return (isOfReads ? this.recovery.unread?.world : undefined) ?? this.world;
+    return stalledWorldOf(reportedCheck(this.recovery));
   }
 
-  /** @internal The copy that reports are about, if the cluster stalls with a better timing, too. */
-  get retimedWorld(): World | undefined {
-    return this.retimed?.world;
-  }
-
-  private stallViolation() {
-    return this.world.checks.rules.firstFailure('stalled', this.recovery.stall);
+  /** @internal The world of the check that reports are about, which may be the copy of a trial. */
+  get reportedWorld(): World {
+    return reportedCheck(this.recovery).world;
   }
 
   /** The reasons for a stall. */
@@ -342,22 +315,6 @@ export class Convergence {
 
   /** The reasons for a stall, as data where possible. */
   reasons(): readonly (Reason | string)[] {
-    if (this.retimed !== undefined)
-      return [STALLS_WITH_BETTER_TIMING_NOTE, ...this.retimed.reasons()];
-    const why = whyStalled(this.world);
-    const faster = fasterRival(this.world, this.recovery.deadline.traffic);
-    if (faster !== undefined) return [...why, fasterRivalText(faster)];
-    if (this.recovery.idle?.recoversWithWrite === true) {
-      const { raft, nodes } = this.world;
-      // Only the log shows whether a leader has appended a no-op.
-      const isAssumed =
-        !isReported(raft.about, 'writes') && nodes.some(({ options }) => options.noOp);
-      return [...why, RECOVERS_WITH_WRITE_NOTE, ...(isAssumed ? [NO_OP_ADAPTER_HINT] : [])];
-    }
-    const { read, unaware } = this.recovery.stall;
-    const isUnnamed = unaware.length > 0 && this.stallViolation().rule === 'member-behind';
-    if (isUnnamed && this.world.raft.library !== undefined)
-      return [...why, LEADER_FIELD_ADAPTER_HINT];
-    return read === undefined ? why : [read.why, ...why];
+    return stallReasons(this.recovery);
   }
 }

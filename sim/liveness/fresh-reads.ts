@@ -31,13 +31,14 @@ export interface UnservedRead {
 
 /**
  * Sends a read to the leader and to some members, and returns the first that is not served within `ticks`, or
- * undefined. Members other than the leader may reject their read.
+ * undefined. Members other than the leader may reject their read. `unsteady`: a read was not served,
+ * but that proves nothing, because leaders change even without reads.
  */
 export function findUnservedRead(
   world: World,
   ticks: number,
   makeCopy = (): World => copyWithoutProgressRules(world),
-): UnservedRead | undefined {
+): UnservedRead | 'unsteady' | undefined {
   const leader = world.leader();
   if (leader === undefined || !world.raft.about.can.has('reads')) return undefined;
   const copy = makeCopy();
@@ -48,12 +49,12 @@ export function findUnservedRead(
   // After an election, even of the same node, missing answers say nothing about reads.
   const hasChanged = copy.leader()?.core.currentTerm !== currentTerm;
   const again = hasChanged && missing !== undefined ? retryUnservedReads(copy, ticks) : undefined;
-  if (adoptViolationsOfCopy(world, copy, 'new reads')) return undefined;
+  if (adoptViolationsOfCopy(world, copy, 'when the final check tries new reads')) return undefined;
   if (!hasChanged) return missing;
-  if (again !== undefined) return again;
+  if (typeof again === 'object') return again;
   world.noteGap(notCheckedGap('final-reads', 'leader-changed'));
   if (missing !== undefined) world.checks.rules.exempt(`${ruleOf(missing)}/leader-changed`);
-  return undefined;
+  return again;
 }
 
 function ruleOf({ isAtLeader, isRefused }: UnservedRead) {
@@ -65,16 +66,16 @@ function ruleOf({ isAtLeader, isRefused }: UnservedRead) {
  * Retries the reads after a leader change. Returns the unserved read if every retry fails, although each
  * leader stays in place in a copy without reads. The reads themselves are then the problem.
  */
-function retryUnservedReads(copy: World, ticks: number): UnservedRead | undefined {
+function retryUnservedReads(copy: World, ticks: number): UnservedRead | 'unsteady' | undefined {
   let missing: UnservedRead | undefined;
   for (let count = 0; count < READ_RETRIES; count++) {
     runUntil(copy, copy.now + ticks, () => false);
     const idle = copy.copy();
     const leader = copy.leader();
-    if (leader === undefined || copy.halted) return undefined;
+    if (leader === undefined || copy.halted) return 'unsteady';
     const hasChanged = (): boolean => idle.leader()?.core.currentTerm !== leader.core.currentTerm;
     runUntil(idle, idle.now + ticks, hasChanged);
-    if (hasChanged()) return undefined;
+    if (hasChanged()) return 'unsteady';
     missing = tryReads(copy, leader, ticks);
     if (missing === undefined || copy.halted) return undefined;
   }

@@ -47,7 +47,7 @@ function staysJointInCopy(world: World, { currentTerm }: NodeView, ticks: number
     return leader?.currentTerm === currentTerm && mustLeaveJointNow(leader);
   };
   for (let left = ticks; left > 0 && owes(); left--) copy.tick();
-  return !adoptViolationsOfCopy(world, copy, 'a longer wait') && owes();
+  return !adoptViolationsOfCopy(world, copy, 'when the final check tries a longer wait') && owes();
 }
 
 /** Whether a node is in a joint configuration that must end without an operator's request. */

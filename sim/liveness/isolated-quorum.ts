@@ -89,7 +89,7 @@ function recoverAlone(copy: World, ids: readonly NodeId[]): IsolatedQuorumResult
   return {
     ...end,
     state,
-    world: convergence.retimedWorld ?? copy,
+    world: convergence.reportedWorld,
     reason: convergence.missing(),
     why: convergence.why(),
     reasons: convergence.reasons(),

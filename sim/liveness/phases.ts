@@ -13,7 +13,13 @@ import type { RecoveryProgress } from './recovery.ts';
 import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 import { checkWaitingClients } from './waiting-clients.ts';
 import type { Server } from '../server/server.ts';
-import { awaitCatchUp, catchUpInCopy, hasCaughtUp } from './catch-up.ts';
+import {
+  awaitCatchUp,
+  catchUpInCopy,
+  hasCaughtUp,
+  isLag,
+  noteUncheckedCatchUp,
+} from './catch-up.ts';
 import { isMember } from '../common/majority.ts';
 
 /**
@@ -26,19 +32,24 @@ import { isMember } from '../common/majority.ts';
  */
 export type RunningPhase = Generator<'missing' | 'waiting' | 'stalled', void>;
 
-/** Tells how the check would end if it sent its write now. It tries that in a copy of the world. */
-type TryWrite = (world: World) => ConvergenceState;
+/** The experiments that a phase can ask of its check. Each runs in a copy of the world. */
+export interface Experiments {
+  /** How the check would end if it sent its write now. */
+  readonly tryWrite: (world: World) => ConvergenceState;
+  /** If an exemption explains why leaders keep changing: whether the cluster stalls in its trial. */
+  readonly stallsWithSteadyLeader: () => boolean;
+}
 
-type RecoveryPhase = (recovery: RecoveryProgress, tryWrite: TryWrite) => RunningPhase;
+type RecoveryPhase = (recovery: RecoveryProgress, experiments: Experiments) => RunningPhase;
 
 /**
- * The phases of a liveness check, in order. A check other than the final one, as of a majority alone, begins
- * with the write.
+ * The phases of a liveness check, in order. A check that is not whole, as of a majority alone,
+ * begins with the write.
  */
-export function phasesOf({ raft }: World, isFinal: boolean): readonly RecoveryPhase[] {
+export function phasesOf({ raft }: World, isWhole: boolean): readonly RecoveryPhase[] {
   if (excludesFault(raft.about, 'clients'))
-    return [followLeaderPhase, isFinal ? openRequestsPhase : overdueRequestsPhase];
-  return isFinal
+    return [followLeaderPhase, isWhole ? openRequestsPhase : overdueRequestsPhase];
+  return isWhole
     ? [electionPhase, catchUpPhase, leaveJointPhase, writePhase, readPhase, openRequestsPhase]
     : [writePhase, readPhase, overdueRequestsPhase];
 }
@@ -67,31 +78,30 @@ function* followLeaderPhase(recovery: RecoveryProgress): RunningPhase {
  * Waits until all members have caught up without a new write. Older editions skip this phase to keep their
  * hashes, unless a copy shows that the write would hide a failure.
  */
-function* catchUpPhase(recovery: RecoveryProgress, tryWrite: TryWrite): RunningPhase {
+function* catchUpPhase(recovery: RecoveryProgress, { tryWrite }: Experiments): RunningPhase {
   const { world } = recovery;
   if (!world.checker.checks('convergence') || hasCaughtUp(world)) return;
-  if (!world.edition.catchesUpFirst && !(failsWhileIdle(world) && tryWrite(world) === 'converged'))
-    return;
+  const fails = (): boolean => failsWhileIdle(recovery);
+  if (!world.edition.catchesUpFirst && !(fails() && tryWrite(world) === 'converged')) return;
   recovery.deadline = new Deadline(world);
-  const lag = yield* awaitCatchUp(world, recovery.deadline, false, () => !failsWhileIdle(world));
-  const { behind = [], owed = 0, gap } = lag ?? {};
-  if (gap !== undefined) world.noteGap(gap);
-  const withWrite = behind.length > 0 ? tryWrite(world) : undefined;
+  const end = yield* awaitCatchUp(world, recovery.deadline, recovery.scope.within, () => !fails());
+  noteUncheckedCatchUp(world, end);
+  const withWrite = isLag(end) ? tryWrite(world) : undefined;
   // If a write would not end the stall either, the check goes on, and reports the worse failure.
-  if (withWrite === undefined || withWrite === 'stalled') recovery.deadline = new Deadline(world);
-  else recovery.idle = { behind, owed, recoversWithWrite: withWrite === 'converged' };
+  if (!isLag(end) || withWrite === 'stalled') recovery.deadline = new Deadline(world);
+  else recovery.failCatchUp(end, withWrite === 'converged');
   if (world.halted || recovery.idle !== undefined) yield 'stalled';
 }
 
 /** Whether a copy of the cluster fails to catch up without a new write. */
-function failsWhileIdle(world: World): boolean {
+function failsWhileIdle({ world, scope }: RecoveryProgress): boolean {
   const copy = world.copy();
   return unlessCrashed(true, () => {
-    const { behind = [], gap } = catchUpInCopy(copy) ?? {};
-    if (gap !== undefined) world.noteGap(gap);
+    const end = catchUpInCopy(copy, scope.within);
+    noteUncheckedCatchUp(world, end);
     mergeKnownBugs(world, copy);
     mergeExemptionsAndWaivers(world, copy);
-    return copy.halted || behind.length > 0;
+    return copy.halted || isLag(end);
   });
 }
 
@@ -99,7 +109,7 @@ function failsWhileIdle(world: World): boolean {
  * Waits until the leader leaves a joint configuration by itself. Older editions wait in a copy, to keep their
  * hashes.
  */
-function* leaveJointPhase(recovery: RecoveryProgress, tryWrite: TryWrite): RunningPhase {
+function* leaveJointPhase(recovery: RecoveryProgress, { tryWrite }: Experiments): RunningPhase {
   const { world } = recovery;
   yield* electionPhase(recovery);
   const leader = world.currentLeader()?.core;
@@ -113,6 +123,8 @@ function* leaveJointPhase(recovery: RecoveryProgress, tryWrite: TryWrite): Runni
   const stuck = idle === world ? yield* steps : deadline.finish(steps);
   if (idle === world) recovery.deadline = new Deadline(world);
   else mergeExemptionsAndWaivers(world, idle);
+  if (idle.currentLeader() === undefined && !idle.halted)
+    noteUncheckedCatchUp(world, { reason: 'no-leader' });
   // Report this only if a write would end the stall. Otherwise the next phase finds a worse failure, or an
   // exemption.
   if (stuck !== undefined && tryWrite(idle) === 'converged') {
@@ -139,11 +151,14 @@ function* writePhase(recovery: RecoveryProgress): RunningPhase {
 }
 
 /** Waits until the cluster serves reads. Failed reads are retried after the longest election timeout. */
-function* readPhase(recovery: RecoveryProgress): RunningPhase {
+function* readPhase(recovery: RecoveryProgress, experiments: Experiments): RunningPhase {
   const { world, longestTimeout } = recovery;
   const makeCopy = (): World => (recovery.readCopy = copyWithoutProgressRules(world));
   for (;;) {
-    recovery.unread = findUnservedRead(world, requestTicks(world, longestTimeout), makeCopy);
+    const unread = findUnservedRead(world, requestTicks(world, longestTimeout), makeCopy);
+    recovery.unread = unread === 'unsteady' ? undefined : unread;
+    if (unread === 'unsteady' && recovery.scope.isWhole && experiments.stallsWithSteadyLeader())
+      yield 'stalled';
     if (recovery.unread === undefined) return;
     const repeatAt = world.now + longestTimeout;
     while (world.now < repeatAt) {
@@ -160,9 +175,11 @@ function* readPhase(recovery: RecoveryProgress): RunningPhase {
 function* openRequestsPhase(recovery: RecoveryProgress): RunningPhase {
   const { world } = recovery;
   const recoveredAt = world.now;
-  yield* awaitAdapterOperations(world);
+  // An operation may need a node that a trial has frozen.
+  if (recovery.among === null) yield* awaitAdapterOperations(world);
   yield* overdueRequestsPhase(recovery);
-  checkWaitingClients(world, world.now === recoveredAt ? recovery.readCopy : undefined);
+  const readCopy = world.now === recoveredAt ? recovery.readCopy : undefined;
+  checkWaitingClients(world, readCopy, recovery.scope.within);
 }
 
 /**

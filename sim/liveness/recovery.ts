@@ -1,13 +1,16 @@
 // The state that the phases of one liveness check share.
 
 import type { NodeId } from '../../core/index.ts';
+import type { TrialKind } from '../checks/final-check-exemptions.ts';
 import { hasMajority, isMember } from '../common/majority.ts';
 import { isReported } from '../common/declared/model.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import type { NodeView } from '../common/node-view.ts';
 import type { RunningServer, Server } from '../server/server.ts';
 import type { World } from '../world.ts';
+import type { LaggingMembers } from './catch-up.ts';
 import { Deadline, recoveringServers } from './deadline.ts';
+import type { Trial } from './exemption-trials.ts';
 import type { UnservedRead } from './fresh-reads.ts';
 import { isInAutoLeavingJoint } from './idle-joint.ts';
 import { FinalCheckWrite } from './new-write.ts';
@@ -17,6 +20,22 @@ import { longestTimeout } from './recovery-time.ts';
 /** What a cluster has and has not achieved when its deadline passes. */
 export type Stall = Readonly<RecoveryProgress['stall']>;
 
+/** What one liveness check demands, and where it runs. */
+export interface CheckScope {
+  /** Whether it has all the phases of the final check. Otherwise it begins with the write. */
+  readonly isWhole: boolean;
+  /** Set if it runs in the trial of an exemption. */
+  readonly within?: TrialKind;
+}
+
+/** The trial of an exemption, in which the cluster has stalled too. */
+export interface FailedTrial {
+  readonly trial: Trial;
+  readonly recovery: RecoveryProgress;
+  /** Whether the report is about the trial's copy. Otherwise it only mentions the trial. */
+  readonly isShown: boolean;
+}
+
 /**
  * The progress of one liveness check. The phases set the fields. The getters and methods must not change the
  * world, because reports call them again after the check has ended.
@@ -25,6 +44,7 @@ export class RecoveryProgress {
   readonly world: World;
   /** If set, only these nodes recover. */
   readonly among: readonly NodeId[] | null;
+  readonly scope: CheckScope;
   readonly longestTimeout: number;
   readonly write: FinalCheckWrite;
   /** The deadline of the present phase. */
@@ -38,13 +58,20 @@ export class RecoveryProgress {
    * replays all of its calls.
    */
   readCopy: World | undefined;
+  failedTrial: FailedTrial | undefined;
 
-  constructor(world: World, among: readonly NodeId[] | null) {
+  constructor(world: World, among: readonly NodeId[] | null, scope: CheckScope) {
     this.world = world;
     this.among = among;
+    this.scope = scope;
     this.longestTimeout = longestTimeout(this.servers);
     this.write = new FinalCheckWrite(world, this.longestTimeout);
     this.deadline = new Deadline(world, among);
+  }
+
+  failCatchUp({ behind, owed, failedTrial }: LaggingMembers, recoversWithWrite: boolean): void {
+    this.idle = { behind, owed, recoversWithWrite };
+    this.failedTrial = failedTrial;
   }
 
   get servers(): readonly Server[] {
@@ -97,7 +124,8 @@ export class RecoveryProgress {
   /** Whether the new write has reached every node that must get it, and no promotion is due. */
   isWritten(): boolean {
     if (this.write.index === 0 || !this.hasEqualLogs()) return false;
-    if (this.among !== null || !this.world.checks.reportsLog) return true;
+    const isAlone = this.among !== null && !this.scope.isWhole;
+    if (isAlone || !this.world.checks.reportsLog) return true;
     const { unpromoted, arePeersUpToDate: areUpToDate } = this.stall;
     return unpromoted.length === 0 && areUpToDate;
   }

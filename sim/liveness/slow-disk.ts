@@ -14,13 +14,11 @@ import { isReported } from '../common/declared/model.ts';
 import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
 import type { Server } from '../server/server.ts';
-import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
 import { clientsWaitingFor } from './deadline.ts';
 import { liveServers } from './electable.ts';
 import { usualRecoveryTicks } from './recovery-time.ts';
 import { hasSteadyLeader } from './timing-requirement.ts';
-import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
 
 /** How many long bursts of writes a node must have had for its disk to be blamed. Fewer may be chance. */
 const LONG_WRITE_BURSTS_MIN = 3;
@@ -31,14 +29,8 @@ const LONG_WRITE_BURSTS_MIN = 3;
  */
 const EARLY_CAMPAIGNS_MIN = 8;
 
-/**
- * The exemption `slow-disk`, if queued writes explain a stall and a copy with fast disks `recovers`.
- * Otherwise undefined.
- */
-export function slowDiskExemption(
-  world: World,
-  recovers: (copy: World) => boolean,
-): AppliedExemption | undefined {
+/** The exemption `slow-disk`, if queued writes explain a stall. */
+export function slowDiskExemption(world: World): AppliedExemption | undefined {
   const { max } = world.settings.diskLatency;
   // Only libraries are exempt: the built-in Raft never makes one write wait for another.
   if (max === 0 || world.raft.library === undefined) return undefined;
@@ -48,10 +40,6 @@ export function slowDiskExemption(
   if (live.some((one) => campaignsEarly(world, one)) || floodsNoOps(world, ticks)) return undefined;
   const reason = backlogReason(live, ticks) ?? burstsReason(world, live, ticks);
   if (reason === undefined) return undefined;
-  const copy = copyWithoutProgressRules(world);
-  copy.settings.diskLatency = { min: 0, max: 0 };
-  if (!unlessCrashed(false, () => recovers(copy)) || copy.halted) return undefined;
-  mergeNonFatalFindings(world, copy);
   return {
     code: 'slow-disk',
     detail: `the disk is too slow for this Raft: ${reason}, and a copy of the cluster recovers with \`set disk.latency to 0\``,

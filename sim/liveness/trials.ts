@@ -21,13 +21,14 @@ export function copyWithoutProgressRules(world: World): World {
 }
 
 /**
- * Carries a copy's results over to the original world: the violations that the copy continued after, and the
- * one that halted it. Returns whether one halted it. `tried` names the experiment in the report.
+ * Carries a copy's results over to the original world: the violations that the copy continued
+ * after, and the one that halted it. Returns whether one halted it. `when` begins the violation's
+ * message, and names the experiment.
  */
-export function adoptViolationsOfCopy(world: World, copy: World, tried: string): boolean {
+export function adoptViolationsOfCopy(world: World, copy: World, when: string): boolean {
   mergeNonFatalFindings(world, copy);
   if (copy.violation === undefined) return false;
-  const message = `when the final check tries ${tried}, ${copy.violation.message}`;
+  const message = `${when}, ${copy.violation.message}`;
   world.reportViolation({ ...copy.violation, message });
   if (world.halted) world.failedCopy = copy.failedCopy ?? copy;
   return true;

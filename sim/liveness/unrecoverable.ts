@@ -8,7 +8,7 @@ import {
 } from '../../core/index.ts';
 import { activeConfigurations } from '../server/active-configurations.ts';
 import { configurationText } from '../common/text/describe-requests.ts';
-import { missingQuorum } from '../explain/explain.ts';
+import { missingQuorum, newestConfiguration } from '../explain/explain.ts';
 import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
@@ -18,12 +18,22 @@ import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { timingExemption } from './timing-requirement.ts';
 import type { World } from '../world.ts';
 
-/**
- * The reason why a stall is exempt. With a `culprit`, it applies only if the other nodes recover without that
- * node.
- */
+/** A possible cause of a stall. It exempts the stall only through `tryExemption`. */
 export interface StallExemption extends AppliedExemption {
-  readonly culprit?: NodeId;
+  /** The nodes that it blames, which its trial freezes or restarts. */
+  readonly culprits?: readonly NodeId[];
+}
+
+/**
+ * The exemption `no-majority`, where it is certain before any deadline. The newest configuration on
+ * a running node may differ from the newest committed one, for instance after a recovery. A quorum
+ * of either is enough.
+ */
+export function lostQuorumExemption(world: World): AppliedExemption | undefined {
+  const missing = missingQuorum(world, world.checker.committedConfiguration.configuration);
+  if (missing === undefined || missingQuorum(world, newestConfiguration(world)) === undefined)
+    return undefined;
+  return { code: 'no-majority', detail: missing };
 }
 
 /** Why no correct implementation could be sure to recover here; undefined if one could. */
@@ -152,7 +162,7 @@ function removedDisrupterExemption(
         ? `does not know whether the configuration ${configurationText(departure.configuration)} of entry ${departure.index}, without it, is committed`
         : `knows only the earlier configuration ${configurationText(newest?.configuration ?? NO_CONFIGURATION)}`;
     const detail = `${endpointName(id)} ${knows}, and runs without pre-vote, so it disrupts every election, last in tick ${campaigned.tick} (thesis 4.2.3)`;
-    return { code: 'removed-disturber', detail, culprit: id };
+    return { code: 'removed-disturber', detail, culprits: [id] };
   }
   return undefined;
 }
@@ -183,7 +193,7 @@ function damagedLeaderExemption(world: World, live: readonly Server[]): StallExe
   const leader = world.currentLeader();
   if (leader === undefined || leader.damagedIndex === 0) return undefined;
   const exemption = appliedExemption('damaged-leader', damageReason(leader, live));
-  return exemption && { ...exemption, culprit: leader.id };
+  return exemption && { ...exemption, culprits: [leader.id] };
 }
 
 function damageReason(leader: Server, live: readonly Server[]): string | undefined {

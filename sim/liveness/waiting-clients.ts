@@ -9,8 +9,9 @@ import type { Server } from '../server/server.ts';
 import { RecentTraffic } from './traffic.ts';
 import type { World } from '../world.ts';
 import { catchUpTicks, longestTimeout, requestTicks, usualRecoveryTicks } from './recovery-time.ts';
-import { notCheckedGap } from '../common/findings/gaps.ts';
-import { stallExemptionFor, copyWithBetterTiming } from './stall-exemptions.ts';
+import { type GapReason, notCheckedGap } from '../common/findings/gaps.ts';
+import type { TrialKind } from '../checks/final-check-exemptions.ts';
+import { type Attempt, type StalledStep, tryExemption } from './stall-exemptions.ts';
 import { isReported } from '../common/declared/model.ts';
 import { liveServers } from './electable.ts';
 import { copyWithoutProgressRules, runUntil, adoptViolationsOfCopy } from './trials.ts';
@@ -36,24 +37,48 @@ const FRUITLESS_ROUNDS_MAX = 30;
 /** Every library must accept a command of up to this many characters. */
 const ALWAYS_ACCEPTED_COMMAND_LENGTH = 64;
 
-export function checkWaitingClients(world: World, readCopy: World | undefined): void {
+/** Clients that have retried without a result, from the recovery to the tick `until` of a copy. */
+export interface UnservedClients {
+  readonly clients: readonly Client[];
+  readonly until: number;
+  /** For so long the cluster did nothing, or in a livelock only elected and committed no-ops. */
+  readonly idleTicks: number;
+  readonly isLivelock: boolean;
+  /** How the copy differs from the cluster, after the trials of exemptions, such as "without n3". */
+  readonly changes: readonly string[];
+}
+
+export function checkWaitingClients(
+  world: World,
+  readCopy: World | undefined,
+  within: TrialKind | undefined,
+): void {
   if (waitingClientsOf(world).length === 0 || world.halted || !world.checker.checks('convergence'))
     return;
-  retryWaitingClients(
-    world,
-    readCopy?.halted === false ? readCopy : copyWithoutProgressRules(world),
-    false,
-  );
+  const copy = readCopy?.halted === false ? readCopy : copyWithoutProgressRules(world);
+  const attempt = retryWaitingClients(world, copy, within);
+  if (copy.halted)
+    adoptViolationsOfCopy(world, copy, 'when the final check tries the waiting requests');
+  else if (attempt.kind === 'failed' && !world.halted) {
+    // No message has caused the violation.
+    world.cause = -1;
+    world.checks.rules.leftWaiting(attempt.failure);
+  }
 }
 
 /**
- * Lets the waiting clients retry in `copy`, round by round, and reports to `world` if they get no result.
+ * Lets the waiting clients retry in `copy`, round by round, and records exemptions in `world`.
+ * If a violation halts the copy, the result means nothing.
  *
  * A backlog may take any time, so only rounds without a commit or an election count against the deadline. But
  * elections and no-ops serve no client: a leader that campaigns whenever it gets a certain write is never
  * idle. So the check also ends after many rounds in a row without a committed command or a result.
  */
-function retryWaitingClients(world: World, copy: World, isRetimed: boolean): void {
+function retryWaitingClients(
+  world: World,
+  copy: World,
+  within: TrialKind | undefined,
+): Attempt<UnservedClients> {
   const round = requestTicks(copy, longestTimeout(copy.nodes));
   const traffic = new RecentTraffic();
   const commands = new CommittedCommands(copy);
@@ -69,9 +94,8 @@ function retryWaitingClients(world: World, copy: World, isRetimed: boolean): voi
   for (let left = RETRY_ROUNDS_MAX + waiting.length; left > 0; left--) {
     const before = { mark: commands.mark, clients: waiting.length };
     const isIdle = staysIdle(copy, waiting, round);
-    if (copy.halted) return void adoptViolationsOfCopy(world, copy, 'the waiting requests');
     waiting = waiting.filter(({ outstanding }) => outstanding !== null);
-    if (waiting.length === 0) return;
+    if (copy.halted || waiting.length === 0) return { kind: 'passed' };
     const hasServed = commands.mark > before.mark || waiting.length < before.clients;
     fruitless = hasServed || readsNeedWrite(copy) ? 0 : fruitless + 1;
     const isLivelock = !isIdle && fruitless >= FRUITLESS_ROUNDS_MAX;
@@ -81,37 +105,49 @@ function retryWaitingClients(world: World, copy: World, isRetimed: boolean): voi
     idleTicks = isLivelock ? fruitless * round : idleTicks + round;
     if (idleTicks <= usualRecoveryTicks(copy, copy.nodes) + catchUpTicks(copy, liveServers(copy)))
       continue;
-    // The exemptions for the final check's own write also apply to the clients' requests.
-    const exemption = whyUnrecoverable(copy) ?? slowDiskExemption(copy, servesAll);
-    const exemptionId = exemption && stallExemptionFor(copy, exemption.code, 'no-write');
-    if (exemption === undefined || exemptionId === undefined) {
-      // No message has caused the violation.
-      world.cause = -1;
-      return world.checks.rules.leftWaiting(waiting, copy.now - world.now, idleTicks, isLivelock);
-    }
-    world.noteGap(notCheckedGap('waiting-clients', exemption.code, exemption.detail));
-    world.checks.rules.exempt(exemptionId);
-    if (exemption.code === 'slow-disk')
-      world.checks.rules.stalledByDelays(
-        'clients still wait',
-        copy.now - world.now,
-        exemption.detail,
-      );
-    const retimed = isRetimed ? undefined : copyWithBetterTiming(copy, exemption);
-    if (retimed !== undefined) retryWaitingClients(world, retimed, true);
-    return;
+    const unserved = { clients: waiting, until: copy.now, idleTicks, isLivelock, changes: [] };
+    return judgeStall(world, copy, within, unserved);
   }
-  exemptWaitingClients(world, 'still-busy');
+  return exemptWaitingClients(world, 'still-busy');
 }
 
-function servesAll(copy: World): boolean {
-  retryWaitingClients(copy, copy, true);
-  return waitingClientsOf(copy).length === 0;
+/** The exemptions for the final check's own write also apply to the clients' requests. */
+function judgeStall(
+  world: World,
+  stalled: World,
+  within: TrialKind | undefined,
+  unserved: UnservedClients,
+): Attempt<UnservedClients> {
+  const step: StalledStep<UnservedClients> = {
+    rule: 'no-write',
+    stalled,
+    within,
+    retry: ({ kind, copy }) => retryWaitingClients(copy, copy, kind),
+  };
+  const verdict = tryExemption(
+    world,
+    whyUnrecoverable(stalled) ?? slowDiskExemption(stalled),
+    step,
+  );
+  if (verdict.kind === 'stands') return { kind: 'failed', failure: unserved };
+  if (verdict.kind === 'disproved') {
+    const { trial, failure } = verdict;
+    return { kind: 'failed', failure: { ...failure, changes: [trial.change, ...failure.changes] } };
+  }
+  const { code, detail } = verdict.exemption;
+  if (code === 'slow-disk')
+    world.checks.rules.stalledByDelays('clients still wait', stalled.now - world.now, detail);
+  return notChecked(world, code, detail);
 }
 
-function exemptWaitingClients(world: World, reason: 'still-busy' | 'long-command'): void {
-  world.noteGap(notCheckedGap('waiting-clients', reason));
+function exemptWaitingClients(world: World, reason: 'still-busy' | 'long-command'): Attempt<never> {
   world.checks.rules.exempt(`clients-wait/${reason}`);
+  return notChecked(world, reason);
+}
+
+function notChecked(world: World, reason: GapReason, detail?: string): Attempt<never> {
+  world.noteGap(notCheckedGap('waiting-clients', reason, detail));
+  return { kind: 'undecided', reason };
 }
 
 function waitingClientsOf(world: World): readonly Client[] {

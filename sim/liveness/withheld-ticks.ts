@@ -12,37 +12,22 @@
 
 import { NOBODY } from '../../core/index.ts';
 import { endpointNames } from '../common/endpoint.ts';
-import type { AppliedExemption } from '../common/findings/gaps.ts';
-import { mergeNonFatalFindings } from '../non-fatal-violations.ts';
-import { crashNode } from '../server/server-lifecycle.ts';
 import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
-import { copyWithoutProgressRules, unlessCrashed } from './trials.ts';
+import type { StallExemption } from './unrecoverable.ts';
 
-/**
- * The exemption `withheld-ticks`, if there is no leader, a node without ticks still names one, and a copy in
- * which such nodes have crashed `recovers`. Otherwise undefined.
- */
-export function withheldTicksExemption(
-  world: World,
-  recovers: (copy: World) => boolean,
-): AppliedExemption | undefined {
+/** The exemption `withheld-ticks`, if there is no leader and a node without ticks still names one. */
+export function withheldTicksExemption(world: World): StallExemption | undefined {
   const { library } = world.raft;
   if (library === undefined || world.currentLeader() !== undefined) return undefined;
   const ids = liveServers(world)
     .filter(({ core }) => core !== null && core.leaderId !== NOBODY && library.getsNoTicks?.(core))
     .map(({ id }) => id);
   if (ids.length === 0) return undefined;
-  const copy = copyWithoutProgressRules(world);
-  const recoversAfterRestart = (): boolean => {
-    for (const id of ids) crashNode(copy, copy.node(id), 'so that it forgets its leader');
-    return recovers(copy);
-  };
-  if (!unlessCrashed(false, recoversAfterRestart) || copy.halted) return undefined;
-  mergeNonFatalFindings(world, copy);
   const names = endpointNames(ids);
   return {
     code: 'withheld-ticks',
+    culprits: ids,
     detail: `the host has stopped the clock of the wiped ${names}, which therefore cannot time out a former leader, and a copy of the cluster recovers after a restart of ${names}`,
   };
 }

@@ -16,11 +16,12 @@ export const clientsWait = rule({
   parts: ['waiting-clients'],
   exemptions: finalCheckExemptions('still-busy', 'long-command'),
   on: {
-    leftWaiting(check, clients, ticks, idleTicks, isLivelock) {
+    leftWaiting(check, { clients, until, idleTicks, isLivelock, changes }) {
       const first = clientName(clients[0].number);
       const who = clients.length === 1 ? first : `${clients.length} clients, such as ${first},`;
+      const even = changes.length === 0 ? '' : `, even ${changes.join(' and ')}`;
       check.fail(WORLD, {
-        message: `when the final check repeats the waiting requests, ${who} got no result in ${grouped(ticks)} ticks`,
+        message: `when the final check repeats the waiting requests, ${who} got no result in ${grouped(until - check.world.now)} ticks${even}`,
         expected: 'a result for each request that keeps reaching the leader',
         observed: isLivelock
           ? `a new write had succeeded, but in the last ${grouped(idleTicks)} of those ticks the cluster committed no command, and only held elections or committed its own entries`

@@ -17,7 +17,7 @@ export const idleMemberBehind = rule({
     'damaged-leader': {
       when: EXEMPTION_REASONS['damaged-leader'],
       still:
-        'members that have rejected no damaged entry catch up; if they are no quorum, to the leader’s commit index',
+        'the other nodes catch up without that node, in a copy of the cluster, unless that copy is exempt too; under a lasting leader, members that have rejected no damaged entry catch up, or reach its commit index if they are no quorum',
     },
     'no-entry-in-term': {
       when: 'the leader has no entry of its term, so it cannot know all that is committed',

@@ -71,6 +71,7 @@ export const EXEMPTION_REASONS = {
 export const NOT_CHECKED_REASONS = {
   'turned-off': 'the test turned it off',
   'leader-changed': 'the leader changed during the final reads',
+  'no-leader': 'there was no leader when the time for that step was over',
   'still-busy': 'the cluster was still committing or electing when the check ended',
   'long-command': 'the library rejects a command that is longer than any that has succeeded',
   'no-model': 'the check has no model of these requests',

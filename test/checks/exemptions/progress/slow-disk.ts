@@ -5,7 +5,7 @@ import { appliesUnless, before, on } from './edits.ts';
 
 export const SAVES_ALWAYS = before('follower.ts', 'const response =', 'node.save({});');
 export const EAGER = 'cluster of 2 with heartbeat 1; elect 0; tick 10';
-const OUTPACED = `${EAGER}; set disk.latency to 3; disk 1 slow 50; tick 600`;
+export const OUTPACED = `${EAGER}; set disk.latency to 3; disk 1 slow 50; tick 600`;
 
 export const SLOW_DISK = {
   'member-behind/slow-disk': {

@@ -21,7 +21,7 @@ const options = { disabled: ['commit-progress'] } as const;
 
 /** Only n0 knows that its removal is committed, and it is lost. */
 const UNKNOWN_REMOVAL = `cluster of 2; elect 0; tick 10; remove 0; tick until 1.lastIndex is 2; cut 0 -> 1; tick 3; wipe 0`;
-const OPEN_ADDITION =
+export const OPEN_ADDITION =
   'cluster of 1 with checkQuorum off; elect 0; tick 5; isolate 0; add 1; tick 5';
 
 /** n0 does not learn that its removal is committed, and campaigns while n2 catches up slowly. */
@@ -29,7 +29,7 @@ const DISTURBED =
   'edition 0.5; cluster of 3 with preVote off, checkQuorum off, joint off, batch 1, window 1; set disk.latency to 2; isolate 2; remove 0; client foo; tick 35; set 0.electionTimeout to 7..9';
 
 /** n2 lacks an entry that is damaged at the leader. */
-const DAMAGED = `${CORE_LED}; crash 2; client 1 sends a to 0; tick 5; corrupt 0 entry 2`;
+export const DAMAGED = `${CORE_LED}; crash 2; client 1 sends a to 0; tick 5; corrupt 0 entry 2`;
 
 /** So do half of the nodes, and the leader has forgotten its commit index. */
 const DAMAGED_FOR_QUORUM =
@@ -40,7 +40,7 @@ const SHORT_TERMS =
   'cluster of 3 with snapshotChunk 1, maxLeaderTicks 25; set snapshot.every to 1; campaign 0; settle; isolate 2; client foo; tick 6';
 
 /** Each leader hands over at once. */
-const HASTY = 'cluster of 3 with maxLeaderTicks 1; set network.latency to 2; elect 0';
+export const HASTY = 'cluster of 3 with maxLeaderTicks 1; set network.latency to 2; elect 0';
 
 /** n2, which has rejected a damaged entry, takes none from later leaders. */
 const DISTRUSTS: Bug = instead('append-request', (node, request, out) =>
@@ -52,7 +52,7 @@ const REJECTS_WRITES: Bug = {
 };
 
 /** The wiped n0 hears n1 once, which then steps down. The former sole voter n0 gets no ticks. */
-const WIPED_VOTER_NEEDED =
+export const WIPED_VOTER_NEEDED =
   'cluster of 1; elect 0; add 1; tick 12; remove 0; tick until 1 is leader; tick 5; wipe 0; ' +
   'allow error timed-out, not-leader, superseded: add 0; tick until 0.leader is 1; isolate 0; tick until 1 is not leader';
 
