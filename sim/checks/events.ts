@@ -51,7 +51,7 @@ import type { EndedWait, UnansweredRequest } from './facts/clients/request-waits
 import type { SnapshotUse } from './facts/replication/snapshots.ts';
 import type { SentVote, TermMessage, TermAndVotedFor } from './facts/elections/votes.ts';
 import type { Breach } from './rule.ts';
-import type { Client, Ended, MemberChange } from '../../core/client/index.ts';
+import type { Ended, MemberChange } from '../../core/client/index.ts';
 
 /** A panic or a failed assertion in the implementation. `said` is its own error message. */
 export interface Crash extends Pick<Breach, 'message' | 'expected' | 'observed' | 'about'> {

@@ -153,7 +153,7 @@ export class Convergence {
   private *runPhases(): RunningPhase {
     const experiments: Experiments = {
       tryWrite: (world) => Convergence.tryWrite(world),
-      stallsWithSteadyLeader: () => this.stallsWithSteadyLeader(),
+      stallsWithSteadyLeader: (rule) => this.stallsWithSteadyLeader(rule),
     };
     for (const phase of phasesOf(this.world, this.recovery.scope.isWhole))
       yield* phase(this.recovery, experiments);
@@ -204,11 +204,11 @@ export class Convergence {
     if (this.state === 'running') recovery.failedTrial = undefined;
   }
 
-  private stallsWithSteadyLeader(): boolean {
+  private stallsWithSteadyLeader(rule: string): boolean {
     const { world, recovery } = this;
     if (!world.checker.checks('convergence')) return false;
     const exemption = stallExemptionOf(world, recovery.scope.within);
-    const verdict = this.tryExemption(exemption, 'leader-ignores-read');
+    const verdict = this.tryExemption(exemption, rule);
     if (verdict.kind === 'disproved')
       recovery.failedTrial = { trial: verdict.trial, recovery: verdict.failure, isShown: true };
     return verdict.kind === 'disproved' || world.halted;

@@ -1,6 +1,7 @@
 // The phases of the final check, in their order. Each is a generator that yields once for every tick that
 // it needs, and returns when it is done. `Convergence` moves the world in between.
 
+import type { RuleCode } from '../checks/catalogue.ts';
 import { excludesFault } from '../common/declared/stage.ts';
 import { mergeKnownBugs, mergeExemptionsAndWaivers } from '../non-fatal-violations.ts';
 import type { World } from '../world.ts';
@@ -36,8 +37,8 @@ export type RunningPhase = Generator<'missing' | 'waiting' | 'stalled', void>;
 export interface Experiments {
   /** How the check would end if it sent its write now. */
   readonly tryWrite: (world: World) => ConvergenceState;
-  /** If an exemption explains why leaders keep changing: whether the cluster stalls in its trial. */
-  readonly stallsWithSteadyLeader: () => boolean;
+  /** Whether the cluster stalls in the trial of an exemption that explains why leaders change. */
+  readonly stallsWithSteadyLeader: (rule: RuleCode) => boolean;
 }
 
 type RecoveryPhase = (recovery: RecoveryProgress, experiments: Experiments) => RunningPhase;
@@ -109,7 +110,10 @@ function failsWhileIdle({ world, scope }: RecoveryProgress): boolean {
  * Waits until the leader leaves a joint configuration by itself. Older editions wait in a copy, to keep their
  * hashes.
  */
-function* leaveJointPhase(recovery: RecoveryProgress, { tryWrite }: Experiments): RunningPhase {
+function* leaveJointPhase(
+  recovery: RecoveryProgress,
+  { tryWrite, stallsWithSteadyLeader }: Experiments,
+): RunningPhase {
   const { world } = recovery;
   yield* electionPhase(recovery);
   const leader = world.currentLeader()?.core;
@@ -123,8 +127,10 @@ function* leaveJointPhase(recovery: RecoveryProgress, { tryWrite }: Experiments)
   const stuck = idle === world ? yield* steps : deadline.finish(steps);
   if (idle === world) recovery.deadline = new Deadline(world);
   else mergeExemptionsAndWaivers(world, idle);
-  if (idle.currentLeader() === undefined && !idle.halted)
+  if (idle.currentLeader() === undefined && !idle.halted) {
+    if (stallsWithSteadyLeader('no-leader')) yield 'stalled';
     noteUncheckedCatchUp(world, { reason: 'no-leader' });
+  }
   // Report this only if a write would end the stall. Otherwise the next phase finds a worse failure, or an
   // exemption.
   if (stuck !== undefined && tryWrite(idle) === 'converged') {
@@ -151,13 +157,20 @@ function* writePhase(recovery: RecoveryProgress): RunningPhase {
 }
 
 /** Waits until the cluster serves reads. Failed reads are retried after the longest election timeout. */
-function* readPhase(recovery: RecoveryProgress, experiments: Experiments): RunningPhase {
+function* readPhase(
+  recovery: RecoveryProgress,
+  { stallsWithSteadyLeader }: Experiments,
+): RunningPhase {
   const { world, longestTimeout } = recovery;
   const makeCopy = (): World => (recovery.readCopy = copyWithoutProgressRules(world));
   for (;;) {
     const unread = findUnservedRead(world, requestTicks(world, longestTimeout), makeCopy);
     recovery.unread = unread === 'unsteady' ? undefined : unread;
-    if (unread === 'unsteady' && recovery.scope.isWhole && experiments.stallsWithSteadyLeader())
+    if (
+      unread === 'unsteady' &&
+      recovery.scope.isWhole &&
+      stallsWithSteadyLeader('leader-ignores-read')
+    )
       yield 'stalled';
     if (recovery.unread === undefined) return;
     const repeatAt = world.now + longestTimeout;
