@@ -16,8 +16,16 @@ export function isLastResort(kind: TrialKind): boolean {
 const RECOVERS_WITHOUT_CULPRIT =
   'the other nodes recover without that node, in a copy of the cluster, unless that copy is exempt too';
 
+const PEER_TURNS_TO_MEMBER =
+  'a peer whose source has stopped turns to a running member that it knows, unless it knows more than 10 stopped ones';
+
 type FinalCheckExemptionCode =
-  AppliedExemption['code'] | 'leader-changed' | 'unknown-leader' | 'still-busy' | 'long-command';
+  | AppliedExemption['code']
+  | 'leader-changed'
+  | 'unknown-leader'
+  | 'unfit-source'
+  | 'still-busy'
+  | 'long-command';
 
 interface ExemptionConditions extends Pick<Exemption, 'still'> {
   /**
@@ -79,9 +87,8 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       still: 'the final check applies to the whole cluster',
       proves: 'no-write/no-intact-majority',
     },
-    'no-source': {
-      still: 'a peer whose source has stopped turns to a running member that it knows',
-    },
+    'no-source': { still: PEER_TURNS_TO_MEMBER },
+    'unfit-source': { still: PEER_TURNS_TO_MEMBER },
     'leader-changed': { still: 'one of three more tries succeeds, unless leaders change anyway' },
     'unknown-leader': { still: 'members catch up after a new write' },
     'still-busy': { still: 'all idle time counts, and so do endless elections and no-ops' },

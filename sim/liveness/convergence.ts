@@ -7,11 +7,10 @@ import type { NodeId } from '../../core/index.ts';
 import { checkClientHistory } from '../checks/facts/clients/client-history.ts';
 import { isLastResort } from '../checks/final-check-exemptions.ts';
 import { probeOldClusters } from '../clients/split-brain.ts';
-import { notCheckedGap, type AppliedExemption } from '../common/findings/gaps.ts';
+import type { AppliedExemption } from '../common/findings/gaps.ts';
 import { grouped } from '../common/text/grouped.ts';
 import { type Reason, reasonText } from '../explain/index.ts';
 import { clearFaults } from '../faults/clear-faults.ts';
-import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { builtInClusterWithSameTiming } from './built-in-twin.ts';
 import type { Trial } from './exemption-trials.ts';
@@ -24,6 +23,7 @@ import {
 } from './stall-exemptions.ts';
 import { freezeOthers, silenceOthers, unlessCrashed } from './trials.ts';
 import { type Experiments, phasesOf, type RunningPhase } from './phases.ts';
+import { recordPeerExemptions } from './read-only-peers.ts';
 import { usualRecoveryTicks } from './recovery-time.ts';
 import { type CheckScope, RecoveryProgress } from './recovery.ts';
 import { slowDiskExemption } from './slow-disk.ts';
@@ -114,12 +114,7 @@ export class Convergence {
 
   private endAsConverged(): void {
     const { world, recovery } = this;
-    const isBehind = ({ state, core }: Server): boolean =>
-      state === 'read-only' && (core?.commitIndex ?? 0) < recovery.write.index;
-    if (recovery.servers.some(isBehind)) {
-      world.noteGap(notCheckedGap('read-only-peers', 'no-source'));
-      world.checks.rules.exempt('peer-behind/no-source');
-    }
+    recordPeerExemptions(world, recovery.servers, recovery.write.index);
     if (recovery.obeysAsCandidate && recovery.hasEqualLogs() && !recovery.hasEqualLogs(false))
       world.checks.rules.exempt('member-behind/obeys-as-candidate');
     if (world.generation > 0) probeOldClusters(world, usualRecoveryTicks(world, world.nodes));

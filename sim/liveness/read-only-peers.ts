@@ -1,6 +1,8 @@
 // What the final check demands of read-only peers.
 
-import type { LogIndex } from '../../core/index.ts';
+import type { LogIndex, NodeId } from '../../core/index.ts';
+import { endpointName, endpointNames } from '../common/endpoint.ts';
+import { notCheckedGap } from '../common/findings/gaps.ts';
 import { internalStateOf } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
@@ -9,34 +11,76 @@ import { isRunningMember } from './fresh-reads.ts';
 /** How many stopped members a read-only peer has time to try as its source before the deadline. */
 const STOPPED_SOURCES_MAX = 10;
 
-/** Whether every read-only peer that can get the new write has it. */
+/** Why a read-only peer need not catch up. */
+interface PeerExemption {
+  readonly reason: 'no-source' | 'unfit-source';
+  readonly detail: string;
+}
+
+/** Whether every read-only peer that must get the new write has it. */
 export function areReadOnlyPeersUpToDate(
   world: World,
   servers: readonly Server[],
   target: LogIndex,
 ): boolean {
-  return servers.every((server) => {
-    const core = internalStateOf(server.core);
-    if (core?.role.kind !== 'read-only' || core.commitIndex >= target) return true;
-    const { source, members } = core.role;
-    if (world.nodes.at(source)?.condition === 'up') return !hasSource(world, server);
-    // The peer's source is down. It is exempt if it knows no running member, or too many stopped ones to try
-    // in time.
-    const serving = members.filter((id) => isRunningMember(world, id));
-    return serving.length === 0 || members.length - serving.length > STOPPED_SOURCES_MAX;
-  });
+  return laggingPeers(servers, target).every((peer) => exemptionOf(world, peer) !== undefined);
 }
 
-/** Whether a peer gets undamaged entries from a member, directly or through other peers. */
-function hasSource(world: World, peer: Server): boolean {
-  let role = internalStateOf(peer.core)?.role;
-  for (let steps = 0; role?.kind === 'read-only' && steps < world.nodes.length; steps++) {
-    const { source } = role;
-    const server = world.nodes.at(source);
-    // Damaged entries fail the peer's checksums, and it asks no other node for them.
-    if (server?.generation !== peer.generation || server.damagedIndex > 0) return false;
-    if (isRunningMember(world, source)) return true;
-    role = internalStateOf(server.core)?.role;
+/** Reports the read-only peers that lack the new write and are exempt. */
+export function recordPeerExemptions(
+  world: World,
+  servers: readonly Server[],
+  target: LogIndex,
+): void {
+  for (const peer of laggingPeers(servers, target)) {
+    const exemption = exemptionOf(world, peer);
+    if (exemption === undefined) continue;
+    world.noteGap(notCheckedGap('read-only-peers', exemption.reason, exemption.detail));
+    world.checks.rules.exempt(`peer-behind/${exemption.reason}`);
   }
-  return false;
+}
+
+function laggingPeers(servers: readonly Server[], target: LogIndex): readonly Server[] {
+  return servers.filter((one) => peerRoleOf(one) && (one.core?.commitIndex ?? 0) < target);
+}
+
+function peerRoleOf({ core }: Server) {
+  const role = internalStateOf(core)?.role;
+  return role?.kind === 'read-only' ? role : undefined;
+}
+
+function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
+  const role = peerRoleOf(peer);
+  const problem = sourceProblem(world, peer);
+  if (role === undefined || problem === undefined) return undefined;
+  const { source, members } = role;
+  const running = members.filter((id) => isRunningMember(world, id));
+  // A peer whose source is silent must try the members that it knows.
+  const mustSearch = running.length > 0 && members.length - running.length <= STOPPED_SOURCES_MAX;
+  if (world.nodes.at(source)?.condition !== 'up' && mustSearch) return undefined;
+  const intact = running.filter((id) => world.node(id).damagedIndex === 0);
+  return intact.length === 0
+    ? { reason: 'no-source', detail: problem }
+    : { reason: 'unfit-source', detail: `${problem}, although it knows ${endpointNames(intact)}` };
+}
+
+/** Why a peer gets no undamaged entries from a member, directly or through other peers. */
+function sourceProblem(world: World, peer: Server): string | undefined {
+  const chain: NodeId[] = [];
+  const because = (why: string): string =>
+    `${peer.name} copies from ${chain.map(endpointName).join(', which copies from ')}, which ${why}`;
+  for (let role = peerRoleOf(peer); role !== undefined;) {
+    const { source } = role;
+    const isCycle = source === peer.id || chain.includes(source);
+    chain.push(source);
+    if (isCycle) return because('closes a cycle');
+    const server = world.nodes.at(source);
+    if (server === undefined || server.core === null) return because('does not run');
+    if (server.generation !== peer.generation) return because('belongs to another cluster');
+    // Damaged entries fail the peer's checksums, and it asks no other node for them.
+    if (server.damagedIndex > 0) return because('has a damaged entry');
+    if (isRunningMember(world, source)) return undefined;
+    role = peerRoleOf(server);
+  }
+  return because('is not a running member');
 }

@@ -20,7 +20,7 @@ const SITUATIONS = [...WITH_TRIAL, ...NEAREST_RECOVERABLE];
  */
 const OF_ONE_STEP: Record<string, readonly string[]> = {
   'catch-up': ['unknown-leader', 'no-entry-in-term', 'only-commands', 'new-leader'],
-  write: ['obeys-as-candidate', 'no-source', 'cannot-change', 'unsteady-contact'],
+  write: ['obeys-as-candidate', 'no-source', 'unfit-source', 'cannot-change', 'unsteady-contact'],
   reads: ['leader-changed'],
   'waiting-clients': ['still-busy', 'long-command'],
 };

@@ -10,7 +10,7 @@ export const peerBehind = rule({
   source: 'paper 5.6',
   needs: ['read-only-peers'],
   parts: ['read-only-peers'],
-  exemptions: finalCheckExemptions('no-source', 'slow-messages'),
+  exemptions: finalCheckExemptions('no-source', 'unfit-source', 'slow-messages'),
   on: {
     stalled(check, { arePeersUpToDate }) {
       if (!arePeersUpToDate)

@@ -62,7 +62,7 @@ export const EXEMPTION_REASONS = {
   'lost-data': 'one of the nodes has lost its data, or is not part of the cluster',
   'no-intact-majority':
     'too few nodes are intact for a majority of every configuration that may count',
-  'no-source': 'a read-only peer has no intact source within reach',
+  'no-source': 'a read-only peer has no intact source, and knows no intact, running member',
   recovery: 'an operator restarted survivors as a new cluster',
   'broken-lease': 'the test broke the clock or timer assumptions of leases',
 } as const;
@@ -72,6 +72,8 @@ export const NOT_CHECKED_REASONS = {
   'turned-off': 'the test turned it off',
   'leader-changed': 'the leader changed during the final reads',
   'no-leader': 'there was no leader when the time for that step was over',
+  'unfit-source':
+    'the source of a read-only peer cannot feed it, and the check does not demand that the peer finds another',
   'still-busy': 'the cluster was still committing or electing when the check ended',
   'long-command': 'the library rejects a command that is longer than any that has succeeded',
   'no-model': 'the check has no model of these requests',

@@ -60,6 +60,15 @@ const BLACK_BOX = {
   given: 'cluster of 3 with noOp off; tick 60; client 1 sends a to 2; tick 4; isolate 2; tick 60',
 };
 
+const REMOVED_SOURCE = `${CORE_LED}; attach 3 to 2; tick 20; remove 2; tick 20`;
+const KEEPS_FIRST_SOURCE = {
+  bug: instead(
+    'fetch-response',
+    (node, response, out) => response.from === 2 && core.step(node, response, out),
+  ),
+  mistake: 'takes entries only from its first source, which is gone',
+};
+
 export const LAST_STEPS = {
   'idle-member-behind/no-entry-in-term': {
     legal: withoutNoOp(`${LED}; ${UNTOLD}`),
@@ -114,15 +123,12 @@ export const LAST_STEPS = {
     },
   },
   'peer-behind/no-source': {
-    legal: { given: `${CORE_LED}; attach 3 to 2; tick 20; remove 2; tick 20` },
-    bug: {
-      given: `${CORE_LED}; attach 3 to 2; tick 20; wipe 2`,
-      bug: instead(
-        'fetch-response',
-        (node, response, out) => response.from === 2 && core.step(node, response, out),
-      ),
-      mistake: 'takes entries only from its first source, which is gone',
-    },
+    legal: { given: `${CORE_LED}; wipe 2; attach 3 to 2; tick 20` },
+    bug: { given: `${CORE_LED}; attach 3 to 2; tick 20; wipe 2`, ...KEEPS_FIRST_SOURCE },
+  },
+  'peer-behind/unfit-source': {
+    legal: { given: REMOVED_SOURCE },
+    bug: { given: `${REMOVED_SOURCE}; wipe 2`, ...KEEPS_FIRST_SOURCE },
   },
   'leader-ignores-read/leader-changed': leaderChanges('if (leads) return sleep();'),
   'member-ignores-read/leader-changed': leaderChanges(
