@@ -369,9 +369,11 @@ function slowDisk(context: GeneratorContext, id: NodeId): GeneratorStep {
  * a majority which includes it can recover.
  */
 function catchUp(context: GeneratorContext, id: NodeId): GeneratorStep {
+  // A newcomer does not exist if its `add` was left out, as at a stage without membership changes.
   const hasCaughtUp = ({ world }: GeneratorContext): boolean =>
-    world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
-    world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm;
+    id >= world.nodes.length ||
+    (world.node(id).disk.lastIndex === world.leader()?.disk.lastIndex &&
+      world.node(id).core?.log.lastTerm === world.leader()?.core.log.lastTerm);
   return [
     waitUntil(hasCaughtUp, 3 * minElectionTimeoutOf(context)),
     (later) =>

@@ -11,6 +11,7 @@ import {
 } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun, type RunSpec, specText } from '../../fuzz/index.ts';
 import { createCluster } from '../../index.ts';
+import { STAGES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
 import { NO_FILES } from '../dsl/helpers.ts';
 import { sweep } from '../setup/sweep.ts';
@@ -107,6 +108,15 @@ describe('in edition 1.2', () => {
     expect(resultOf(specText(spec)).hash).toBe(run.result().hash);
   });
 });
+
+slow.it.each(STAGES)(
+  'it passes at the stage %s, which leaves out steps of its sequences',
+  (stage) => {
+    const text = `edition 1.2\nstage ${stage}\ncluster of 3\nrun random 300 ticks\n`;
+    for (const seed of seeds(sweep(100, 5)))
+      expect([seed, resultOf(text, { seed }).failure?.message]).toEqual([seed, undefined]);
+  },
+);
 
 describe('an older edition', () => {
   const text = 'edition 1.1\ncluster of 5\nrun random 300 ticks with crashes, writes\n';
