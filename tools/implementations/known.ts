@@ -44,7 +44,7 @@ export function listOf({ id }: Program): string {
 }
 
 /** The edition of the list's newest rates, and so that of the figures in `measured/`. */
-export function editionOf(program: Program): string {
+export function editionOf(program: Program): EditionName {
   const file = listOf(program);
   return readKnownFile(file, file).rates?.at(-1)?.edition ?? LISTS_EDITION;
 }

@@ -7,18 +7,19 @@
 //                        files of the suite, the guide's examples of membership changes and snapshots, and for each
 //                        adapter one documented command.
 //                        With IDs, it runs their whole lists and all their commands, the suite in the
-//                        default edition and the newest, and those examples with five seeds.
+//                        default edition and in that of the list's newest rates, and those
+//                        examples with five seeds.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { FLAGS_BY_WORKLOAD } from '../../apps/system/workers/v8-flags.ts';
-import { DEFAULT_EDITION, NEWEST_EDITION } from '../../sim/index.ts';
+import { DEFAULT_EDITION } from '../../sim/index.ts';
 import { demonstrationProblems } from './demonstrations.ts';
 import { byAdapter } from './findings.ts';
 import { guideProblems } from './guide.ts';
-import { unlabelled } from './known.ts';
+import { editionOf, unlabelled } from './known.ts';
 import {
   figuresOf,
   measuredFile,
@@ -91,7 +92,7 @@ async function check(): Promise<void> {
   const work = async (): Promise<void> => {
     for (const program of queue) {
       problems.push(...(await guideProblems(program)));
-      for (const edition of [DEFAULT_EDITION, NEWEST_EDITION])
+      for (const edition of [DEFAULT_EDITION, editionOf(program)])
         cleanSummary(program, await whitewater(program, ['suite'], edition));
     }
     for (const programs of adapters)

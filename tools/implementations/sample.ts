@@ -5,10 +5,9 @@ import { engineOf, loadModules } from '../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../apps/system/execute.ts';
 import type { KnownCase, KnownEntry } from '../../apps/system/known/format.ts';
 import { scenarioPath, shippedName } from '../../apps/system/known/scenarios.ts';
-import { NEWEST_EDITION } from '../../sim/index.ts';
 import { failureLine, suiteTests } from '../designs/suite.ts';
 import { exampleProblems } from './guide.ts';
-import { entriesOf, impactOf, listOf } from './known.ts';
+import { editionOf, entriesOf, impactOf, listOf } from './known.ts';
 import { staleLines } from './measure.ts';
 import type { Program } from './programs.ts';
 
@@ -39,7 +38,7 @@ export async function sampleProblems(program: Program): Promise<string[]> {
       const file = scenarioPath(resolve(list), one);
       await known.verifyTest({ file, name: one.test ?? '' }, signal);
     }
-    for (const test of suiteTests(SUITE_SAMPLE, NEWEST_EDITION)) {
+    for (const test of suiteTests(SUITE_SAMPLE, editionOf(program))) {
       await known.verifyTest(test, signal);
       const run = engineOf(modules).start(known.inSuite(test), { seed: '1', trace: false });
       const result = await runToEnd(run, signal, {});
