@@ -191,8 +191,8 @@ export class Convergence {
       const isShown = trial.kind === 'better-timing' || reportedCheck(failure).idle !== undefined;
       recovery.failedTrial = { trial, recovery: failure, isShown };
     }
-    // Extend the deadline only for a run that would otherwise fail, so that all other runs keep their
-    // hashes.
+    // Extend the deadline only for a run that would otherwise fail, so that all other runs keep
+    // their hashes.
     const { isProven } = this;
     if (isProven || !recovery.deadline.extendForLateLeader()) this.endAsStalled();
     if (!isProven && this.state === 'stalled' && this.awaitsRepair()) this.state = 'running';
@@ -229,7 +229,7 @@ export class Convergence {
     });
   }
 
-  /** An exemption ends the whole check, so its trial has all the phases, not only the stalled one. */
+  /** An exemption ends the whole check, so its trial has all phases, not only the stalled one. */
   private retry({ kind, copy, among }: Trial): Attempt<RecoveryProgress> {
     const nodes = among ?? this.recovery.among;
     const rest = new Convergence(copy, nodes, {

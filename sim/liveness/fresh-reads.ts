@@ -31,8 +31,8 @@ export interface UnservedRead {
 
 /**
  * Sends a read to the leader and to some members, and returns the first that is not served within `ticks`, or
- * undefined. Members other than the leader may reject their read. `unsteady`: a read was not served,
- * but that proves nothing, because leaders change even without reads.
+ * undefined. Members other than the leader may reject their read. `unsteady`: a read was not
+ * served, but that proves nothing, because leaders change even without reads.
  */
 export function findUnservedRead(
   world: World,

@@ -17,7 +17,7 @@ const NO_OP_ADAPTER_HINT =
 const LEADER_FIELD_ADAPTER_HINT =
   'if the library does not track its leader, let the adapter report the sender of the last AppendEntries that the node accepted in its term, or take `status` out of `reports`';
 
-/** The code of the rule that a stall breaks, with the facts and details that tell its causes apart. */
+/** The rule that a stall breaks, with the facts and details that tell its causes apart. */
 export interface StallCause {
   readonly rule: string;
   readonly facts: readonly string[];

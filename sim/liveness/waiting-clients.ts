@@ -44,7 +44,7 @@ export interface UnservedClients {
   /** For so long the cluster did nothing, or in a livelock only elected and committed no-ops. */
   readonly idleTicks: number;
   readonly isLivelock: boolean;
-  /** How the copy differs from the cluster, after the trials of exemptions, such as "without n3". */
+  /** How the trials of exemptions have changed the copy, such as "without n3". */
   readonly changes: readonly string[];
 }
 

@@ -16,7 +16,7 @@ import type { World } from '../world.ts';
 import { liveServers } from './electable.ts';
 import type { StallExemption } from './unrecoverable.ts';
 
-/** The exemption `withheld-ticks`, if there is no leader and a node without ticks still names one. */
+/** The exemption `withheld-ticks`, if there is no leader and a node without ticks names one. */
 export function withheldTicksExemption(world: World): StallExemption | undefined {
   const { library } = world.raft;
   if (library === undefined || world.currentLeader() !== undefined) return undefined;
