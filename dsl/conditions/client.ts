@@ -3,8 +3,15 @@
 
 import type { Client, Ended } from '../../core/client/index.ts';
 import { NOBODY } from '../../core/index.ts';
-import { askText, clause, clientName, requestName, whyClientsWait } from '../../sim/index.ts';
-import { numberOf, type Scope } from '../run/scope.ts';
+import {
+  askText,
+  clause,
+  clientName,
+  requestName,
+  whyClientsWait,
+  type World,
+} from '../../sim/index.ts';
+import { editionOf, numberOf, type Scope } from '../run/scope.ts';
 import type { Operand } from '../syntax/ast.ts';
 import { nearest, spellingHint } from '../syntax/diagnostics.ts';
 import { CLIENTS_MAX } from '../syntax/operand-checker.ts';
@@ -12,7 +19,7 @@ import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import { either, flag, oneOf, optional, asSharedRule } from '../syntax/parts.ts';
 import { count, valueWithPlaceholder } from '../syntax/values.ts';
 import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
-import { predicate } from './predicate-kind.ts';
+import { type EventCount, predicate } from './predicate-kind.ts';
 
 export const client = predicate({
   syntax: [
@@ -44,8 +51,9 @@ export const client = predicate({
       by.accept('unknown-name', span, message, spellingHint(text, REQUEST_ERRORS));
     }
   },
-  holds({ number, asked }, { scope, every }) {
-    const client = scope.world.clients.get(clientNumberOf(number, scope));
+  holds({ number, asked }, { scope, every, marks }) {
+    const id = clientNumberOf(number, scope);
+    const client = scope.world.clients.get(id);
     const last = client?.ended.at(-1);
     const isWaiting = client !== undefined && hasPendingRequest(client);
     if (asked.kind === 'got') {
@@ -57,7 +65,11 @@ export const client = predicate({
         matchesExpectedAnswer(withVariablesResolved(asked.answer, scope.variables), last)
       );
     }
-    const isAnswered = !isWaiting && last !== undefined && last.answeredBy !== NOBODY;
+    // Like an event, an answer counts for `never` from its line on.
+    const seesEach = !every && !asked.not && editionOf(scope).watchesEachAnswer === true;
+    const isNews =
+      seesEach && (client?.ended.length ?? 0) > (marks.get(ANSWERS)?.[id]?.reported ?? 0);
+    const isAnswered = (!isWaiting || isNews) && last !== undefined && last.answeredBy !== NOBODY;
     return (asked.state === 'waiting' ? isWaiting : isAnswered) !== asked.not;
   },
   observe({ number }, scope) {
@@ -86,6 +98,16 @@ export const client = predicate({
     };
   },
 });
+
+/** The name under which a baseline has `answerCounts`. */
+export const ANSWERS = 'answers';
+
+/** By client: how many of its requests have ended. */
+export function answerCounts({ clients }: World): readonly EventCount[] {
+  const counts: EventCount[] = [];
+  for (const [id, { ended }] of clients) counts[id] = { reported: ended.length, derived: 0 };
+  return counts;
+}
 
 /** Without a number, `client` is the default client. */
 function clientNumberOf(number: Operand | null, scope: Scope): number {

@@ -118,6 +118,7 @@ export const count = predicate({
     if (wanted === 0 || singular(predicate.role.text) !== 'leader')
       return countFits(predicate, scope, (nodes) => nodes === wanted);
     const servers = nodesMatchingCount(predicate, scope);
+    if (scope.widenedRole === 'one leader' && predicate.which === null) return servers.length === 1;
     // Only leaders of the highest term count: an older one has not yet noticed that it was replaced.
     const highest = Math.max(...servers.map(({ core }) => core?.currentTerm ?? 0));
     return servers.filter(({ core }) => core?.currentTerm === highest).length === 1;

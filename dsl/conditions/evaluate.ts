@@ -7,6 +7,7 @@ import type { Condition, Operand, Predicate } from '../syntax/ast.ts';
 import { withVariablesResolved } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { nodeIndex } from '../syntax/vocabulary.ts';
+import { answerCounts, ANSWERS } from './client.ts';
 import { predicateKind, predicatesOf } from './condition.ts';
 import { eventCounts } from './event.ts';
 import { nodeProperty } from './properties.ts';
@@ -19,6 +20,14 @@ import type { EventCount, EventCountBaseline, EvaluationContext } from './predic
  * `always` or `never`.
  */
 export type AssertionKind = 'check' | 'eventually' | 'always' | 'never';
+
+/** A condition that a statement has just evaluated. */
+export interface EvaluatedCondition {
+  readonly condition: Condition;
+  readonly asker: AssertionKind;
+  readonly marks?: EventCountBaseline;
+  readonly value: boolean;
+}
 
 /** Whether a condition is true now. */
 export function holds(
@@ -133,9 +142,12 @@ function evaluateCondition(
     case 'or':
       return condition.terms.some((term) => evaluateCondition(term, question, asker, ifUnknown));
     case 'not': {
-      // Under `never`, `not` swaps "any node" and "every node", so `never not all has x` fails if one node
+      // In a watch, `not` swaps "any node" and "every node", so `never not all has x` fails if one node
       // lacks x.
-      const inner = asker === 'never' ? { ...question, every: !question.every } : question;
+      const swaps =
+        asker === 'never' ||
+        (asker === 'always' && editionOf(question.scope).deniesEachNode === true);
+      const inner = swaps ? { ...question, every: !question.every } : question;
       return !evaluateCondition(condition.term, inner, asker, !ifUnknown);
     }
     default:
@@ -147,6 +159,7 @@ function evaluateCondition(
 export function snapshotEventCounts(condition: Condition, world: World): EventCountBaseline {
   const marks = new Map<string, readonly EventCount[]>();
   for (const predicate of predicatesOf(condition)) {
+    if (predicate.kind === 'client') marks.set(ANSWERS, answerCounts(world));
     if (predicate.kind !== 'event') continue;
     const name = predicate.name.text.toLowerCase();
     marks.set(name, eventCounts(name, world));

@@ -58,6 +58,8 @@ function changeInProgressHint(predicate: Predicate, scope: Scope): string | unde
 export function alwaysHints(condition: Condition, text: string, scope: Scope): readonly string[] {
   const { world } = scope;
   if (world.edition.takesAbsentForFalse !== true) return [];
+  if (holds(condition, scope) && 'term' in condition)
+    return ['in a watch, one node of a group is enough; to allow some, count them with `at most`'];
   const hints = pitfallHints(condition, scope);
   if (hints.length > 0 || world.leader() !== undefined) return hints;
   const laterEdition = { ...world.edition, takesAbsentForFalse: false };

@@ -39,6 +39,20 @@ export function nodesMatchingWord(word: string, world: World, edition: Edition):
   }
 }
 
+/**
+ * The running nodes that a reader may expect in a role: for `followers` the members that campaign,
+ * and otherwise the leaders of older terms.
+ */
+export function nodesLeftOutOf(role: string, world: World): readonly Server[] {
+  if (role === 'followers')
+    return world.nodes.filter(
+      (server) =>
+        server.core?.role.kind.endsWith('candidate') === true && countsAsMember(server, world),
+    );
+  const leaders = world.nodes.filter(({ core }) => core?.role.kind === 'leader');
+  return leaders.length < 2 ? [] : leaders.filter((server) => server !== world.leader());
+}
+
 /** The members in a role. A read-only peer has its role although it is no member. */
 export function nodesInRole(role: string, world: World, edition: Edition): readonly Server[] {
   const servers = world.nodes.filter(({ core }) => core?.role.kind === role);

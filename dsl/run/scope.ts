@@ -15,13 +15,15 @@ import type { Operand } from '../syntax/ast.ts';
 import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import type { Variables } from '../syntax/test-case.ts';
 import { clientIndex, nodeIndex } from '../syntax/vocabulary.ts';
-import { nodesMatchingWord } from './roles.ts';
+import { nodesLeftOutOf, nodesMatchingWord } from './roles.ts';
 
 export interface Scope {
   readonly world: World;
   readonly variables: Variables;
   /** @internal Evaluates operands as this edition would, for comparison only, so the world must not change. */
   readonly laterEdition?: Edition;
+  /** @internal For comparison only: this role also selects the nodes of `nodesLeftOutOf`. */
+  readonly widenedRole?: string;
   /** @internal Called with each role or group that is looked up. */
   noteRole?(word: string): void;
 }
@@ -47,7 +49,9 @@ export function nodesOf(selector: Operand, scope: Scope): readonly NodeId[] {
   }
   const word = operand.text.toLowerCase();
   scope.noteRole?.(word);
-  return nodesMatchingWord(word, world, editionOf(scope)).map((server) => server.id);
+  const servers = nodesMatchingWord(word, world, editionOf(scope));
+  const all = word === scope.widenedRole ? [...servers, ...nodesLeftOutOf(word, world)] : servers;
+  return all.map((server) => server.id);
 }
 
 /** Like `nodesOf`, but also resolves clients such as `c1`, which can be ends of links. */

@@ -478,7 +478,7 @@ export class TestRun {
     const { world } = this.state;
     while (this.waiting !== null && !world.halted && !this.hasEnded) {
       const { wait, place } = this.waiting;
-      const answer = wait(world, this.outcome.warnings.laterMeanings);
+      const answer = wait(world, this.outcome.warnings);
       this.outcome.warnings.standIns.waited(place, answer);
       if (answer !== 'waiting') {
         this.waiting = null;

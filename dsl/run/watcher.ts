@@ -118,8 +118,11 @@ export class Watcher {
     const marks = snapshotEventCounts(condition, this.state.world);
     const pinned = this.state.frames.pin(this.state.test.file, place);
     this.watches = [...this.watches, this.createWatch(kind, condition, pinned, marks)];
-    if (kind === 'always' || kind === 'never')
-      this.outcome.warnings.blindWatches.add({ kind, condition, place: pinned, marks });
+    if (kind === 'always' || kind === 'never') {
+      const { blindWatches, unseen } = this.outcome.warnings;
+      blindWatches.add({ kind, condition, place: pinned, marks });
+      unseen.watch({ asker: kind, condition, place: pinned, marks });
+    }
     this.attach();
   }
 
@@ -132,15 +135,15 @@ export class Watcher {
     const scope = { world: this.state.world, variables: place.variables };
     const asker: AssertionKind = kind === 'always' || kind === 'never' ? kind : 'eventually';
     const isTrue = compileCondition(condition, scope, asker, marks);
-    const { laterMeanings } = this.outcome.warnings;
+    const { warnings } = this.outcome;
     const noting = (): boolean => {
       const value = isTrue();
-      laterMeanings.evaluated(place, { condition, asker, marks, value });
+      warnings.evaluated(place, { condition, asker, marks, value });
       return value;
     };
     const isKnown = (): boolean => isDecidedByKnownNodes(condition, scope, asker, marks);
     const isUndecided = asker !== 'eventually' && scope.world.edition.keepsUnknowns === true;
-    const holds = laterMeanings.isActive ? noting : isTrue;
+    const holds = warnings.unseen.isActive ? noting : isTrue;
     return { kind, condition, place, marks, holds, isKnown, isUndecided };
   }
 

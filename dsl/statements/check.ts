@@ -28,7 +28,7 @@ export const check = statement({
   act: ({ condition, isForCore }, run) => {
     if (isForCore && !run.world.raft.about.can.has('core')) return run.world.noteGap(NOT_CHECKED);
     const value = holds(condition, run);
-    run.outcome.warnings.laterMeanings.evaluated(run.place, { condition, asker: 'check', value });
+    run.outcome.warnings.evaluated(run.place, { condition, asker: 'check', value });
     if (value) return;
     const expected = run.outcome.textOf(condition.span, run.place);
     run.fail({

@@ -1,15 +1,18 @@
 // Finds each `always` and `never` that passed without seeing what it is about.
 
-import { askText, grouped, unfinishedRequests } from '../../sim/index.ts';
+import type { Ask } from '../../core/client/index.ts';
+import { askText, grouped, unfinishedRequests, type World } from '../../sim/index.ts';
 import { describeObservedValues, isDecidedByKnownNodes } from '../conditions/evaluate.ts';
 import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
+import { propertyText } from '../conditions/readings.ts';
 import type { StatementContext } from '../run/frames.ts';
 import { nodesMatchingWord } from '../run/roles.ts';
 import type { RunState } from '../run/run.ts';
-import type { Scope } from '../run/scope.ts';
+import { type Scope, textOf } from '../run/scope.ts';
 import type { Condition, Statement } from '../syntax/ast.ts';
+import { selectorText, whyConstant } from './certain.ts';
 import type { StatementRemark } from './effects/fault-watch.ts';
-import type { Remark } from './warning.ts';
+import { cannotFail, type Remark } from './warning.ts';
 import { subjectsOf, type WatchSubjects } from './watch-subjects.ts';
 
 interface Sight {
@@ -87,7 +90,8 @@ export class BlindWatches {
   /** Call this after the last statement. */
   end(): readonly StatementRemark[] {
     const remarks = this.sights.flatMap((sight) => {
-      const remark = this.ofSubjects(sight) ?? this.ofTicks(sight) ?? this.ofEnd();
+      const remark =
+        this.ofSubjects(sight) ?? this.ofRoleItself(sight) ?? this.ofTicks(sight) ?? this.ofEnd();
       return remark === undefined ? [] : { place: sight.place, remark };
     });
     this.sights = [];
@@ -103,6 +107,21 @@ export class BlindWatches {
     if (role === undefined) return undefined;
     const instead = role === 'leader' ? 'write `always no leader`' : 'name the nodes by number';
     return blind(`\`${role}\` never matched a node`, `if that is intended, ${instead}`);
+  }
+
+  /** A watch skips a role that nobody has, so `always leader.state is leader` says nothing. */
+  private ofRoleItself(sight: Sight): Remark | undefined {
+    const scope = this.scopeOf(sight);
+    const reason = whyConstant(sight.condition, sight.kind === 'always', scope, (predicate) => {
+      if (predicate.kind !== 'compare' || predicate.right.kind === 'path') return undefined;
+      if (propertyText(predicate) !== 'state') return undefined;
+      const role = selectorText(predicate, scope);
+      if (role.replace(/s$/, '') !== textOf(predicate.right, scope).toLowerCase()) return undefined;
+      const value = predicate.comparison === 'is';
+      return { value, reason: `\`${role}\` selects only nodes in that state` };
+    });
+    if (reason === undefined) return undefined;
+    return cannotFail(reason, 'name the nodes by number, or count them, as in `one leader`');
   }
 
   private ofTicks(sight: Sight): Remark | undefined {
@@ -126,14 +145,24 @@ export class BlindWatches {
       const reason = `the test ended before \`${askText(ask)}\` did`;
       return blind(reason, 'end the test with `tick until the operator is done`');
     }
-    if (this.lastAction?.tick !== world.now) return undefined;
-    const reason = `no tick follows line ${this.lastAction.line}`;
-    return blind(reason, 'end the test with a wait, such as `tick 3 timeouts`');
+    const change = 'end the test with a wait, such as `tick 3 timeouts`';
+    if (this.lastAction?.tick === world.now)
+      return blind(`no tick follows line ${this.lastAction.line}`, change);
+    const request = requestUnderWay(world);
+    return request && blind(`the test ended while \`${askText(request)}\` was on its way`, change);
   }
 
   private scopeOf({ place }: Sight): Scope {
     return { world: this.state.world, variables: place.variables };
   }
+}
+
+/** A request that is so recent that no node has had the time to answer it. */
+function requestUnderWay({ clients, now, network }: World): Ask | undefined {
+  const roundTrip = 2 * network.latency.max;
+  return [...clients.values()]
+    .flatMap(({ outstanding }) => outstanding ?? [])
+    .find(({ submittedAt }) => now - submittedAt < roundTrip)?.operation.ask;
 }
 
 function blind(reason: string, change: string): Remark {

@@ -10,14 +10,13 @@ import {
   NEWEST_EDITION,
   type OrderIncident,
 } from '../../sim/index.ts';
-import { type AssertionKind, holds } from '../conditions/evaluate.ts';
+import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
 import { namesOf } from '../conditions/paths.ts';
-import type { EventCountBaseline } from '../conditions/predicate-kind.ts';
 import type { StatementContext } from '../run/frames.ts';
 import type { RunState } from '../run/run.ts';
 import { nodesMatchingWord } from '../run/roles.ts';
 import type { Scope } from '../run/scope.ts';
-import type { Condition, Statement } from '../syntax/ast.ts';
+import type { Statement } from '../syntax/ast.ts';
 import type { StatementRemark } from './effects/fault-watch.ts';
 import type { Remark } from './warning.ts';
 
@@ -30,6 +29,8 @@ const CHANGES = {
   keepsUnknowns: 'an unknown value satisfies no comparison',
   takesAbsentForFalse:
     'a claim that needs a leader or a settled configuration is false without one',
+  deniesEachNode: 'one node of a group is enough to fail `always not`',
+  watchesEachAnswer: 'a watch sees each answer, even if the client has further requests',
   countsRemovedLeaders: 'a count of leaders includes a removed node that still leads',
   comparesWholeConfigurations: 'two nodes agree on a configuration only with the same learners',
   derivesEvents: 'an event follows the node’s state, so that a deposed leader has stepped down',
@@ -59,14 +60,6 @@ function upgradeStepsFrom(own: Edition): readonly EditionUpgradeStep[] {
     stepsByEdition.set(own, steps);
   }
   return steps;
-}
-
-/** A condition that a statement has just evaluated. */
-interface EvaluatedCondition {
-  readonly condition: Condition;
-  readonly asker: AssertionKind;
-  readonly marks?: EventCountBaseline;
-  readonly value: boolean;
 }
 
 /**

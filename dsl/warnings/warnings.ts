@@ -3,7 +3,7 @@
 
 import { askText, type Rule, unfinishedRequests, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
-import { holds, snapshotEventCounts } from '../conditions/evaluate.ts';
+import { type EvaluatedCondition, holds, snapshotEventCounts } from '../conditions/evaluate.ts';
 import type { StatementContext } from '../run/frames.ts';
 import type { Verdict } from '../run/results/result.ts';
 import type { Run, RunState } from '../run/run.ts';
@@ -27,6 +27,7 @@ import { LaterMeanings } from './later-meanings.ts';
 import { multiNodeVariableProbes } from './substitutes/of-variables.ts';
 import { StandInNotes } from './substitutes/stand-in-notes.ts';
 import { hasFaultAtNextWrite, affectedStateOf } from './targets.ts';
+import { UnseenNotes } from './unseen.ts';
 import { constantIfNeverSent } from './unsent.ts';
 
 /**
@@ -54,6 +55,7 @@ export class Warnings {
   standIns: StandInNotes;
   laterMeanings: LaterMeanings;
   blindWatches: BlindWatches;
+  unseen: UnseenNotes;
   private readonly state: RunState;
   /** The newest execution, at the head of a linked list that copies of the run can share. */
   private last: Execution | null = null;
@@ -89,6 +91,7 @@ export class Warnings {
     this.standIns = new StandInNotes(state);
     this.laterMeanings = new LaterMeanings(state);
     this.blindWatches = new BlindWatches(state);
+    this.unseen = new UnseenNotes(state);
   }
 
   copyFor(state: RunState): Warnings {
@@ -96,6 +99,7 @@ export class Warnings {
     copy.standIns = this.standIns.copyFor(state);
     copy.laterMeanings = new LaterMeanings(state, this.laterMeanings);
     copy.blindWatches = new BlindWatches(state, this.blindWatches);
+    copy.unseen = new UnseenNotes(state, this.unseen);
     copy.blind = this.blind;
     copy.last = this.last;
     copy.counts = new Map(this.counts);
@@ -169,6 +173,12 @@ export class Warnings {
     return () => (this.substitutes ??= new FaultWatch(world)).add(place, probes, 0);
   }
 
+  /** Call this each time that a statement has evaluated its condition. */
+  evaluated(place: StatementContext, evaluated: EvaluatedCondition): void {
+    this.laterMeanings.evaluated(place, evaluated);
+    this.unseen.evaluated(place, evaluated);
+  }
+
   /** Notes that the outcome of an operation is not known. */
   addUnknown(place: StatementContext, reason: string, hint: () => string): void {
     if (this.certain.has(place.statement) || this.certain.size >= WARNINGS_MAX) return;
@@ -202,6 +212,7 @@ export class Warnings {
   end(): void {
     this.endedAt = momentOf(this.state.world);
     this.blind = this.blindWatches.end();
+    this.unseen.end();
   }
 
   /**
@@ -224,8 +235,12 @@ export class Warnings {
         ({ span, message }) => !listed.some((one) => one.span === span && one.message === message),
       );
     if (verdict !== 'passed') return caveats;
-    // These are warnings in later editions.
     const later = [...(faults?.idle() ?? []), ...(test.suite === undefined ? this.blind : [])];
+    later.push(
+      ...this.unseen
+        .list()
+        .filter((one) => !later.some(({ place }) => place.statement === one.place.statement)),
+    );
     const known = new Set([...listed, ...caveats].map(({ span }) => span));
     return [...caveats, ...this.warningsOf(later).filter(({ span }) => !known.has(span))];
   }
@@ -389,6 +404,8 @@ export class Warnings {
       (one) => 'selector' in one && selectorText(one, { world, variables }) === 'old-leader',
     );
     if (this.dependsOnSeed && !isOfNewLeader) return undefined;
+    // Whether the operator has finished depends on timing, so a wait for it is never needless.
+    if (condition.kind === 'operator' && world.carefulOperator !== null) return undefined;
     if (
       !holds(condition, { world, variables }, 'eventually', snapshotEventCounts(condition, world))
     )

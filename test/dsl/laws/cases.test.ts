@@ -26,6 +26,12 @@ it.each([
   ['never not leader is 0; crash 0; tick', 'failed', 'needs a leader'],
   ['always 0.settledConfig is {0 1 2}; crash 1 2; add 3; tick 5', 'failed', 'settled'],
   ['crash 1 2; remove 2; tick 2; check not 0.settledConfig is {0 1 2}', 'passed', 'settled'],
+  ['isolate 2; always not {1 2} has foo; client foo; tick 9', 'failed', 'one node of a group'],
+  [
+    'never client 1 is answered; client 1 sends a; client 1 sends b; tick 6; crash 0 1; tick 9',
+    'failed',
+    'each answer',
+  ],
   [`${STALE}; check exactly one leader`, 'failed', 'removed node'],
   [`${STALE}; check 2 leaders`, 'passed', 'removed node'],
   [`${LEARNER}; check all agree on the configuration`, 'failed', 'same learners'],
@@ -61,6 +67,7 @@ it.each([
   'always no leader or leader is 0; crash 1 2; tick 100',
   'isolate 2; always candidates in {1}; crash 0; heal; time out 1; set 2.leaderTimeout to 99; tick 60',
   'crash 0 1; never leader is 2; tick 100',
+  'client a; tick 9; crash 1 2; client b; never client is answered; tick 50',
   'never 3 in learners; add 3; tick until the operator is done',
   'remove a follower; remove a follower; tick until the operator is done; check 1 voter',
   'client a; tick 9; wipe 2; add 2; tick until the operator is done; check 2 in voters',
@@ -80,6 +87,7 @@ it.each([
   ['never leader is not 0; crash 1 2; tick 100', 'unknown in'],
   ['always 0.state is leader; tick; crash 1 2', 'no tick follows line 6'],
   ['always 0.state is leader; remove 0; tick', 'the test ended before `remove n0` did'],
+  ['never 1 has committed foo; client foo; tick', '`foo` was on its way'],
   ['never client 2 got not-leader; client 1 sends foo; tick 9', 'client 2 made no request'],
   ['always 1.term is 1 or learners.term > 0; tick 9', '`learners` never matched a node'],
   ['always no learner has foo; client foo; tick 9', '`learners` never matched a node'],
@@ -90,6 +98,39 @@ it.each([
   expect([older.verdict, older.doubts]).toEqual(['passed', undefined]);
   const kept = lines.replace(/(?:always|never) [^;]*/, '$& # keep: on purpose');
   expect([runIn('1.2', kept).notes, runIn('1.1', kept).notes]).toEqual([[], []]);
+});
+
+const TWO_LEADERS = 'cluster of 3 with checkQuorum off; elect 0; isolate 0; tick until 2 leaders';
+
+it.each([
+  [`${TWO_LEADERS}; check one leader`, '`one leader` leaves out n0'],
+  [`${TWO_LEADERS}; never leader is 0; tick 9`, '`leader` leaves out n0'],
+  ['isolate 2; client foo; tick 60; check followers have foo', 'leaves out n2, which is a pre-'],
+  ['client foo; tick 9; isolate 2; client foo; tick 9; check all has foo', '2 were sent'],
+  [
+    'isolate 2; client 1 writes x = 1; client 1 writes x = 2; tick 12; never 2.stateMachine.x is 1; heal; tick 60',
+    'missed a value that n2 applied',
+  ],
+])('`%s` passes with a note, which does not fail a strict run', (lines, reason) => {
+  const { verdict, notes, doubts } = runIn('1.2', lines);
+  expect([verdict, notes, doubts]).toEqual([
+    'passed',
+    [expect.stringContaining(reason)],
+    undefined,
+  ]);
+});
+
+it.each([
+  `${TWO_LEADERS}; check leader in {1 2}`,
+  'crash 2; client foo; tick 9; check followers have foo',
+  'add 3; tick 30; tick until the operator is done',
+])('`%s` passes without a note', (lines) => {
+  expect(runIn('1.2', lines)).toMatchObject({ verdict: 'passed', notes: [] });
+});
+
+it('a watch of the state that its role implies cannot fail', () => {
+  const { doubts } = runIn('1.2', 'always leader.state is leader; crash 0; tick 100');
+  expect(doubts?.map(({ message }) => message)).toEqual([expect.stringContaining('selects only')]);
 });
 
 it('a queued change may name a role that no node has yet', () => {

@@ -90,9 +90,11 @@ function lookAt(watched: Watched, scope: Scope): void {
   const isUnknown = (one: string) => !passes(one, scope) && !passes(`not ${one}`, scope);
   if (about) watched.blindAt.set(scope.world.now, each.length > 0 && each.every(isUnknown));
   if (watched.mustFailAt !== undefined) return;
-  // `never` is stricter than `check` with a group in a compound condition, and with the answer
-  // to a client that has sent its next request.
-  const isStricter = verb === 'never' && (!predicate || text.includes(' got '));
+  // A watch is stricter than `check` with a group in a compound condition, and `never` with the
+  // answer to a client that has sent its next request.
+  const isStricter = predicate
+    ? verb === 'never' && text.startsWith('client')
+    : verb === 'never' || text.includes('not ');
   if (breaks(text) || each.some(breaks) || isStricter) watched.mayFailAt.add(moment);
   if (mustFail(text, parts) || each.some((one) => mustFail(one, [one])))
     watched.mustFailAt = moment;

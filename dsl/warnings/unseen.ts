@@ -1,0 +1,142 @@
+// Notes the assertions that passed only because of something that they do not look at: a running
+// node that their role leaves out, a second command of the same name, or a value that a node
+// overwrites within one event. The author may intend that, so these notes never fail a strict run.
+
+import { askText, type Server, type World } from '../../sim/index.ts';
+import { predicatesOf } from '../conditions/condition.ts';
+import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
+import { propertyText } from '../conditions/readings.ts';
+import type { StatementContext } from '../run/frames.ts';
+import { nodesLeftOutOf } from '../run/roles.ts';
+import type { RunState } from '../run/run.ts';
+import { textOf } from '../run/scope.ts';
+import type { Condition, Predicate, Statement } from '../syntax/ast.ts';
+import type { StatementRemark } from './effects/fault-watch.ts';
+import { type Remark, substitutionRemark } from './warning.ts';
+
+type Watched = Omit<EvaluatedCondition, 'value'> & { readonly place: StatementContext };
+
+export class UnseenNotes {
+  /** The suite and recorded runs get no such notes, because the user did not write their lines. */
+  readonly isActive: boolean;
+  private readonly state: RunState;
+  private readonly notes: Map<Statement, StatementRemark>;
+  /** The watches that read only state machines. */
+  private ofMachines: readonly Watched[] = [];
+
+  constructor(state: RunState, copied?: UnseenNotes) {
+    this.state = state;
+    this.isActive = !state.isPlan && state.test.suite === undefined;
+    this.notes = new Map(copied?.notes);
+    for (const watched of copied?.ofMachines ?? []) this.watch(watched);
+  }
+
+  list(): readonly StatementRemark[] {
+    return [...this.notes.values()];
+  }
+
+  /** Call this when an `always` or `never` begins. */
+  watch(watched: Watched): void {
+    if (!this.isOpen(watched.place) || !predicatesOf(watched.condition).every(readsMachine)) return;
+    if (this.ofMachines.length === 0)
+      this.state.world.listen({ applied: (server) => this.applied(server), copy: () => null });
+    this.ofMachines = [...this.ofMachines, watched];
+  }
+
+  /** Call this after the last statement. */
+  end(): void {
+    this.ofMachines = [];
+  }
+
+  evaluated(place: StatementContext, evaluated: EvaluatedCondition): void {
+    const { asker, value, condition } = evaluated;
+    const { kind } = place.statement.action;
+    if (kind !== asker || value === (asker === 'never') || !this.isOpen(place)) return;
+    const isWatch = asker === 'always' || asker === 'never';
+    this.add(
+      place,
+      this.ofLeftOutNodes(place, evaluated, isWatch) ??
+        (isWatch ? undefined : this.ofRepeatedCommand(place, condition)),
+    );
+  }
+
+  private ofLeftOutNodes(
+    { variables }: StatementContext,
+    { condition, asker, marks, value }: EvaluatedCondition,
+    isWatch: boolean,
+  ): Remark | undefined {
+    const { world } = this.state;
+    // A `check` of the leader is about the newest one, but `one leader` reads like a count.
+    const roles = ['followers', 'one leader', ...(isWatch ? ['leader'] : [])];
+    for (const role of roles) {
+      const others = nodesLeftOutOf(role, world);
+      if (others.length === 0) continue;
+      const scope = { world, variables, laterEdition: world.edition, widenedRole: role };
+      if (holds(condition, scope, asker, marks) !== value)
+        return leftOutRemark(role, others, world);
+    }
+    return undefined;
+  }
+
+  private ofRepeatedCommand(place: StatementContext, condition: Condition): Remark | undefined {
+    for (const predicate of predicatesOf(condition)) {
+      const asked = 'which' in predicate ? predicate.which : predicate;
+      if (asked === null || !('command' in asked) || asked.not !== null) continue;
+      const text = textOf(asked.command, place);
+      const count = timesSent(text, this.state.world);
+      if (count > 1)
+        return substitutionRemark(
+          `is satisfied by the first \`${text}\`, but ${count} were sent`,
+          'give each command a name of its own',
+        );
+    }
+    return undefined;
+  }
+
+  private applied({ name }: Server): void {
+    const { world } = this.state;
+    for (const { place, condition, asker, marks } of this.ofMachines) {
+      const scope = { world, variables: place.variables, laterEdition: world.edition };
+      if (!this.isOpen(place) || holds(condition, scope, asker, marks) === (asker === 'always'))
+        continue;
+      const remark = substitutionRemark(
+        `missed a value that ${name} applied in tick ${world.now} and overwrote within the same event`,
+        'ask with `has applied`',
+      );
+      this.add(place, remark);
+    }
+  }
+
+  private isOpen({ isGenerated, statement }: StatementContext): boolean {
+    return this.isActive && isGenerated !== true && !this.notes.has(statement);
+  }
+
+  private add(place: StatementContext, remark: Remark | undefined): void {
+    if (remark !== undefined) this.notes.set(place.statement, { place, remark });
+  }
+}
+
+function leftOutRemark(role: string, [{ name, state }]: readonly Server[], world: World): Remark {
+  const what = role === 'followers' ? `is a ${state}` : 'still leads an older term';
+  const instead = role === 'one leader' ? 'write `exactly one leader`' : 'name the nodes by number';
+  return substitutionRemark(
+    `held at tick ${world.now} only because \`${role}\` leaves out ${name}, which ${what}`,
+    instead,
+  );
+}
+
+function readsMachine(predicate: Predicate): boolean {
+  if (predicate.kind !== 'compare' && predicate.kind !== 'among') return false;
+  const isOfOnePath = predicate.kind === 'among' || predicate.right.kind !== 'path';
+  return isOfOnePath && /^(?:stateMachine\.|data$)/i.test(propertyText(predicate));
+}
+
+/** A client that retries a request sends it once. */
+function timesSent(command: string, { clients }: World): number {
+  const requests = [...clients.values()].flatMap(({ number, ended, outstanding, queue }) =>
+    [...ended, ...queue, ...(outstanding === null ? [] : [outstanding])]
+      .filter(({ operation }) => askText(operation.ask) === command)
+      .map((one) => `${number}.${'request' in one ? one.request.sequence : one.sequence}`),
+  );
+  return new Set(requests).size;
+}
