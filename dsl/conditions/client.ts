@@ -19,7 +19,7 @@ import { withVariablesResolved, valueText } from '../syntax/operands.ts';
 import { either, flag, oneOf, optional, asSharedRule } from '../syntax/parts.ts';
 import { count, valueWithPlaceholder } from '../syntax/values.ts';
 import { UNSET_VALUE_WORDS, REQUEST_ERRORS } from '../syntax/vocabulary.ts';
-import { type EventCount, predicate } from './predicate-kind.ts';
+import { predicate } from './predicate-kind.ts';
 
 export const client = predicate({
   syntax: [
@@ -67,8 +67,7 @@ export const client = predicate({
     }
     // Like an event, an answer counts for `never` from its line on.
     const seesEach = !every && !asked.not && editionOf(scope).watchesEachAnswer === true;
-    const isNews =
-      seesEach && (client?.ended.length ?? 0) > (marks.get(ANSWERS)?.[id]?.reported ?? 0);
+    const isNews = seesEach && (client?.ended.length ?? 0) > (marks.get(ANSWERS)?.[id] ?? 0);
     const isAnswered = (!isWaiting || isNews) && last !== undefined && last.answeredBy !== NOBODY;
     return (asked.state === 'waiting' ? isWaiting : isAnswered) !== asked.not;
   },
@@ -103,9 +102,9 @@ export const client = predicate({
 export const ANSWERS = 'answers';
 
 /** By client: how many of its requests have ended. */
-export function answerCounts({ clients }: World): readonly EventCount[] {
-  const counts: EventCount[] = [];
-  for (const [id, { ended }] of clients) counts[id] = { reported: ended.length, derived: 0 };
+export function answerCounts({ clients }: World): readonly number[] {
+  const counts: number[] = [];
+  for (const [id, { ended }] of clients) counts[id] = ended.length;
   return counts;
 }
 

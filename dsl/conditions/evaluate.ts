@@ -12,7 +12,7 @@ import { predicateKind, predicatesOf } from './condition.ts';
 import { eventCounts } from './event.ts';
 import { nodeProperty } from './properties.ts';
 import { comparisonHolds, propertyGetterOf, literalValues } from './readings.ts';
-import type { EventCount, EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
+import type { EventCountBaseline, EvaluationContext } from './predicate-kind.ts';
 
 /**
  * The kind of statement that evaluates a condition. A condition on several nodes must hold for all of them,
@@ -157,12 +157,12 @@ function evaluateCondition(
 
 /** Records the current counts of the events that a condition names, so that only later events satisfy it. */
 export function snapshotEventCounts(condition: Condition, world: World): EventCountBaseline {
-  const marks = new Map<string, readonly EventCount[]>();
+  const marks = new Map<string, readonly number[]>();
   for (const predicate of predicatesOf(condition)) {
     if (predicate.kind === 'client') marks.set(ANSWERS, answerCounts(world));
     if (predicate.kind !== 'event') continue;
     const name = predicate.name.text.toLowerCase();
-    marks.set(name, eventCounts(name, world));
+    for (const [key, counts] of eventCounts(name, world)) marks.set(key, counts);
   }
   return marks;
 }

@@ -12,7 +12,7 @@ import {
   type WordingTranslation,
   rejectWithChoices,
 } from '../syntax/wordings/wording.ts';
-import { type EventCount, type EventCountBaseline, predicate } from './predicate-kind.ts';
+import { type EventCountBaseline, predicate } from './predicate-kind.ts';
 
 type EventTally = Pick<Server, 'eventCounts' | 'derivedEventCounts'>;
 
@@ -21,7 +21,6 @@ export interface EventTallies {
   readonly nodes: readonly EventTally[];
 }
 
-const NO_EVENTS: EventCount = { reported: 0, derived: 0 };
 const SINCE_TEST_START: EventCountBaseline = new Map();
 
 /** For events that involve two nodes, the text that explains on which of them the event is recorded. */
@@ -155,24 +154,30 @@ function nodesWithEvent(
 ): number[] {
   const kind = name.text.toLowerCase();
   const ids = on === null ? scope.world.nodes.map(({ id }) => id) : nodesOf(on, scope);
-  const before = marks.get(kind);
+  const [reported, derived] = [marks.get(kind), marks.get(derivedKeyOf(kind))];
   const countsDerived = editionOf(scope).derivesEvents === true;
   return ids.filter((id) => {
     const server = scope.world.node(id);
-    const { reported, derived } = before?.[id] ?? NO_EVENTS;
     return (
-      reportedCount(server, kind) > reported ||
-      (countsDerived && derivedCount(server, kind) > derived)
+      reportedCount(server, kind) > (reported?.[id] ?? 0) ||
+      (countsDerived && derivedCount(server, kind) > (derived?.[id] ?? 0))
     );
   });
 }
 
-/** How often an event has happened at each node. */
-export function eventCounts(name: string, { nodes }: EventTallies): readonly EventCount[] {
-  return nodes.map((node) => ({
-    reported: reportedCount(node, name),
-    derived: derivedCount(node, name),
-  }));
+/**
+ * How often an event has happened at each node, as entries of a baseline. Derived events have an
+ * entry of their own, because editions before 1.2 ignore them.
+ */
+export function eventCounts(name: string, { nodes }: EventTallies): [string, number[]][] {
+  return [
+    [name, nodes.map((node) => reportedCount(node, name))],
+    [derivedKeyOf(name), nodes.map((node) => derivedCount(node, name))],
+  ];
+}
+
+function derivedKeyOf(name: string): string {
+  return `derived ${name}`;
 }
 
 function derivedCount({ derivedEventCounts }: EventTally, name: string): number {

@@ -8,14 +8,8 @@ import type { FieldsOf, SyntaxItems } from '../syntax/parts.ts';
 import type { Wordings } from '../syntax/wordings/wording.ts';
 import type { Quantifier, Truth } from './truth.ts';
 
-/** How often an event has happened at a node. Editions before 1.2 ignore the `derived` ones. */
-export interface EventCount {
-  readonly reported: number;
-  readonly derived: number;
-}
-
 /** For each kind of event, how often it had happened at each node when a wait began. */
-export type EventCountBaseline = ReadonlyMap<string, readonly EventCount[]>;
+export type EventCountBaseline = ReadonlyMap<string, readonly number[]>;
 
 /** The context in which a predicate is evaluated. */
 export interface EvaluationContext extends Quantifier {

@@ -432,8 +432,8 @@ export class TestRun {
     if (!isRandom && !PASSIVE_FAMILIES.has(kind?.family))
       state.eventsBeforeAction = eventTallies(state.world);
     const isOnCluster = !PASSIVE_FAMILIES.has(kind?.family) && kind?.family !== 'files and tests';
-    if (!isRandom && isOnCluster && place.isInside !== true)
-      outcome.warnings.blindWatches.acted(place);
+    if (!isRandom && (isOnCluster || action.kind === 'settle') && place.isInside !== true)
+      outcome.warnings.blindWatches.acted(place, action);
     const mayBeSkipped = isRandom || state.options.open;
     const mayLackFeatures = (state.options.raft ?? state.world.setup.stage) !== undefined;
     const findLack = isRandom ? whyGeneratedUnsupported : whyUserLineUnsupported;

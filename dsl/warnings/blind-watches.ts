@@ -9,7 +9,7 @@ import type { StatementContext } from '../run/frames.ts';
 import { nodesMatchingWord } from '../run/roles.ts';
 import type { RunState } from '../run/run.ts';
 import { type Scope, textOf } from '../run/scope.ts';
-import type { Condition, Statement } from '../syntax/ast.ts';
+import type { Action, Condition, Statement } from '../syntax/ast.ts';
 import { selectorText, whyConstant } from './certain.ts';
 import type { StatementRemark } from './effects/fault-watch.ts';
 import { cannotFail, type Remark } from './warning.ts';
@@ -34,12 +34,15 @@ export class BlindWatches {
   private sights: Sight[];
   /** The last line that acted on the cluster. */
   private lastAction: { readonly line: number; readonly tick: number } | null;
+  /** The last line that requested a change or a transfer. */
+  private lastOrder: { readonly mayTimeOut: boolean; readonly tick: number } | null;
   private hadLeader: boolean;
 
   constructor(state: RunState, copied?: BlindWatches) {
     this.state = state;
     this.sights = copied?.sights.map((sight) => ({ ...sight })) ?? [];
     this.lastAction = copied?.lastAction ?? null;
+    this.lastOrder = copied?.lastOrder ?? null;
     this.hadLeader = copied?.hadLeader ?? false;
   }
 
@@ -55,12 +58,17 @@ export class BlindWatches {
     this.sights = this.sights.filter(({ place }) => place.statement !== statement);
   }
 
-  /** Call this for each line of the test that acts on the cluster. */
-  acted(place: StatementContext): void {
+  /** Call this for each line of the test that acts on the cluster, and for `settle`. */
+  acted(place: StatementContext, action: Action): void {
     const { test, frames, world } = this.state;
-    // `explore` goes on from the last action, and evaluates the watches in every state.
-    const isSearch = place.statement.action.kind === 'explore';
-    this.lastAction = isSearch ? null : { line: frames.lineIn(test.file, place), tick: world.now };
+    // These two let no time pass, but play out the messages that the last action has caused.
+    const playsOut = action.kind === 'explore' || action.kind === 'settle';
+    this.lastAction = playsOut ? null : { line: frames.lineIn(test.file, place), tick: world.now };
+    if ('through' in action)
+      this.lastOrder = {
+        mayTimeOut: place.allowed?.includes('timed-out') === true,
+        tick: world.now,
+      };
   }
 
   afterEvent(): void {
@@ -127,9 +135,13 @@ export class BlindWatches {
   private ofTicks(sight: Sight): Remark | undefined {
     const { condition, marks, subjects, ticks, blindTicks } = sight;
     // A campaign is short, so a healthy cluster has no candidate in most ticks.
-    if (2 * blindTicks <= ticks || subjects.roles.includes('candidates')) return undefined;
+    if (blindTicks === 0 || subjects.roles.includes('candidates')) return undefined;
     const scope = this.scopeOf(sight);
-    const now = isDecidedByKnownNodes(condition, scope, sight.kind, marks)
+    const isKnown = isDecidedByKnownNodes(condition, scope, sight.kind, marks);
+    // In `always A or B`, an unknown A hides a false B.
+    const hidesPart = !isKnown && condition.kind === (sight.kind === 'always' ? 'or' : 'and');
+    if (2 * blindTicks <= ticks && !hidesPart) return undefined;
+    const now = isKnown
       ? ''
       : ` (at the end, ${describeObservedValues(condition, scope, marks).join('; ')})`;
     return blind(
@@ -141,7 +153,14 @@ export class BlindWatches {
   private ofEnd(): Remark | undefined {
     const { world } = this.state;
     const ask = unfinishedRequests(world).at(0);
-    if (ask) {
+    // A change that may time out, and has had time to get stuck, is pending on purpose.
+    const timeout = world.node(0).options.electionTimeoutTicksMin;
+    if (
+      ask &&
+      (this.lastOrder === null ||
+        !this.lastOrder.mayTimeOut ||
+        world.now - this.lastOrder.tick < timeout)
+    ) {
       const reason = `the test ended before \`${askText(ask)}\` did`;
       return blind(reason, 'end the test with `tick until the operator is done`');
     }

@@ -1,11 +1,12 @@
 // Notes the assertions that passed only because of something that they do not look at: a running
-// node that their role leaves out, a second command of the same name, or a value that a node
-// overwrites within one event. The author may intend that, so these notes never fail a strict run.
+// node that their role leaves out, a second command of the same name, newer data on a node that is
+// down, or a value that a node overwrites within one event. The author may intend that, so these
+// notes never fail a strict run.
 
 import { askText, type Server, type World } from '../../sim/index.ts';
 import { predicatesOf } from '../conditions/condition.ts';
 import { type EvaluatedCondition, holds } from '../conditions/evaluate.ts';
-import { propertyText } from '../conditions/readings.ts';
+import { isClusterWidePath, nodeWithMostApplied, propertyText } from '../conditions/readings.ts';
 import type { StatementContext } from '../run/frames.ts';
 import { nodesLeftOutOf } from '../run/roles.ts';
 import type { RunState } from '../run/run.ts';
@@ -56,7 +57,9 @@ export class UnseenNotes {
     this.add(
       place,
       this.ofLeftOutNodes(place, evaluated, isWatch) ??
-        (isWatch ? undefined : this.ofRepeatedCommand(place, condition)),
+        (isWatch
+          ? undefined
+          : (this.ofRepeatedCommand(place, condition) ?? this.ofStaleValue(condition))),
     );
   }
 
@@ -91,6 +94,23 @@ export class UnseenNotes {
         );
     }
     return undefined;
+  }
+
+  /** `stateMachine.x` reads a running node, even if all nodes with the newest entries are down. */
+  private ofStaleValue(condition: Condition): Remark | undefined {
+    const { world } = this.state;
+    if (!predicatesOf(condition).some((one) => 'names' in one && isClusterWidePath(one)))
+      return undefined;
+    const { committedIndex } = world.checker;
+    const lacksCommitted = ({ core }: Server): boolean =>
+      (core?.log.lastIndex ?? -1) < committedIndex;
+    const read = nodeWithMostApplied(world);
+    if (read === undefined || read.hasOpaqueDisk || !world.nodes.every(lacksCommitted))
+      return undefined;
+    return substitutionRemark(
+      `read ${read.name}, but no running node has the committed entry ${committedIndex}`,
+      'name the node, as in `0.stateMachine.x`',
+    );
   }
 
   private applied({ name }: Server): void {
@@ -131,10 +151,14 @@ function readsMachine(predicate: Predicate): boolean {
   return isOfOnePath && /^(?:stateMachine\.|data$)/i.test(propertyText(predicate));
 }
 
-/** A client that retries a request sends it once. */
+/** A rejected request does not count, and one that a client retries counts once. */
 function timesSent(command: string, { clients }: World): number {
   const requests = [...clients.values()].flatMap(({ number, ended, outstanding, queue }) =>
-    [...ended, ...queue, ...(outstanding === null ? [] : [outstanding])]
+    [
+      ...ended.filter(({ outcome }) => outcome.status !== 'error'),
+      ...queue,
+      ...(outstanding === null ? [] : [outstanding]),
+    ]
       .filter(({ operation }) => askText(operation.ask) === command)
       .map((one) => `${number}.${'request' in one ? one.request.sequence : one.sequence}`),
   );

@@ -5,6 +5,7 @@ import { holds } from '../../conditions/evaluate.ts';
 import { eventCounts, type EventTallies } from '../../conditions/event.ts';
 import type { EventCountBaseline } from '../../conditions/predicate-kind.ts';
 import type { Condition } from '../../syntax/ast.ts';
+import { EVENTS } from '../../syntax/vocabulary.ts';
 import type { Scope } from '../scope.ts';
 
 /** Records how often each event has happened so far. */
@@ -27,9 +28,13 @@ export function earlyEventHints(
   marks: EventCountBaseline,
   beforeAction: EventTallies = { nodes: [] },
 ): readonly string[] {
-  const earlier = new Map([...marks.keys()].map((name) => [name, eventCounts(name, beforeAction)]));
+  const earlier = new Map(
+    [...marks.keys()]
+      .filter((key) => EVENTS.includes(key))
+      .flatMap((name) => eventCounts(name, beforeAction)),
+  );
   if (earlier.size === 0 || !holds(condition, scope, 'eventually', earlier)) return [];
-  const hasOlder = [...earlier.values()].flat().some((count) => count.reported + count.derived > 0);
+  const hasOlder = [...earlier.values()].flat().some((count) => count > 0);
   const advice = hasOlder
     ? 'wait for it before any other line lets time pass'
     : `write \`check ${text}\``;

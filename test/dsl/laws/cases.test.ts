@@ -67,6 +67,8 @@ it.each([
   'always no leader or leader is 0; crash 1 2; tick 100',
   'isolate 2; always candidates in {1}; crash 0; heal; time out 1; set 2.leaderTimeout to 99; tick 60',
   'crash 0 1; never leader is 2; tick 100',
+  'crash 1 2; never 3 in voters; allow error timed-out: add 3; tick 30',
+  'never 1.state is leader; client foo; settle',
   'client a; tick 9; crash 1 2; client b; never client is answered; tick 50',
   'never 3 in learners; add 3; tick until the operator is done',
   'remove a follower; remove a follower; tick until the operator is done; check 1 voter',
@@ -84,6 +86,8 @@ it('two queued removals of a follower get no note in edition 1.1', () => {
 it.each([
   ['always 2.commitIndex < 2; tick; crash 2; client foo; tick 50', 'unknown in 50 of its 51 ticks'],
   ['always leader.term < 2; crash 1 2; tick 100', 'unknown in'],
+  ['always 2.commitIndex > 9 or 0.state is leader; tick 50; crash 2 0; tick 5', 'unknown in 5 of'],
+  ['always 0.state is leader; allow error timed-out: remove 0; tick', 'ended before'],
   ['never leader is not 0; crash 1 2; tick 100', 'unknown in'],
   ['always 0.state is leader; tick; crash 1 2', 'no tick follows line 6'],
   ['always 0.state is leader; remove 0; tick', 'the test ended before `remove n0` did'],
@@ -106,6 +110,10 @@ it.each([
   [`${TWO_LEADERS}; check one leader`, '`one leader` leaves out n0'],
   [`${TWO_LEADERS}; never leader is 0; tick 9`, '`leader` leaves out n0'],
   ['isolate 2; client foo; tick 60; check followers have foo', 'leaves out n2, which is a pre-'],
+  [
+    'client 1 writes x = 1; tick 9; isolate 2; client 1 writes x = 2; tick 6; crash 0 1; check stateMachine.x is 1',
+    'read n2',
+  ],
   ['client foo; tick 9; isolate 2; client foo; tick 9; check all has foo', '2 were sent'],
   [
     'isolate 2; client 1 writes x = 1; client 1 writes x = 2; tick 12; never 2.stateMachine.x is 1; heal; tick 60',

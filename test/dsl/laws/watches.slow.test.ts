@@ -159,7 +159,8 @@ describe.each(IMPLEMENTATIONS)('on %s', (name, connect) => {
         const reasons = {
           blind: subject !== 'candidates' && 2 * blind.filter(Boolean).length > blind.length + 1,
           absent: subject !== undefined && !subject.endsWith('leader') && !watched.hadSubject,
-          pending: isPending,
+          // The drawn changes may time out, so one that is stuck gets no note.
+          pending: isPending && !/^tick/.test(lines.at(-1)!),
           lastAction: !/^tick|^allow/.test(lines.at(-1)!),
         };
         for (const [reason, applies] of Object.entries(reasons)) {

@@ -224,7 +224,8 @@ function* events({ world }: Scope, counts: Map<string, readonly number[]>): Iter
 }
 
 function totalsOf(name: string, world: Scope['world']): readonly number[] {
-  return eventCounts(name, world).map(({ reported, derived }) => reported + derived);
+  const [[, reported], [, derived]] = eventCounts(name, world);
+  return reported.map((count, id) => count + derived[id]);
 }
 
 const conditions = new Map<string, Condition>();
