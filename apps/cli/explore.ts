@@ -11,9 +11,11 @@ import {
 import { engineOf, loadModules, type Modules } from '../system/engine-loader.ts';
 import { executeTest, explainTest } from '../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
+import { fingerprinted } from '../system/files/fingerprint.ts';
+import { freeName } from '../system/files/free-name.ts';
 import { makeFolder } from '../system/files/make-folder.ts';
 import { replaceFile } from '../system/files/replace.ts';
-import { targetPath } from '../system/files/target.ts';
+import { behindLinks, targetPath } from '../system/files/target.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
 import { createProgress, type Progress } from '../system/progress.ts';
 import { inSlices } from '../system/time-slices.ts';
@@ -81,8 +83,12 @@ export async function exploreCommand(
       ? [newCluster(modules, typed.nodes)]
       : (await chosenTests(path, undefined, engineOf(modules), host)).tests;
   if (typed.out !== undefined) {
-    const target = targetPath(typed.out, { option: '--out', folder: host.folder, ownOnly: true });
-    if (target === resolve(host.folder, tests[0].file))
+    const target = targetPath(typed.out, {
+      option: '--out',
+      folder: host.folder,
+      writes: 'scenario',
+    });
+    if (target === behindLinks(resolve(host.folder, tests[0].file)))
       throw new UsageError(`--out ${typed.out} is the file to start from`, 'give another file');
   }
   const job = { modules, typed, host, progress: await createProgress(host) };
@@ -254,7 +260,9 @@ async function reportFinding(
   const { modules, typed, host, progress } = job;
   while (!run.advance(1)) continue;
   const text = modules.recordingText(test, run.recording);
-  const file = typed.out ?? `${OUT_FOLDER}/explore-${run.hash.slice(0, 8)}.raft`;
+  const file =
+    typed.out ??
+    freeName(`${OUT_FOLDER}/explore-${run.hash.slice(0, 8)}.raft`, host.folder, 'scenario');
   const engine = engineOf(modules);
   const [saved] = engine.parseFile(file, text, { read: () => undefined }).tests;
   const replayed = await executeTest(
@@ -282,7 +290,7 @@ async function reportFinding(
       'give another file by --out',
     );
   }
-  replaceFile(resolve(host.folder, file), text, file);
+  replaceFile(behindLinks(resolve(host.folder, file)), fingerprinted(text), file);
   if (typed.json === true) return EXIT.failed;
   const result = await explainTest(engine, saved, replayed, host.interrupted, progress);
   progress.hide();

@@ -2,11 +2,12 @@
 
 import { isAmbiguity } from '../../dsl/index.ts';
 import { type Engine, projectEngine } from '../system/engine-loader.ts';
-import { EXIT, type ExitStatus } from '../system/exit.ts';
+import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
 import { portFor } from '../system/files/port.ts';
 import { readText } from '../system/files/read.ts';
 import { replaceFile } from '../system/files/replace.ts';
+import { behindLinks } from '../system/files/target.ts';
 import { breathe, type Host } from '../system/host.ts';
 import { commandName, counted } from '../../sim/view/index.ts';
 import { reporterOn } from './report/create.ts';
@@ -76,8 +77,21 @@ function formatFile(
     if (host.out.writeCommand === undefined) host.out.write(laidOut);
     else host.out.writeCommand(laidOut);
   } else if (!isSame) {
-    if (!onlyCheck) replaceFile(path, laidOut, shown);
+    if (!onlyCheck && !rewrite(file, laidOut, host)) return 'bad';
     host.out.write(`${shown}\n`);
   }
   return isSame ? 'same' : 'differs';
+}
+
+/** Returns whether it worked. One file that cannot be written must not stop the others. */
+function rewrite({ path, shown }: FoundFile, text: string, host: Host): boolean {
+  try {
+    // A search finds no links, so the user has named this one.
+    replaceFile(behindLinks(path), text, shown);
+    return true;
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    host.err.write(`error: ${error.message}\n`);
+    return false;
+  }
 }

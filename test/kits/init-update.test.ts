@@ -231,9 +231,9 @@ slow.describe('an interrupted update leaves the old kit whole', () => {
   const FULL = "throw Object.assign(new Error(), { code: 'ENOSPC' })";
 
   test.each([
-    ['writeFileSync', 5, FULL, 2],
+    ['openSync', 5, FULL, 2],
     ['renameSync', 30, FULL, 2],
-    ['writeFileSync', 5, kill('SIGTERM'), 130],
+    ['openSync', 5, kill('SIGTERM'), 130],
     ['renameSync', 30, kill('SIGINT'), 130],
   ])('at once, at %s %i: %s', async (call, count, action, expected) => {
     const { cwd, status } = await interrupted(call, count, action);
@@ -242,7 +242,7 @@ slow.describe('an interrupted update leaves the old kit whole', () => {
   });
 
   test.each([
-    ['writeFileSync', 1],
+    ['openSync', 1],
     ['renameSync', 5],
     ['renameSync', 30],
     ['rmSync', 1],

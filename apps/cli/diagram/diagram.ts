@@ -67,7 +67,7 @@ export async function diagramCommand(
   const target =
     out === undefined
       ? undefined
-      : targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });
+      : targetPath(out, { option: '--out', folder: host.folder, writes: 'report' });
   const subject = await findSubject(file, options, host);
   const survey = new DiagramSurvey();
   const result = await subject.run((events) => {

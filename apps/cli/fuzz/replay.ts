@@ -12,6 +12,7 @@ import {
 } from '../../system/engine-loader.ts';
 import { executeTest, explainTest, runToEnd } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
+import { fingerprinted } from '../../system/files/fingerprint.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
 import { type Host, writeJson } from '../../system/host.ts';
@@ -62,7 +63,7 @@ export async function replayCommand(
   const target =
     typed.save === undefined
       ? null
-      : targetPath(typed.save, { option: '--save', folder: host.folder, ownOnly: true });
+      : targetPath(typed.save, { option: '--save', folder: host.folder, writes: 'scenario' });
   const saveCalls = callSaver(typed, host);
   beginStderrFile(typed, host.folder);
   const modules = await loadModules({ ...typed, verifiesLater: true }, host.folder);
@@ -88,7 +89,8 @@ export async function replayCommand(
   const reporter = reporterOn(host.out, reporterName, engine, typed);
   const { implementation } = engine;
   reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
-  const traced = typed.traceOut === undefined ? undefined : openFile(typed.traceOut, host);
+  const traced =
+    typed.traceOut === undefined ? undefined : openFile(typed.traceOut, '--trace-out', host);
   const tracing = new Tracing(test, typed, reporter, traced?.output);
   const settings = { seed: spec.seed, trace: true };
   const result = await executeTest(
@@ -150,7 +152,7 @@ export async function replayCommand(
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
     const text = plan();
-    replaceFile(target, text, typed.save);
+    replaceFile(target, fingerprinted(text), typed.save);
     if (typed.json === true) {
       writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(text) });
     } else host.out.write(`${savedLines(typed.save, text, typed)}\n`);

@@ -220,7 +220,7 @@ function warningsIn({ warnings = [] }: Totals, tools: Tools): ShownWarning[] {
   return warnings.map((one) => {
     if (session.tests === undefined)
       return shownWarning(one, { ...replay, ticket: replayIdIn(session, one.index) });
-    const name = `${session.seed}.${one.index}-${session.tests.checksum}.raft`;
+    const name = examples.freeName(`${session.seed}.${one.index}-${session.tests.checksum}.raft`);
     const text = variants?.at(one.index).text;
     if (text !== undefined) examples.save(name, text);
     return shownWarning(one, { ...replay, file: examples.shownFile(name) });

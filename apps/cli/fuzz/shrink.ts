@@ -9,8 +9,10 @@ import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { shrinkTest, type Shrunk } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import { theFile } from '../../system/files/collect.ts';
+import { fingerprinted } from '../../system/files/fingerprint.ts';
+import { freeName } from '../../system/files/free-name.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { targetPath } from '../../system/files/target.ts';
+import { behindLinks, targetPath } from '../../system/files/target.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { createProgress, secondsText } from '../../system/progress.ts';
 import {
@@ -55,14 +57,15 @@ export async function shrinkCommand(
   const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
   const raft = raftName(typed, modules.raft?.about);
   const file = await theFile(path, host.folder);
-  const out = typed.out ?? `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
-  const target = targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });
-  if (target === resolve(host.folder, file.path)) {
+  const usual = `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
+  const out = typed.out ?? freeName(usual, host.folder, 'scenario');
+  if (behindLinks(resolve(host.folder, out)) === behindLinks(file.path)) {
     throw new UsageError(
       `--out ${out} is the file that is to be shrunk`,
       'give another file, so that what it says is not lost',
     );
   }
+  const target = targetPath(out, { option: '--out', folder: host.folder, writes: 'scenario' });
   const loaded = loadTests(engineOf(modules), file, host);
   const test = theTest(loaded);
   const circumstances = { modules, seed, host };
@@ -80,7 +83,7 @@ export async function shrinkCommand(
   }
   const { text, problem } = shrunk;
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
-  replaceFile(target, text, out);
+  replaceFile(target, fingerprinted(text), out);
   const failure = typed.json === true ? undefined : await failureOf(out, text, circumstances);
   const milliseconds = host.now() - started;
   const ending = { file: file.shown, out, ...shrunk, budgetRuns };
@@ -149,8 +152,13 @@ function report(
   const after = statementsIn(text);
   const interrupted = host.interrupted.aborted;
   if (typed.json === true) {
-    const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut, text };
-    return writeJson(host.out, { ...object, raft, codeChanged: host.codeChanged?.() });
+    const object = { type: 'shrunk', file, out, before, after, runs, interrupted, isCut };
+    return writeJson(host.out, {
+      ...object,
+      text: fingerprinted(text),
+      raft,
+      codeChanged: host.codeChanged?.(),
+    });
   }
   const options = { seed: seedOf(typed), ...pickTargetOptions(typed) };
   const commands = ['view', 'run'].map(

@@ -2,11 +2,13 @@
 // moved out and the new ones in, and a journal lets any later process undo that. Whole folders are not
 // swapped, because they can hold files of the user's.
 
-import { existsSync, lstatSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { statsOf } from '../../system/code/checksums.ts';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
+import { writeText } from '../../system/files/write.ts';
 import { areChecksums, checksumAt, checksumsOf, isKitPath, objectAt } from './kit.ts';
 import { LANGUAGES } from './languages.ts';
 import { isTaken, textAt } from './write.ts';
@@ -39,7 +41,7 @@ export async function swapFiles(
     mkdirSync(join(root, WORK));
     isOurs = true;
     write(join(root, OWNER), String(process.pid));
-    for (const [file, text] of written) write(join(root, NEW, file), text);
+    for (const [file, text] of written) write(join(root, NEW, file), text, join(root, file));
     write(join(root, JOURNAL), JSON.stringify(journal));
     for (const file of Object.keys(journal))
       if (existsSync(join(root, file))) move(join(root, file), join(root, OLD, file));
@@ -117,9 +119,9 @@ function isRunning(pid: number): boolean {
   }
 }
 
-function write(path: string, text: string): void {
+function write(path: string, text: string, replaced = path): void {
   makeFolder(dirname(path));
-  writeFileSync(path, text, { flush: true });
+  writeText(path, text, { existing: 'create', syncs: true, accessOf: statsOf(replaced) });
 }
 
 function move(from: string, to: string): void {

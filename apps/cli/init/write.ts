@@ -1,10 +1,11 @@
 // Writes a project without replacing anything.
 
-import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { readText } from '../../system/files/read.ts';
+import { writeText } from '../../system/files/write.ts';
 
 /**
  * Writes all files or none. Those that are already there with the same text stay.
@@ -30,9 +31,8 @@ export function writeProject(
       if (present.includes(name)) continue;
       const path = join(folder.path, name);
       makeFolder(dirname(path));
-      writeFileSync(path, '', { flag: 'wx' });
+      writeText(path, text, { existing: 'create' });
       written.push(path);
-      writeFileSync(path, text);
     }
   } catch (error) {
     for (const path of written) rmSync(path);

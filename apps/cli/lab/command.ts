@@ -186,7 +186,8 @@ function saveFinding(
   const remarks = { ...remarksIn(scenario?.text ?? ''), key: bug, rate };
   const problem = scenario && results.save(key, story.title, scenario.text, remarks);
   if (problem !== undefined) host.err.write(`warning: ${printable(problem)}\n`);
-  const file = problem === undefined ? scenario && results.shown(results.fileOf(key)) : undefined;
+  const file =
+    problem === undefined ? scenario && results.shown(results.savedFileOf(key)) : undefined;
   const adapter = commandFor(results.shown(built.adapter));
   const line = (command: string, what: string, more = {}): string =>
     typedLine(`${commandName()} ${command} ${shellQuoted(what)}`, { ...more, adapter });

@@ -54,17 +54,31 @@ export class Results {
     const lines = text
       .replace(/^(#(?! Failed on | It (may )?needs? this seed)|test ").*\n/gm, '')
       .replace(/^(edition \S+).*/m, (_, edition: string) => `${edition}\ntest ${quoted(title)}`);
-    return this.failures.save(`${key}.raft`, withRemarks(lines, remarks));
+    const { folder, name } = this.placeFor(key);
+    return folder.save(name, withRemarks(lines, remarks));
+  }
+
+  /** The file that `save` writes. */
+  savedFileOf(key: string): string {
+    const { folder, name } = this.placeFor(key);
+    return join(folder.path, name);
   }
 
   markFixed(key: string): void {
     const fixed = this.folder('fixed');
     fixed.make();
-    renameSync(this.fileOf(key), join(fixed.path, `${key}.raft`));
+    renameSync(this.fileOf(key), join(fixed.path, fixed.freeName(`${key}.raft`)));
   }
 
   remove(key: string): void {
     this.failures.remove(`${key}.raft`);
+  }
+
+  /** A name in `failures` is a key, so a scenario whose name is not free goes into another folder. */
+  private placeFor(key: string): { folder: FailureFolder; name: string } {
+    const wanted = `${key}.raft`;
+    const folder = this.failures.isFree(wanted) ? this.failures : this.folder('latest');
+    return { folder, name: folder.freeName(wanted) };
   }
 
   private folder(name: string): FailureFolder {

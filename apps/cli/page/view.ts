@@ -1,7 +1,7 @@
 // `whitewater view`: writes one run as an HTML file, and opens it.
 
 import { createReadStream, existsSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../../dsl/index.ts';
@@ -10,10 +10,11 @@ import { type Engine, engineOf, loadModules, type Modules } from '../../system/e
 import { executeTest, explainTest } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
+import { refuseUsersWork } from '../../system/files/target.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { openBrowser } from '../../system/page/browser.ts';
 import { asScenario, carriedRun, type Finished } from '../../system/page/carry.ts';
-import { pageName, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
+import { freePage, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
 import { createProgress } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
 import {
@@ -54,10 +55,12 @@ export async function viewCommand(
   options: ViewOptions,
   host: Host,
 ): Promise<ExitStatus> {
+  if (options.out !== undefined)
+    refuseUsersWork(options.out, { option: '--out', folder: host.folder, writes: 'report' });
   const view = isTrace(resolve(host.folder, typed)) ? viewTrace : viewTest;
   const { run, result, warnings = [] } = await view(typed, options, host);
   if (host.interrupted.aborted) return EXIT.interrupted;
-  const page = options.out ?? join(PAGES_FOLDER, pageName(run));
+  const page = options.out ?? freePage(run, PAGES_FOLDER, host.folder);
   await writeViewer(run, page, host.folder);
   for (const notice of run.notices) host.err.write(`note: ${notice}\n`);
   const { file, test, seed, verdict, ticks, hash } = result;

@@ -1,12 +1,13 @@
 // The history of the prompt: a file with the typed lines, the oldest first. Damaged lines are skipped, and no problem with the
 // file keeps the prompt from opening.
 
-import { appendFileSync, closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
 import { systemReason } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { replaceFile } from '../../system/files/replace.ts';
+import { writeText } from '../../system/files/write.ts';
 import { counted } from '../../../sim/view/index.ts';
 
 /** Lines that are kept. */
@@ -70,7 +71,7 @@ export function openHistory(path: string): HistoryFile {
       if (!isSound(line) || hasFailed) return undefined;
       try {
         makeFolder(dirname(path), 0o700);
-        appendFileSync(path, `${isTorn ? '\n' : ''}${line}\n`, { mode: 0o600 });
+        writeText(path, `${isTorn ? '\n' : ''}${line}\n`, { existing: 'append', mode: 0o600 });
         isTorn = false;
         return undefined;
       } catch (error) {

@@ -7,6 +7,7 @@ import { loadEngine, loadModules } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type FoundFile, theFile } from '../../system/files/collect.ts';
 import { portFor } from '../../system/files/port.ts';
+import { refuseUsersWork } from '../../system/files/target.ts';
 import type { Host } from '../../system/host.ts';
 import { editionFor } from '../../system/project-search.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
@@ -41,6 +42,8 @@ export async function replCommand(
   host: Host,
   streams: Streams = standardStreams(),
 ): Promise<ExitStatus> {
+  if (typeof typed.history === 'string')
+    refuseUsersWork(typed.history, { option: '--history', folder: host.folder, writes: 'history' });
   const opening = typedFile === undefined ? null : await openingOf(typedFile, host);
   return openPrompt(opening, typed, host, streams);
 }

@@ -2,6 +2,7 @@
 
 import { parseFile } from '../../../dsl/index.ts';
 import { UsageError } from '../../system/exit.ts';
+import { fingerprinted } from '../../system/files/fingerprint.ts';
 import { portFor, shownPath } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
@@ -17,8 +18,8 @@ export function saveScenario(
   const file = /^"(.*)"$/.exec(typed)?.[1] ?? typed;
   if (file === '') throw new UsageError('`save` needs a file', 'save my-test.raft');
   const { hash } = session.status;
-  const path = targetPath(file, { option: 'save', folder: host.folder, ownOnly: true });
-  const text = `# typed in the REPL; hash ${hash}\n${scenario ?? ''}`;
+  const path = targetPath(file, { option: 'save', folder: host.folder, writes: 'scenario' });
+  const text = fingerprinted(`# typed in the REPL; hash ${hash}\n${scenario ?? ''}`);
   replaceFile(path, text, file);
   const shown = shownPath(path, host.folder);
   const found = { path, shown };

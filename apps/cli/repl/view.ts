@@ -3,6 +3,8 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { parseFile } from '../../../dsl/index.ts';
+import { fingerprinted } from '../../system/files/fingerprint.ts';
+import { freeName } from '../../system/files/free-name.ts';
 import { portFor } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { PAGES_FOLDER } from '../../system/page/write.ts';
@@ -14,12 +16,12 @@ export async function viewScenario(
   scenario: string,
   { session, host, tested, opensBrowser = false }: PromptTools,
 ): Promise<void> {
-  const shown = `${PAGES_FOLDER}/prompt.raft`;
+  const shown = freeName(`${PAGES_FOLDER}/prompt.raft`, host.folder, 'scenario');
   const path = resolve(host.folder, shown);
   const back = relative(dirname(path), resolve(host.folder, dirname(session.settings.name)));
   const text = scenario.replace(/^\s*use\s+"/gim, (use) => `${use}${back.replaceAll('\\', '/')}/`);
   mkdirSync(dirname(path), { recursive: true });
-  replaceFile(path, text, shown);
+  replaceFile(path, fingerprinted(text), shown);
   const last = parseFile(shown, text, portFor({ path }, host.folder)).tests.at(-1);
   const test = last === undefined ? shown : `${shown}:${last.line}`;
   await viewCommand(test, { ...tested, seed: '1', open: opensBrowser }, host);

@@ -1,9 +1,7 @@
 // The reporter that was asked for, on the output that was asked for.
 
-import { closeSync, openSync, writeSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Engine } from '../../system/engine-loader.ts';
-import { systemReason, UsageError } from '../../system/exit.ts';
+import { openStream } from '../../system/files/stream.ts';
 import type { Host, Output } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
 import { paintFor } from '../paint.ts';
@@ -43,7 +41,7 @@ export function openReporter(
     const all = annotated(host, onOutput(host.out, reporter), ...others);
     return { reporter: all, close: () => undefined };
   }
-  const file = openFile(output, host);
+  const file = openFile(output, '--output', host);
   const reporters = [onOutput(file.output, reporter), onOutput(host.out, 'text')];
   return { reporter: annotated(host, ...reporters, ...others), close: file.close };
 }
@@ -74,27 +72,15 @@ export function reporterOn(
 }
 
 /** A file as an output, which a job may print into its log. Errors: a `UsageError` if it cannot be written. */
-export function openFile(shown: string, { folder }: Host): { output: Output; close: () => void } {
-  const tried = <T>(attempt: () => T): T => {
-    try {
-      return attempt();
-    } catch (error) {
-      throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`);
-    }
-  };
-  const descriptor = tried(() => openSync(resolve(folder, shown), 'w'));
+export function openFile(
+  typed: string,
+  option: string,
+  { folder }: Host,
+): { output: Output; close: () => void } {
+  const file = openStream(typed, option, folder);
   const ready = (): Promise<void> => Promise.resolve();
-  const write = (text: string): void => tried(() => writeAll(descriptor, Buffer.from(inert(text))));
-  return {
-    output: { write, ready, terminal: false, columns: 100, colours: 0 },
-    close: () => tried(() => closeSync(descriptor)),
-  };
-}
-
-/** One call of the system may write a part only. */
-function writeAll(descriptor: number, bytes: Uint8Array): void {
-  let written = 0;
-  while (written < bytes.length) written += writeSync(descriptor, bytes, written);
+  const write = (text: string): void => file.write(inert(text));
+  return { output: { write, ready, terminal: false, columns: 100, colours: 0 }, close: file.close };
 }
 
 /** Several reporters as one, which also writes the annotations of a job on GitHub. */

@@ -6,6 +6,7 @@ import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import { engineOf, loadModules } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { collectFiles, filesOrInput } from '../../system/files/collect.ts';
+import { refuseUsersWork } from '../../system/files/target.ts';
 import type { Host } from '../../system/host.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { createProgress } from '../../system/progress.ts';
@@ -49,6 +50,10 @@ export async function runCommand(
   if (options.debugger && options.adapter === undefined)
     throw new UsageError('--debugger is for an adapter', 'name it with --adapter');
   requestOf(options);
+  const outputs = { '--output': options.output, '--trace-out': options.traceOut };
+  for (const [option, typed] of Object.entries(outputs))
+    if (typed !== undefined)
+      refuseUsersWork(typed, { option, folder: host.folder, writes: 'report' });
   // Refuses a useless --calls-out before anything is watched.
   callSaver(options, host);
   beginStderrFile(options, host.folder);
@@ -113,7 +118,8 @@ async function runOnce(
     overviews.push(new OverviewReporter(options.html, { options, engine, host, command }));
   }
   const { reporter, close } = openReporter(options, engine, host, ...overviews);
-  const traced = options.traceOut === undefined ? null : openFile(options.traceOut, host);
+  const traced =
+    options.traceOut === undefined ? null : openFile(options.traceOut, '--trace-out', host);
   const tools = {
     host,
     engine,

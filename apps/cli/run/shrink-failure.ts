@@ -41,8 +41,9 @@ export async function shrinkFailure(
   const found = { before, after: statementsIn(text), text };
   // Different tests never overwrite each other.
   const mark = createHash('sha256').update(text).digest('hex').slice(0, 8);
-  const name = `${parse(test.file).name.replace(/[^\w-]/g, '')}-${mark}.raft`;
-  const problem = save(new FailureFolder(FOLDER, host.folder), name, text);
+  const folder = new FailureFolder(FOLDER, host.folder);
+  const name = folder.freeName(`${parse(test.file).name.replace(/[^\w-]/g, '')}-${mark}.raft`);
+  const problem = save(folder, name, text);
   if (problem !== undefined) return { ...found, problem };
   const file = `${FOLDER}/${name}`;
   const command = typedLine(`${commandName()} run ${shellQuoted(file)}`, {

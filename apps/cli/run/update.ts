@@ -3,13 +3,14 @@
 import { resolve } from 'node:path';
 import type { GoldenUpdate } from '../../../dsl/index.ts';
 import { replaceFile } from '../../system/files/replace.ts';
+import { behindLinks } from '../../system/files/target.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { applyGolden } from './golden.ts';
 import type { LoadedFile } from './load.ts';
 
 /** Yields each file once it is written. Errors: a `UsageError` if one cannot be. */
 export function* rewriteGolden(
-  { parsed }: LoadedFile,
+  { parsed, file: named }: LoadedFile,
   updates: readonly GoldenUpdate[],
   folder: string,
 ): Generator<string> {
@@ -17,7 +18,9 @@ export function* rewriteGolden(
     const text = parsed.sources.get(file);
     if (text === undefined) continue;
     const own = updates.filter((update) => update.file === file);
-    replaceFile(resolve(folder, file), applyGolden(file, text, own), file);
+    const path = resolve(folder, file);
+    // The user has named the test's file, but not the files that it uses.
+    replaceFile(path === named.path ? behindLinks(path) : path, applyGolden(file, text, own), file);
     yield file;
   }
 }

@@ -1,12 +1,13 @@
 // What the last build was made from, and the lock that lets one command build at a time. Neither
 // file stores a command to run.
 
-import { closeSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { systemReason, UsageError } from '../exit.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
+import { writeText } from '../files/write.ts';
 import { checksumOfData, statsOf } from './checksums.ts';
 import { type Built, touch } from './dates.ts';
 import type { Leftover } from './leftovers.ts';
@@ -89,8 +90,8 @@ export class BuildRecord {
       makeFolder(this.folder);
       const renewedMs = statsOf(lock)?.mtimeMs ?? Date.now();
       if (Math.abs(Date.now() - renewedMs) > LOCK_MS.abandoned) rmSync(lock, { force: true });
-      closeSync(openSync(lock, 'wx'));
-      writeFileSync(join(this.folder, '.gitignore'), '*\n');
+      writeText(lock, '', { existing: 'create' });
+      writeText(join(this.folder, '.gitignore'), '*\n', { existing: 'replace' });
       return true;
     } catch (error) {
       const { code, path } = error as NodeJS.ErrnoException;

@@ -4,10 +4,12 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs
 import { basename, join, resolve } from 'node:path';
 import { parseFile } from '../../../dsl/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
+import { fingerprinted, hasFingerprint, isUnedited } from '../files/fingerprint.ts';
+import { freeName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { decoded } from '../files/read.ts';
+import { decoded, readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
-import { sealed } from '../files/seal.ts';
+import { brokenSeal, isSealed, sealed } from '../files/seal.ts';
 
 const RECORDED_RUN = '.plan.raft';
 const SCENARIO = '.raft';
@@ -31,6 +33,15 @@ export function stemOf(file: string): string {
 /** Whether a file has a whole run, and not a shrunk one. */
 export function isRecordedRun(file: string): boolean {
   return file.endsWith(RECORDED_RUN);
+}
+
+/** Before 1.2.0, a saved failure had only its seal, which covers the statements. */
+function isUneditedFailure(path: string): boolean {
+  const read = readText(path, path);
+  if (!read.ok) return false;
+  const { text } = read;
+  if (hasFingerprint(text)) return isUnedited(text);
+  return text === '' || (isSealed(text) && brokenSeal(path, text) === undefined);
 }
 
 /** Errors: `UsageError`s when the system refuses. */
@@ -57,8 +68,19 @@ export class FailureFolder {
     }
   }
 
-  /** Seals and writes a scenario. If it does not parse in its own edition, it is not saved, and the reason is returned. */
+  /** The name, or a numbered one if the user has edited or written that scenario. */
+  freeName(wanted: string): string {
+    return freeName(wanted, this.path, isUneditedFailure);
+  }
+
+  /** Whether a scenario of this name may be replaced or removed. */
+  isFree(name: string): boolean {
+    return this.freeName(name) === name;
+  }
+
+  /** Seals and writes a scenario. Returns why not, if its name is not free or it does not parse. */
   save(name: string, text: string): string | undefined {
+    if (!this.isFree(name)) return `${this.shownFile(name)} was edited, so it was not replaced`;
     const { diagnostics, tests } = parseFile(name, text, { read: () => undefined });
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     if (mistake !== undefined || tests.length !== 1) {
@@ -66,7 +88,7 @@ export class FailureFolder {
       return `${this.shownFile(name)} was not saved, because it would not run (${why}); that is an error in Whitewater`;
     }
     this.make();
-    this.write(name, sealed(text));
+    this.write(name, fingerprinted(sealed(text)));
     return undefined;
   }
 
@@ -99,7 +121,9 @@ export class FailureFolder {
     replaceFile(join(this.path, name), text, this.shownFile(name), this.hint);
   }
 
+  /** A scenario that the user has edited stays. */
   remove(name: string): void {
+    if (name.endsWith(SCENARIO) && !this.isFree(name)) return;
     rmSync(join(this.path, name), { force: true });
   }
 

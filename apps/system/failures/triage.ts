@@ -1,6 +1,7 @@
 // Takes the bugs of a search to their files: saves each recorded run, shrinks it, and runs the result once more.
 
 import { bugKeyOfSymptom, type Symptom } from '../../../sim/index.ts';
+import { fingerprinted, hasFingerprint } from '../files/fingerprint.ts';
 import type { BugFiles, FailureFolder } from './folder.ts';
 import { remarksIn, type SearchRate, withRemarks } from './remarks.ts';
 import { statementsIn } from './statements.ts';
@@ -77,10 +78,12 @@ export class Triage<Run extends RecordedRun> {
   private async shrink(run: Run, name: string, rate?: SearchRate): Promise<string | undefined> {
     const { folder, shrink, signal } = this.ports;
     const saved = folder.textOf(name);
+    if (!folder.isFree(name)) return undefined;
     if (saved !== null && remarksIn(saved).unfinished !== 'interrupted') {
       // A shard or a shorter search has saved it, and knew fewer runs.
       const isOlder = (remarksIn(saved).rate?.runs ?? Infinity) < (rate?.runs ?? 0);
-      if (isOlder) folder.write(name, withRemarks(saved, { rate }));
+      const text = withRemarks(saved, { rate });
+      if (isOlder) folder.write(name, hasFingerprint(saved) ? fingerprinted(text) : text);
       return undefined;
     }
     // Without a finding, the implementation did not answer, and each candidate would wait as long.

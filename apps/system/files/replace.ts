@@ -1,23 +1,18 @@
 // Writes a file whole or not at all.
 
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { systemReason, UsageError } from '../exit.ts';
-import { refuseOddFile } from './target.ts';
+import { writeText } from './write.ts';
 
 /**
- * Replaces a file's contents in one step, so that an interruption leaves the old or the new ones. Errors: a `UsageError`
- * when it cannot be written, or something else than an ordinary file is there.
+ * Replaces a file's contents in one step, and keeps its mode. Unless this is an edit in place, the
+ * path comes from `targetPath` or `freeName`. Errors: a `UsageError` if it cannot be written, or if
+ * it is no ordinary file. `behindLinks` resolves a link that the user has named.
  */
 export function replaceFile(path: string, text: string, shown: string, hint?: string): void {
-  refuseOddFile(path, shown);
-  const draft = `${path}.${process.pid}.tmp`;
   try {
-    // What a killed process of the same number left.
-    rmSync(draft, { force: true });
-    writeFileSync(draft, text, { flag: 'wx' });
-    renameSync(draft, path);
+    writeText(path, text, { existing: 'replace', shown });
   } catch (error) {
-    rmSync(draft, { force: true });
+    if (error instanceof UsageError) throw error;
     throw new UsageError(`cannot write ${shown}: ${systemReason(error, 'write')}`, hint);
   }
 }

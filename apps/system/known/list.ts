@@ -22,7 +22,7 @@ import { UsageError } from '../exit.ts';
 import { type NextStep, runsToRuleOut } from '../failures/recheck.ts';
 import { commandFor } from '../failures/verdict-words.ts';
 import { shownPath } from '../files/port.ts';
-import { targetPath } from '../files/target.ts';
+import { writablePath } from '../files/target.ts';
 import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from './cases.ts';
 import { rateOf, wordsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
@@ -83,9 +83,8 @@ export class KnownFindings {
     this.shown = shown;
     this.tested = options;
     this.folder = resolve(folder);
-    this.path = isUpdated
-      ? targetPath(shown, { option: '--known', folder, ownOnly: false })
-      : resolve(folder, shown);
+    if (isUpdated) writablePath(shown, { option: '--known', folder });
+    this.path = resolve(folder, shown);
     const { name = 'whitewater', version = '' } = about ?? {};
     // What follows a plus, as in `3.7.0+local`, marks a working copy of that version.
     const [release] = version.split('+');

@@ -1,10 +1,13 @@
 // Writes an updated list. An update can take hours, in which people and other updates change the file.
 
 import { createHash } from 'node:crypto';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
+import { freeName, holding } from '../files/free-name.ts';
 import { replaceFile } from '../files/replace.ts';
+import { behindLinks } from '../files/target.ts';
+import { writeText } from '../files/write.ts';
 import { type KnownFile, readKnownFile } from './format.ts';
 import { Conflict, mergedList } from './merge.ts';
 
@@ -20,10 +23,11 @@ export function saveList(
   ours: KnownFile,
 ): void {
   try {
-    whileLocked(path, shown, () => {
+    const file = behindLinks(path);
+    whileLocked(file, shown, () => {
       const isNew = read === undefined && !existsSync(path);
       const list = isNew ? ours : mergedList(read, ours, readKnownFile(path, shown));
-      replaceFile(path, textOf(list), shown);
+      replaceFile(file, textOf(list), shown);
     });
   } catch (error) {
     if (!(error instanceof Conflict || error instanceof UsageError)) throw error;
@@ -33,7 +37,8 @@ export function saveList(
         : error.message;
     // Beside the list, so that the paths of its scenarios hold.
     const text = textOf(ours);
-    const ending = `.${createHash('sha256').update(text).digest('hex').slice(0, 8)}.unmerged`;
+    const wanted = `${path}.${createHash('sha256').update(text).digest('hex').slice(0, 8)}.unmerged`;
+    const ending = freeName(wanted, '.', holding(text)).slice(path.length);
     replaceFile(path + ending, text, shown + ending);
     throw new UsageError(
       `${shown} was not updated: ${why}`,
@@ -62,7 +67,7 @@ function whileLocked(path: string, shown: string, work: () => void): void {
 
 function takes(lock: string, shown: string): boolean {
   try {
-    writeFileSync(lock, '', { flag: 'wx' });
+    writeText(lock, '', { existing: 'create' });
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false;

@@ -9,6 +9,7 @@ import type { Modules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { FailureFolder } from '../failures/folder.ts';
+import { freeName, holding } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { portFor, shownPath, withSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
@@ -107,7 +108,8 @@ export class Scenarios {
   /** Saves a scenario in a folder that is named after the list. Errors: a `UsageError`. */
   copy(text: string, property: string): Reference {
     const { dir, name, ext } = parse(this.list);
-    const scenario = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hashOf(text)}.raft`;
+    const wanted = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hashOf(text)}.raft`;
+    const scenario = freeName(wanted, dir, holding(text));
     const path = join(dir, scenario);
     const shown = shownPath(path, this.folder);
     try {
@@ -121,8 +123,10 @@ export class Scenarios {
 
   /** Saves a run that was made from a scenario, and returns its path for a command. A folder that is read-only fails no test. */
   keep(text: string, origin: Reference): string | undefined {
-    const name = `${parse(origin.scenario.replace(SHIPPED, '')).name}-${hashOf(text)}.raft`;
     const folder = new FailureFolder(NOT_FIXED, this.folder);
+    const name = folder.freeName(
+      `${parse(origin.scenario.replace(SHIPPED, '')).name}-${hashOf(text)}.raft`,
+    );
     try {
       return folder.save(name, text) === undefined ? folder.shownFile(name) : undefined;
     } catch (error) {

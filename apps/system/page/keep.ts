@@ -1,6 +1,5 @@
 // `--html DIR`: a page for each failure.
 
-import { join } from 'node:path';
 import type { Replay } from '../../../sim/view/index.ts';
 import type { Engine } from '../engine-loader.ts';
 import type { Host } from '../host.ts';
@@ -19,14 +18,14 @@ export async function pageKeeper(
   // Loaded here, so that other runs start without them.
   const { builtPage } = await import('./built.ts');
   const { carriedRun } = await import('./carry.ts');
-  const { makePagesFolder, pageName, writeViewer } = await import('./write.ts');
+  const { freePage, makePagesFolder, writeViewer } = await import('./write.ts');
   makePagesFolder(pages, folder);
   await builtPage('viewer');
   return async (finished) => {
     if (finished.result.failure === undefined) return finished.replay;
     const run = await carriedRun(finished, engine, interrupted);
     if (interrupted.aborted) return finished.replay;
-    const page = join(pages, pageName(run));
+    const page = freePage(run, pages, folder);
     await writeViewer(run, page, folder);
     return { ...finished.replay, page };
   };

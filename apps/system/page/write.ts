@@ -1,22 +1,29 @@
 // Writes runs as HTML files.
 
 import { createHash } from 'node:crypto';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { type CarriedRun, packRun, RUN_SLOT } from '../../web/data/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
+import { freeName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
+import { behindLinks } from '../files/target.ts';
 import { builtPage } from './built.ts';
 
 /** Where pages go unless the user chooses a place. */
 export const PAGES_FOLDER = 'whitewater-out/pages';
 
 /** A file name that differs between files, tests, seeds and implementations, and is safe on every system. */
-export function pageName({ scenario, reproduce }: CarriedRun): string {
+function pageName({ scenario, reproduce }: CarriedRun): string {
   const { file, test, seed } = scenario;
   const words = basename(file, '.raft').match(/\w+/g) ?? ['test'];
   const hash = createHash('sha256').update(JSON.stringify([file, test, seed, reproduce]));
   return `${words.join('-').slice(0, 80)}-${hash.digest('hex').slice(0, 8)}.html`;
+}
+
+/** A free name in `pages`. Both are paths from `folder`. */
+export function freePage(run: CarriedRun, pages: string, folder: string): string {
+  return freeName(join(pages, pageName(run)), folder, 'report');
 }
 
 /** Creates `pages`, a path from `folder`. Errors: a `UsageError`. */
@@ -30,9 +37,16 @@ export function makePagesFolder(pages: string, folder: string): void {
   }
 }
 
-/** Writes `file`, a path from `folder`, and creates the folders above it. Errors: a `UsageError`. */
+/**
+ * Writes `file`, a path from `folder` that is free or that the user has named, and creates the
+ * folders above it. Errors: a `UsageError`.
+ */
 export async function writeViewer(run: CarriedRun, file: string, folder: string): Promise<void> {
   const template = (await builtPage('viewer')).get('index.html') ?? '';
   makePagesFolder(dirname(file), folder);
-  replaceFile(resolve(folder, file), template.replace(RUN_SLOT, await packRun(run)), file);
+  replaceFile(
+    behindLinks(resolve(folder, file)),
+    template.replace(RUN_SLOT, await packRun(run)),
+    file,
+  );
 }

@@ -292,19 +292,19 @@ describe('a prompt', () => {
     const { type, host } = open({ 'mine.raft': 'cluster of 1\n' });
     await type('test "of # mine"', ...ELECT, 'client "a # b"');
     expect(await type('save mine.raft')).toMatchInlineSnapshot(`
-      "whitewater: mine.raft is there already, and does not begin as what this command
-        writes
-      hint: give another file by save, or take it away: rm mine.raft
+      "whitewater: mine.raft is a scenario that may be your own work, so save does not
+        write to it
+      hint: name another file, as in save mine-2.raft
       "
     `);
     expect(await type('save new.raft')).toMatchInlineSnapshot(`
-      "saved new.raft (8 lines, hash 9f2ac6aa009b82d1); run it with
+      "saved new.raft (9 lines, hash 9f2ac6aa009b82d1); run it with
         whitewater run new.raft
       "
     `);
     expect(await type('tick 4', 'save new.raft')).toMatchInlineSnapshot(`
       "c0.1 (a # b) succeeded at tick 9
-      saved new.raft (9 lines, hash b5f291dd7c47ee72); run it with
+      saved new.raft (10 lines, hash b5f291dd7c47ee72); run it with
         whitewater run new.raft
       "
     `);
@@ -313,7 +313,7 @@ describe('a prompt', () => {
       hint: give another file by save
       "
     `);
-    const hash = /hash ([0-9a-f]{16})/.exec(host.out.text().split('9 lines')[1] ?? '')?.[1];
+    const hash = /hash ([0-9a-f]{16})/.exec(host.out.text().split('10 lines')[1] ?? '')?.[1];
     const run = hostIn(host.folder);
     expect(await runCommandLine(['run', 'new.raft', '--seed', '5'], run)).toBe(0);
     expect(run.out.text()).toContain(hash);

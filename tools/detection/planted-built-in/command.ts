@@ -1,6 +1,5 @@
 // `npm run planted-built-in`: plants bugs one by one, searches for each with random runs that know nothing about it, and shrinks what they find.
 
-import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { typedLine } from '../../../apps/cli/command-line.ts';
@@ -14,6 +13,7 @@ import {
 import { drawnSeed } from '../../../apps/cli/run/seed.ts';
 import { isTicketSeed } from '../../../fuzz/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
+import { replaceFile } from '../../../apps/system/files/replace.ts';
 import { targetPath } from '../../../apps/system/files/target.ts';
 import type { Host } from '../../../apps/system/host.ts';
 import { createProgress } from '../../../apps/system/progress.ts';
@@ -126,7 +126,7 @@ async function runBenchmark(options: Options, host: Host, threads: Threads): Pro
   const page =
     out === undefined
       ? undefined
-      : targetPath(out, { option: '--out', folder: host.folder, ownOnly: false });
+      : targetPath(out, { option: '--out', folder: host.folder, writes: 'report' });
   const reporter = options.json ? jsonReporter(host, collection) : textReporter(host, collection);
   for (const unusableBug of collection.unusableBugs) reporter.unusableBug(unusableBug);
   const known = readKnown(listOf(knownFiles), host.folder, collection.targets, seeds);
@@ -183,7 +183,7 @@ async function runBenchmark(options: Options, host: Host, threads: Threads): Pro
     if (page !== undefined && interrupted.aborted) {
       host.err.write(`${out ?? ''} was not written, because some bugs were not searched for\n`);
     } else if (page !== undefined) {
-      writeFileSync(page, await pageOf(rows, unusableBugs, options.command));
+      replaceFile(page, await pageOf(rows, unusableBugs, options.command), out ?? page);
     }
     return status;
   } finally {

@@ -80,7 +80,8 @@ async function withExample(
   const { run, shrunk } = found;
   const names = filesOf(run, session);
   // One run can be the example of several signatures.
-  const name = (shrunk === null ? names.plan : names.shrunk).replace(run.property, nameOf(rise));
+  const usual = shrunk === null ? names.plan : names.shrunk;
+  const name = folder.freeName(usual.replace(run.property, nameOf(rise)));
   const problem = folder.save(
     name,
     withRemarks(shrunk ?? run.plan ?? '', { key: bugKeyOfSymptom(run) }),

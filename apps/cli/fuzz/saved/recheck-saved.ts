@@ -52,7 +52,7 @@ export async function recheckSaved(
   const shown = found.answer === 'still-fails' ? found.shown : undefined;
   if (shown?.variant === undefined) return found;
   // The next session runs it first, and so stays red until this bug is fixed there too.
-  const name = filesNamed(`${stemOf(test.file)}-with-a-fault`).shrunk;
+  const name = tools.folder.freeName(filesNamed(`${stemOf(test.file)}-with-a-fault`).shrunk);
   const { key, rate } = remarksIn(outcome.sources.get(test.file) ?? '');
   const problem = tools.folder.save(name, withRemarks(shown.variant.text, { key, rate }));
   if (problem !== undefined) throw new Error(problem);

@@ -6,6 +6,8 @@ import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { executeTest, isSilent } from '../../../system/execute.ts';
+import { fingerprinted } from '../../../system/files/fingerprint.ts';
+import { freeName } from '../../../system/files/free-name.ts';
 import { replaceFile } from '../../../system/files/replace.ts';
 import type { Host } from '../../../system/host.ts';
 
@@ -26,7 +28,7 @@ export async function savedRun(
   explain: (engine: Engine, test: TestCase, result: TestResult) => Promise<TestResult>,
 ): Promise<{ readonly test: TestCase; readonly result: TestResult } | undefined> {
   const { seed, hash } = result;
-  const file = chosen ?? `${FOLDER}/${hash}.plan.raft`;
+  const file = chosen ?? freeName(`${FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
   const test = engine.parseFile(file, plan, { read: () => undefined }).tests.at(0);
   if (test === undefined || isSilent(result)) return undefined;
   const again = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
@@ -41,7 +43,7 @@ export async function savedRun(
 function save(plan: string, file: string, { folder }: Host): string {
   try {
     mkdirSync(resolve(folder, FOLDER), { recursive: true });
-    replaceFile(resolve(folder, file), plan, file);
+    replaceFile(resolve(folder, file), fingerprinted(plan), file);
     return `the run is saved as ${file}, whose lines this report names`;
   } catch {
     return `${file} cannot be written; add --save FILE to get the lines that this report names`;

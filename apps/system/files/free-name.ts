@@ -1,0 +1,54 @@
+// Chooses a name for a file that the user has not named.
+
+import { lstatSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { readText } from './read.ts';
+import { type OutputKind, usersWorkAt } from './users-work.ts';
+
+/**
+ * The first of `a.raft`, `a-2.raft` and so on that is unused, or holds what an output of this kind
+ * may replace. Names are paths from `folder`. A symbolic link is never free.
+ */
+export function freeName(
+  wanted: string,
+  folder: string,
+  replaces: OutputKind | ((path: string) => boolean),
+): string {
+  const mayReplace = (path: string): boolean =>
+    typeof replaces === 'function' ? replaces(path) : usersWorkAt(path, replaces) === undefined;
+  for (let count = 1; ; count++) {
+    const name = count === 1 ? wanted : numbered(wanted, count);
+    const path = resolve(folder, name);
+    const found = foundAt(path);
+    if (found === 'nothing' || (found === 'file' && mayReplace(path))) return name;
+  }
+}
+
+/** For `freeName`: replaces only a file that has this text already. */
+export function holding(text: string): (path: string) => boolean {
+  return (path) => {
+    const read = readText(path, path);
+    return read.ok && read.text.replaceAll('\r\n', '\n') === text;
+  };
+}
+
+/** The first of `a-2.raft`, `a-3.raft` and so on that is unused. */
+export function unusedName(taken: string, folder: string): string {
+  for (let count = 2; ; count++) {
+    const name = numbered(taken, count);
+    if (foundAt(resolve(folder, name)) === 'nothing') return name;
+  }
+}
+
+function numbered(name: string, count: number): string {
+  return name.replace(/((\.plan|\.shrunk)?\.\w+)?$/, `-${count}$&`);
+}
+
+/** Writing will say what is wrong with a path that cannot be examined. */
+function foundAt(path: string): 'nothing' | 'file' | 'other' {
+  try {
+    return lstatSync(path).isFile() ? 'file' : 'other';
+  } catch {
+    return 'nothing';
+  }
+}

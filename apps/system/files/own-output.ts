@@ -1,0 +1,50 @@
+// Recognizes the reports, traces, diagrams and pages of every release. Most have no mark of their
+// own, so the patterns describe how they begin. A format that changes keeps its old pattern too.
+
+/** The first and the last few thousand characters of a file. */
+export interface FileEnds {
+  readonly head: string;
+  readonly tail: string;
+}
+
+/** Begins the file of `--stderr-out`, unless its name shows that it is a log. */
+export const STDERR_HEADING = '# Whitewater: the standard error of the adapter\n';
+
+const BEGINNINGS = [
+  // Reports in JSON, JUnit, TAP and Markdown.
+  /^\{"type":"(implementation|test|summary|diagnostic|unreadable|note|trace|event)",/,
+  /^<\?xml [^>]*>\s*<testsuites( name="whitewater"|>\s*<testsuite |>\s*<\/testsuites>)/,
+  /^TAP version 1[34]\r?\n/,
+  /^### [✓✗] /,
+  // The table of `zoo --out`.
+  /^# Bugs planted in the built-in Raft\s/,
+  // The calls of `--calls-out`.
+  /^\{"call":"hello"/,
+  // The viewer and the overview.
+  /^<!doctype html>[^]*?Content-Security-Policy[^]*?<title>Whitewater<\/title>/,
+  /^<!doctype html><!-- Whitewater overview /,
+  // Diagrams as text, SVG, Mermaid, PlantUML and ShiViz. Users write the last four too.
+  /^(.*\r?\n){1,20}?█ leader,\s+┃\s+candidate,/,
+  /^<svg xmlns="[^"]+" viewBox="0 0 [\d. ]+" width="[\d.]+" height="[\d.]+" role="img">\s+<title>.*\s+<style>\s+text\{font-family:/,
+  /^sequenceDiagram\s+(title .*\s+)?(actor .*\s+)*participant n\d+\s/,
+  /^@startuml\s+hide footbox\s+skinparam responseMessageBelowArrow true\s/,
+  /^\(\?<host>\\S\+\) \(\?<clock>.*\) \(\?<tick>/,
+  // A text report that a killed command has left without its summary.
+  /^(tests .*\s+(.*\s+)?)?(seed \S+, drawn for this run\s+)?([✓-] +[\d,]+ ticks? +seed |trace of .*\s+(#0|tick) |✗ .*\s+(.*\s+){0,3}?where {2})/,
+];
+
+/** A text report has both. Notes that only quote a report begin otherwise. */
+const FIRST_LINE =
+  /^\s*([✓✗?] |- +[\d,]+ ticks? |tests \S|seed \S+, drawn|trace of |error: |.+:\d+:\d+: (error|warning)|not checked|skipped|topic {2}|\d[\d,]* (passed|skipped|tests?)\b)/;
+const SUMMARY = /^\d[\d,]* passed\b[^]*?\(\d[\d,]* files?,\s[^)]*\d\ss\)\r?$/m;
+
+export function isOwnOutput({ head, tail }: FileEnds): boolean {
+  if (head.startsWith(STDERR_HEADING)) return true;
+  if (BEGINNINGS.some((beginning) => beginning.test(head))) return true;
+  return FIRST_LINE.test(head) && SUMMARY.test(tail);
+}
+
+/** Such as `adapter.log` and `stderr.txt`. */
+export function isNameOfLog(path: string): boolean {
+  return /(^|[\\/._-])(log|err|stderr|out)(\.txt)?$/i.test(path);
+}

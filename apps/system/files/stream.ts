@@ -1,0 +1,27 @@
+// An output that the user has named, and that is written while the tests run.
+
+import { resolve } from 'node:path';
+import { systemReason, UsageError } from '../exit.ts';
+import { isStream, refuseUsersWork } from './target.ts';
+import { openToWrite } from './write.ts';
+
+/** It may be a device or a pipe. Errors: a `UsageError`, also from the returned functions. */
+export function openStream(
+  typed: string,
+  option: string,
+  folder: string,
+): { readonly write: (text: string) => void; readonly close: () => void } {
+  refuseUsersWork(typed, { option, folder, writes: 'report' });
+  const tried = <T>(attempt: () => T): T => {
+    try {
+      return attempt();
+    } catch (error) {
+      throw new UsageError(`cannot write ${typed}: ${systemReason(error, 'write')}`);
+    }
+  };
+  const path = resolve(folder, typed);
+  // With `>> ci.log`, truncating /dev/stdout would empty that log.
+  const existing = isStream(path) && path.startsWith('/') ? 'append' : 'truncate';
+  const file = tried(() => openToWrite(path, { existing }));
+  return { write: (text) => tried(() => file.write(text)), close: () => tried(() => file.close()) };
+}

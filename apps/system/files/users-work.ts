@@ -1,0 +1,77 @@
+// Decides whether an output may replace a file, or whether that file is the user's work.
+
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { systemReason } from '../exit.ts';
+import { PROJECT_FILE } from '../project-file.ts';
+import { hasFingerprint, isUnedited } from './fingerprint.ts';
+import { type FileEnds, isNameOfLog, isOwnOutput } from './own-output.ts';
+import { decoded, readText } from './read.ts';
+
+/** What is to be written. A `report` is also a trace, a diagram or a page. */
+export type OutputKind = 'report' | 'scenario' | 'log' | 'history';
+
+const END_BYTES = 16_384;
+
+/**
+ * Says what a path holds, such as "is a project file", if an output of this kind must leave it
+ * alone. Follows links. Devices, pipes and folders hold nobody's work.
+ */
+export function usersWorkAt(path: string, kind: OutputKind): string | undefined {
+  if (basename(path).toLowerCase() === PROJECT_FILE) return 'is the name of a project file';
+  const size = sizeOfFile(path);
+  if (size === 0) return undefined;
+  let ends: FileEnds;
+  try {
+    ends = endsOf(path);
+  } catch (error) {
+    return `exists, and cannot be checked (${systemReason(error)})`;
+  }
+  if (size <= END_BYTES && ends.head.trim() === '') return undefined;
+  if (isOwnOutput(ends)) return undefined;
+  if (/^\s*\{[^]*"findings"\s*:/.test(ends.head)) return 'is a list of known bugs';
+  if (/\.raft$/i.test(path) || hasFingerprint(ends.head + ends.tail)) return scenarioAt(path, kind);
+  if (kind === 'log' && isNameOfLog(path)) return undefined;
+  // A history has only typed lines, none of them empty.
+  if (kind === 'history' && !/^\s*[{<#/]|\n\r?\n/.test(ends.head)) return undefined;
+  return 'exists, and is not an output of Whitewater';
+}
+
+/** A saved failure may have become one of the user's tests, so only a scenario takes its place. */
+function scenarioAt(path: string, kind: OutputKind): string | undefined {
+  if (kind !== 'scenario') return 'is a scenario';
+  const read = readText(path, path);
+  if (read.ok && isUnedited(read.text)) return undefined;
+  return read.ok && hasFingerprint(read.text)
+    ? 'is a scenario that was edited after Whitewater wrote it'
+    : 'is a scenario that may be your own work';
+}
+
+/** 0 unless it is an ordinary file. Writing will say what is wrong with a path. */
+function sizeOfFile(path: string): number {
+  try {
+    const found = statSync(path);
+    return found.isFile() ? found.size : 0;
+  } catch {
+    return 0;
+  }
+}
+
+/** A trace can have gigabytes. */
+function endsOf(path: string): FileEnds {
+  const descriptor = openSync(path, 'r');
+  try {
+    const bytesAt = (position: number): Buffer => {
+      const bytes = Buffer.alloc(END_BYTES);
+      return bytes.subarray(0, readSync(descriptor, bytes, 0, END_BYTES, position));
+    };
+    const first = bytesAt(0);
+    // PowerShell redirects a report into a file as UTF-16.
+    const read = decoded(first, path);
+    const head = read.ok ? read.text : first.toString();
+    const rest = fstatSync(descriptor).size - END_BYTES;
+    return { head, tail: rest > 0 ? bytesAt(rest).toString() : head };
+  } finally {
+    closeSync(descriptor);
+  }
+}

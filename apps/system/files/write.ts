@@ -1,0 +1,120 @@
+// The one place where a command opens a file to write to it.
+
+import {
+  closeSync,
+  fchmodSync,
+  fchownSync,
+  fsyncSync,
+  lstatSync,
+  openSync,
+  renameSync,
+  rmSync,
+  type Stats,
+  writeFileSync,
+} from 'node:fs';
+import { UsageError } from '../exit.ts';
+
+/**
+ * What becomes of a file that is there. It keeps its mode in every case.
+ * - `create`: it is an error.
+ * - `replace`: `close` replaces it in one step, so an interruption leaves the old or the new text.
+ * - `truncate`, `append`: it is written in place, and may be a device or a pipe.
+ *
+ * The first two never follow a symbolic link. The others do, so they are only for the user's paths.
+ */
+type Existing = 'create' | 'replace' | 'truncate' | 'append';
+
+interface WriteOptions {
+  readonly existing: Existing;
+  /** The path as messages write it. */
+  readonly shown?: string;
+  /** The mode of a new file. */
+  readonly mode?: number;
+  /** The file that a new one will replace later, and whose mode and owner it gets. */
+  readonly accessOf?: Stats | undefined;
+  /** Whether `close` waits for the disk. */
+  readonly syncs?: boolean;
+}
+
+interface OpenFile {
+  write(data: string | Uint8Array): void;
+  close(): void;
+  /** Closes the file after an error, and removes it if it is new. */
+  abandon(): void;
+}
+
+const FLAGS = { create: 'wx', replace: 'wx', truncate: 'w', append: 'a' } as const;
+
+/** Errors: those of the system, or a `UsageError` if what is to be replaced is no ordinary file. */
+export function openToWrite(path: string, options: WriteOptions): OpenFile {
+  const { existing, shown = path, mode, syncs = false } = options;
+  const isDraft = existing === 'replace';
+  const old = isDraft ? refuseOddFile(path, shown) : options.accessOf;
+  const opened = isDraft ? `${path}.${process.pid}.tmp` : path;
+  // A killed process with the same number may have left it.
+  if (isDraft) rmSync(opened, { force: true });
+  const descriptor = openSync(opened, FLAGS[existing], old === undefined ? mode : 0o600);
+  let isOpen = true;
+  const release = (): void => {
+    if (!isOpen) return;
+    isOpen = false;
+    closeSync(descriptor);
+  };
+  return {
+    write: (data) => writeFileSync(descriptor, data),
+    close() {
+      if (old !== undefined) copyAccess(old, descriptor);
+      if (syncs) fsyncSync(descriptor);
+      release();
+      if (isDraft) renameSync(opened, path);
+    },
+    abandon() {
+      release();
+      if (FLAGS[existing] === 'wx') rmSync(opened, { force: true });
+    },
+  };
+}
+
+/** Opens, writes and closes a file. Errors: those of `openToWrite`. */
+export function writeText(path: string, text: string, options: WriteOptions): void {
+  const file = openToWrite(path, options);
+  try {
+    file.write(text);
+    file.close();
+  } catch (error) {
+    file.abandon();
+    throw error;
+  }
+}
+
+/** Returns what is at a path. Errors: a `UsageError` if that is no ordinary file. */
+export function refuseOddFile(path: string, shown: string): Stats | undefined {
+  const found = lstatSync(path, { throwIfNoEntry: false });
+  if (found === undefined || found.isFile()) return found;
+  throw new UsageError(
+    `cannot write ${shown}: it is ${kindOf(found)}, and an ordinary file would take its place`,
+    'name an ordinary file, or one that is not there yet',
+  );
+}
+
+function kindOf(found: Stats): string {
+  if (found.isDirectory()) return 'a folder';
+  if (found.isSymbolicLink()) return 'a symbolic link';
+  return found.isFIFO() ? 'a pipe' : 'a device';
+}
+
+/** Only root may give a file away, and some file systems have no modes. Neither costs the text. */
+function copyAccess({ uid, gid, mode }: Stats, descriptor: number): void {
+  const steps = [
+    () => fchownSync(descriptor, -1, gid),
+    () => fchownSync(descriptor, uid, -1),
+    () => fchmodSync(descriptor, mode & 0o7777),
+  ];
+  for (const step of steps) {
+    try {
+      step();
+    } catch {
+      continue;
+    }
+  }
+}
