@@ -1,5 +1,6 @@
 // What a report says about a liveness check that has stalled.
 
+import { NOBODY } from '../../core/index.ts';
 import { findRule } from '../checks/catalogue.ts';
 import { isReported } from '../common/declared/model.ts';
 import { type Reason, whyStalled } from '../explain/index.ts';
@@ -88,6 +89,11 @@ function ownReasons(recovery: RecoveryProgress): readonly (Reason | string)[] {
   }
   const { read, unaware } = recovery.stall;
   const isUnnamed = unaware.length > 0 && stallViolation(recovery).rule === 'member-behind';
-  if (isUnnamed && world.raft.library !== undefined) return [...why, LEADER_FIELD_ADAPTER_HINT];
+  // A library that has named a leader at some node does track it.
+  const isUntracked = world.nodes.every(
+    ({ core }) => core === null || core.role.kind === 'leader' || core.leaderId === NOBODY,
+  );
+  if (isUnnamed && isUntracked && world.raft.library !== undefined)
+    return [...why, LEADER_FIELD_ADAPTER_HINT];
   return read === undefined ? why : [read.why, ...why];
 }

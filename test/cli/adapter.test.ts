@@ -78,7 +78,7 @@ test('a run in which everything was skipped does not pass', async () => {
 slow.test('an implementation that ends is a finding with its last output', async () => {
   const { out, status } = await tested(['run', 'a.raft'], `${COMMAND} 1.2 4`);
   expect(status).toBe(1);
-  expect(out).toContain('violated  quiet');
+  expect(out).toContain('test      quiet');
   expect(out).toMatchSnapshot();
 });
 
@@ -162,7 +162,7 @@ test('a command is quoted as usual, and nothing in it is expanded', () => {
 slow.test.each([
   [['run', 'd.raft'], 'd.raft:3: check 0.term is 9'],
   [['replay', '1.1', '--nodes', '1', '--ticks', '3'], '.plan.raft:'],
-])('%j names a failure before it searches for the cause', async (words, place) => {
+])('%j --verbose names a failure before it searches', async (words, place) => {
   const host = hostIn(
     folderWith({ ...FILES, 'd.raft': 'cluster of 1\ntick 3\ncheck 0.term is 9' }),
   );
@@ -172,10 +172,29 @@ slow.test.each([
     host.interrupt();
   };
   const adapter = ['--adapter', `"${process.execPath}" "${host.folder}/adapter.mjs" 1.2`];
-  await runCommandLine([...words, ...adapter], { ...host, err: { ...host.err, write } });
+  await runCommandLine([...words, '--verbose', ...adapter], { ...host, err: { ...host.err, write } });
   const [notice, reportSoFar] = early;
   expect([notice.startsWith('✗ '), reportSoFar.includes('✗')]).toEqual([true, false]);
   expect(notice).toContain(place);
   // Ctrl-C skips the search, and keeps the report.
   expect(host.out.text()).toContain(notice.split('\n')[0]);
 });
+
+slow.test.each([[['run', 'd.raft']], [['replay', '1.1', '--nodes', '1', '--ticks', '3']]])(
+  '%j prints the report before it searches for the cause, and only once',
+  async (words) => {
+    const host = hostIn(
+      folderWith({ ...FILES, 'd.raft': 'cluster of 1\ntick 3\ncheck 0.term is 9' }),
+    );
+    const write = (text: string): void => {
+      host.out.write(text);
+      // An interrupted command does not search, so whatever it prints has come first.
+      if (text.includes('reproduce ')) host.interrupt();
+    };
+    const adapter = ['--adapter', `"${process.execPath}" "${host.folder}/adapter.mjs" 1.2`];
+    await runCommandLine([...words, ...adapter], { ...host, out: { ...host.out, write } });
+    expect(host.out.text().match(/^✗ /gm)).toHaveLength(1);
+    expect(host.out.text()).not.toContain('compare');
+    expect(host.err.text()).not.toContain('✗');
+  },
+);

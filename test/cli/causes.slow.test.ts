@@ -19,26 +19,27 @@ function testsWith(last: string): string {
   });
 }
 
-test('a rule that fails most tests leads, with the smallest case and the line to add', async () => {
+test('a rule that fails most tests is told once, with the smallest case and the line to add', async () => {
   useOddLibrary('hides-vote', { protocol: 3, failOn: 'convention' });
   const folder = testsWith('');
   const { out } = await whitewater(folder, RUN);
   expect(out.split('\n').slice(0, TOP_LINES).join('\n')).toMatchInlineSnapshot(`
-    "tests the core 1; not checked: learner catch-up
+    "tests the core 1
+    ✗ Vote forgotten within its term
+      n0 voted for n0 in term 1 and now has no vote
+      where     a.raft:3: tick 40
+      expected  a vote for n0
 
-    ✗ 3 of 4 tests fail by one rule: vote-cleared (convention)
-      The smallest case is c.raft:1: n0 voted for n0 in term 1 and now has no vote
-        cluster of 1
-        tick 40
-      If the library is safe all the same, add this to the adapter’s answer to \`hello\`:
-        "waivers": [{ "rule": "vote-cleared", "reason": "WHY IT IS SAFE" }]
-      To try without the rule:
-        whitewater run . --adapter odd --waive vote-cleared
+      tick 13   n0 times out, then becomes leader in term 1 and appends 1@1 no-op
 
-    ✗ Vote forgotten within its term · the built-in Raft passes"
+      node  state   term  vote  log  commit
+      n0    leader     1  -     1@1       0
+
+      view      whitewater view a.raft --seed 1 --adapter odd"
   `);
   expect(out.match(/WHY IT IS SAFE/g)).toHaveLength(1);
-  expect(out.match(/^ {2}reproduce .*/gm)).toEqual([expect.stringContaining('c.raft')]);
+  expect(out.match(/^ {2}reproduce .*/gm)).toEqual([expect.stringContaining('a.raft')]);
+  expect(out).toMatch(/✗ \d more tests? failed like a\.raft:1[^]*The smallest case is c\.raft/);
   const objects = objectsOf(await whitewater(folder, [...RUN, '--json']));
   expect(objects.filter(({ type }) => type === 'test')).toHaveLength(4);
   const { command, hello } = objects.at(-1)?.commonCause as Record<string, string>;

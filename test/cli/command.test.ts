@@ -150,25 +150,24 @@ describe('repeating a run', () => {
     expect(line(checked)).toBe(line(first));
   });
 
-  test('the first command below a failure works as printed, and shows the trace', async () => {
+  test('the first command below a failure works as printed', async () => {
     const folder = folderWith({ 'bad.raft': BAD + GOOD });
     const { out } = await whitewater(folder, ['run', 'bad.raft']);
     const typed = /^ +\w+ +whitewater (run .*)$/m.exec(out)?.[1] ?? '';
-    expect(typed).toBe('run bad.raft:1 --seed 1 --trace');
+    expect(typed).toBe('run bad.raft:1 --seed 1');
     const again = await whitewater(folder, typed.split(' '));
     expect(again.status).toBe(1);
     expect(lastLines(again.out)).toMatchInlineSnapshot(
       `"0 passed, 1 failed on the built-in Raft  (1 file, default seed 1, default edition 0.5, <time>)"`,
     );
     expect(again.out).toMatch(/node +state/);
-    expect(again.out).toMatch(/#0 +tick +\d+/);
   });
 
   slow.test(
-    'the second command below a failure opens the prompt before the failed statement',
+    'with --verbose, a command below a failure opens the prompt before the failed statement',
     async () => {
       const folder = folderWith({ 'bad.raft': GOOD + BAD });
-      const { out } = await whitewater(folder, ['run', 'bad.raft']);
+      const { out } = await whitewater(folder, ['run', 'bad.raft', '--verbose']);
       const typed = /^ +\w+ +whitewater (run .* --repl-on-failure)$/m.exec(out)?.[1] ?? '';
       expect(typed).toBe('run bad.raft:5 --seed 1 --repl-on-failure');
       const lines = 'undo\nshow log 0\ncheck 0.state is leader\nsave mine.raft\nquit\ntikc\n';
@@ -196,7 +195,7 @@ describe('repeating a run', () => {
       'a.raft': `seed ${seed}\n${BAD.split('\n').slice(1).join('\n')}`,
     });
     const { out } = await whitewater(folder, ['run', 'a.raft']);
-    const typed = /^ +\w+ +whitewater (run .*) --trace$/m.exec(out)?.[1] ?? '';
+    const typed = /^ +\w+ +whitewater (run .*)$/m.exec(out)?.[1] ?? '';
     const words = typed.split(/ (?=--|a\.raft)/).flatMap((word) => word.split(/(?<=--seed) /));
     const bare = words.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
     const again = await whitewater(folder, bare);

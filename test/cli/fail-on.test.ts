@@ -77,7 +77,8 @@ test('a waiver that is used is in the summary', async () => {
     },
   );
   useOddLibrary('hides-vote', { ...NEW, waivers });
-  expect((await ww('run --adapter odd')).out).toContain(waivers[0].reason);
+  expect((await ww('run --adapter odd')).out).toContain('not checked: vote-cleared (waived)');
+  expect((await ww('run --adapter odd --verbose')).out).toContain(waivers[0].reason);
 });
 
 test('an option overrides a line, and that the adapter; a failure saved without one means convention', async () => {

@@ -154,7 +154,7 @@ describe('which tests run', () => {
     const ran = await whitewater(folder, ['run', '-'], BAD);
     expect(ran.status).toBe(1);
     expect(ran.out).toMatchSnapshot();
-    expect(ran.out).toContain('whitewater run - --seed 1 --trace');
+    expect(ran.out).toContain('whitewater run - --seed 1\n');
     expect((await whitewater(folder, ['check', '-'], 'clutser of 3\n')).status).toBe(2);
   });
 

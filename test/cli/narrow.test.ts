@@ -59,7 +59,7 @@ describe.each(sampleOf([20, 30, 40, 60, 80], 2))('a terminal of %i columns', (co
       if (!isCommand(line)) expect([...line].length, line).toBeLessThanOrEqual(columns);
     }
     const letters = out.replace(/\s+/g, '');
-    for (const word of ['fails.raft', 'failedacluster', 'check0.commitIndex>=30', 'n2follower']) {
+    for (const word of ['fails.raft', 'testacluster', 'check0.commitIndex>=30', 'n2follower']) {
       expect(letters).toContain(word);
     }
     expect(letters).toContain('0passed,2failed,');
@@ -85,6 +85,6 @@ test('in a pipe, first lines, tables and names are not broken', async () => {
   expect(linesWith(out, /^✗ Unexpected/)).toMatchInlineSnapshot(
     `"✗ Unexpected: n0.commitIndex is 2; n1.commitIndex is 2; n2.commitIndex is 2"`,
   );
-  expect(out).toMatch(/^ +node {2}state +term {2}log {2}commit/m);
+  expect(out).toMatch(/^ +node +state +term {2}log {2}commit/m);
   expect(out).toContain(`asks n0: ${KEY} = 5`);
 });

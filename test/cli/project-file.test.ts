@@ -35,13 +35,13 @@ async function ran(folder: string, line: string): Promise<Record<string, unknown
 /** The Raft that the end of a report names. */
 async function raftOf(folder: string, line: string): Promise<string | undefined> {
   const { out } = await whitewater(folder, wordsOf(line));
-  return [...out.matchAll(/\bon\s(odd\s1|the\sbuilt-in\sRaft)/g)].at(-1)?.[1].replaceAll('\n', ' ');
+  return [...out.matchAll(/\b(?:on|tests)\s(odd\s1|the\sbuilt-in\sRaft)/g)].at(-1)?.[1].replaceAll('\n', ' ');
 }
 
-/** The words after `whitewater` in the line that repeats a failure, without `--trace`. */
+/** The words after `whitewater` in the line that repeats a failure. */
 async function printed(folder: string, line: string): Promise<string> {
   const { out } = await whitewater(folder, [...wordsOf(line), '--no-cause']);
-  return /^ *reproduce whitewater (.*) --trace$/m.exec(out)?.[1] ?? out;
+  return /^ *reproduce whitewater (.*)$/m.exec(out)?.[1] ?? out;
 }
 
 describe('the file of 0.8.0', () => {

@@ -73,7 +73,7 @@ describe('a run', () => {
     const { status, out } = await run({ 'a.raft': TWO }, secondFails, { seed: '7' });
     expect(status).toBe(1);
     expect(out).toMatchSnapshot();
-    expect(out).toContain('whitewater run a.raft:4 --seed 7 --trace\n');
+    expect(out).toContain('whitewater run a.raft:4 --seed 7\n');
   });
 
   test('--bail skips the tests after the first failure', async () => {

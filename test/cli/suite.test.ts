@@ -110,7 +110,6 @@ slow.test('it says what is fixed even if all chosen tests are skipped', async ()
 slow.describe('a defect', () => {
   test('has its topic, its section and its level', async () => {
     const { status, out } = await withBug().suite(...FIGURE_8);
-    expect(out).toMatch(/^ {2}source +paper 5\.4\.2, Figure 8$/m);
     expect(lastLines(out, 4)).toMatchInlineSnapshot(`
       "did not pass:
         commit: Figure 8: an entry of an older term may still be replaced (paper 5.4.2, Figure 8; invariant violation)

@@ -130,6 +130,6 @@ slow.describe('colour does not change the text, and names cannot add lines', () 
 test('the whole name of a test is readable on every terminal', async () => {
   for (const columns of WIDTHS) {
     const text = await said((host) => runCommandLine(['run'], host), look(columns, 0));
-    expect(text.replace(/\s+/g, ' ')).toContain(`failed ${NAME}`);
+    expect(text.replace(/\s+/g, ' ')).toContain(`test ${NAME}`);
   }
 });

@@ -167,7 +167,7 @@ slow.test('every verdict comes before the search for causes, which an edit cance
     `${failing('a1')}test "a2"\ncluster of 3\n${suspects}check 0.term is 0\n${passing('a3')}`,
   );
   const { next } = watching(folder, 'run');
-  expect(await next('searching')).toMatch(/✗[^]*a.raft:3[^]*✗[^]*a.raft:96[^]*✓.*a3\n2 of 3 tests/);
+  expect(await next('searching')).toMatch(/^[^✗]*✗[^✗]*a.raft:3[^✗]*✓.*a3\n2 of 3 tests/);
   edit(folder, 'a.raft', passing('a1'));
   expect(await next()).toMatch(/^(?![^]*2 failed)[^]*── [^✗]*1 passed/);
 });

@@ -46,7 +46,7 @@ test('shows a failure as fully as `run` does, and exits with 1', async () => {
   const folder = cloneWith(FAILS);
   const { status, out } = await npmStart(folder);
   const usual = await whitewater(folder, ['run', 'scenarios', '--edition', NEWEST_EDITION]);
-  const [report] = /^✗ [^]*--repl-on-failure$/m.exec(usual.out)!;
+  const [report] = /^✗ [^]*^ +reproduce .*$/m.exec(usual.out)!;
   expect(out).toContain(report);
   expect(out).toMatch(/^✗ reads +0 passed, 1 failed$/m);
   expect(out).toMatch(/^4 passed, 1 failed /m);

@@ -133,8 +133,9 @@ slow.test(
       '--bug',
       resolve('fixtures/bugs/ack-append-before-fsync'),
     ]);
-    const [, file, statement, line] =
-      /where +(\S+):\d+[^]*passes without `(.*?)` \(line (\d+)/.exec(out)!;
+    const [, file, line, statement] = /where +(\S+):\d+[^]*? {2}line (\d+) +(.*?) +← cause/.exec(
+      out,
+    )!;
     expect(readFileSync(join(folder, file), 'utf8').split('\n')[Number(line) - 1]).toBe(statement);
     expect(out.match(/^ {2}tick \d+ /gm)!.length).toBeGreaterThan(1);
     expect(out).not.toContain('random run:');

@@ -1,7 +1,7 @@
 // What reports say about the adapter of a whole server, and about its code.
 
 import { expect, test } from 'vitest';
-import { serverLines } from '../../apps/cli/report/account.ts';
+import { lastingGaps } from '../../apps/cli/report/account.ts';
 import { CAPABILITIES, type Capability } from '../../sim/common/declared/implementation.ts';
 import {
   firstUnmetRequirement,
@@ -77,10 +77,12 @@ test.each([
 test('a summary lists snapshots as not checked only if no run took one', () => {
   const [gap] = serverGaps(viewed(WHOLE), false);
   const linesFor = (runs: number) =>
-    serverLines([
+    lastingGaps([
       { ...gap, code: 'other', runs: 5 },
       { ...gap, runs },
-    ]);
+    ])
+      .filter(({ code }) => code !== 'other')
+      .map(({ text }) => text);
   expect(linesFor(4)).toEqual([]);
   expect(linesFor(5).join()).toContain('no node took one');
 });

@@ -10,11 +10,9 @@ import { isAccepted, type TestOutcome } from '../report/reporter.ts';
 import { unrefuted } from '../report/suggested-stage.ts';
 import { type Case, type Circumstances, findCommonCause } from './common-cause.ts';
 
-type Grouped = { -readonly [Name in keyof TestOutcome]: TestOutcome[Name] };
-
 export class TestCauses {
   private readonly engine: Engine;
-  private readonly tests = new Map<Grouped, TestCase>();
+  private readonly tests = new Map<TestOutcome, TestCase>();
 
   constructor(engine: Engine) {
     this.engine = engine;
@@ -29,7 +27,6 @@ export class TestCauses {
     return grouped;
   }
 
-  /** Also moves the outcomes that have the cause into one group. */
   async commonCause(
     settings: RunSettings,
     circumstances: Circumstances & { readonly appliedWrite: boolean },
@@ -55,7 +52,6 @@ export class TestCauses {
       });
     const found = await findCommonCause(cases, circumstances);
     if (found === undefined) return undefined;
-    for (const { outcome } of found.cases) outcome.group = '';
     const { result, statements = [], suite } = found.cases[0].outcome;
     const place = `${suite?.scenario ?? result.file}:${result.line}`;
     return { ...found.cause, smallest: { place, statements } };
@@ -63,7 +59,7 @@ export class TestCauses {
 }
 
 /** On the built-in Raft, lines that fail alike are still mistakes of their own tests. */
-function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
+export function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
   const { failure, unreached } = outcome.result;
   if (isAccepted(outcome)) return undefined;
   if (failure === undefined) return unreached && signatureOf('inconclusive', messageOf(unreached));

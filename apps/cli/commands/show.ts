@@ -19,25 +19,27 @@ import {
   knownOption,
   stageOption,
   waiveOption,
+  withShapeOptions,
 } from '../shared-options.ts';
 
 const ticks = wholeNumber(0, 999_999_999);
 
 const VIEW_HELP = `
-FILE is a .raft file, - for standard input, a trace from --trace-out, or a
-replay id. The viewer shows the first test that fails, or else the first test,
-and needs no network. The exit status is 0 even if the test fails.
+FILE is a .raft file, - for standard input, a trace from --trace-out, or the
+seed or replay id of a run of \`fuzz\`. The viewer shows the first test that
+fails, or else the first test, and needs no network.
+The exit status is 0 even if the test fails.
 
 Examples:
   whitewater view my-test.raft
   whitewater view my-test.raft:12 --seed 7 --adapter ./my-adapter
+  whitewater view 1.47
   whitewater view trace.jsonl --out failure.html --no-open`;
 
 export function addView({ program, host, onStatus }: Setting): void {
-  program
-    .command('view')
+  withShapeOptions(program.command('view'))
     .description('show a run in the browser, as one HTML file')
-    .argument('<file>', 'a scenario, FILE:LINE, a trace or a replay id')
+    .argument('<file>', 'a scenario, FILE:LINE, a trace, or what `replay` takes')
     .option(
       '-o, --out <file>',
       'the file to write (default: one in whitewater-out/pages)',
@@ -58,6 +60,8 @@ export function addView({ program, host, onStatus }: Setting): void {
     .addOption(waiveOption())
     .addOption(stageOption())
     .addOption(knownOption())
+    .option('-p, --profile <name>', 'which faults and operations can occur (default: everything)')
+    .option('--anyway', 'replay a library’s run on the built-in Raft, for comparison')
     .addHelpText('after', VIEW_HELP)
     .action(async (file, options) => {
       const { viewCommand } = await import('../page/view.ts');

@@ -1,7 +1,7 @@
 // `whitewater replay`: the run of a seed or a replay id once more, with its trace, and written down if that is wanted.
 
 import { resolve } from 'node:path';
-import type { RunSpec } from '../../../fuzz/index.ts';
+import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { callSaver } from '../../system/adapter/calls.ts';
 import { beginStderrFile } from '../../system/adapter/stderr-file.ts';
 import {
@@ -30,15 +30,15 @@ import {
   targetFlagsText,
 } from '../../../sim/view/index.ts';
 import { accountLines } from '../report/account.ts';
-import { announceAndExplain } from '../report/announce.ts';
+import { announceAndExplain, reportsBeforeSearch } from '../report/announce.ts';
 import { openFile, reporterOn } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
 import { Tally } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
-import { openReplayId } from '../replay-id.ts';
-import { shapeOf, type TypedShape } from './options.ts';
-import { replayIdOf, specOfSeed } from './run-seed.ts';
+import { openNamedRun, specIfSeed } from './named-run.ts';
+import type { TypedShape } from './options.ts';
+import { seedOptionsText } from './run-seed.ts';
 import { savedRun } from './saved/saved-run.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 
@@ -59,7 +59,7 @@ export async function replayCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const given = word.trim();
-  const ofSeed = /:(?!\d+$)|:.*:/.test(given) ? undefined : specOfSeed(given, typed);
+  const ofSeed = specIfSeed(given, typed);
   const target =
     typed.save === undefined
       ? null
@@ -67,14 +67,7 @@ export async function replayCommand(
   const saveCalls = callSaver(typed, host);
   beginStderrFile(typed, host.folder);
   const modules = await loadModules({ ...typed, verifiesLater: true }, host.folder);
-  const named = ofSeed === undefined ? given : replayIdOf(ofSeed, typed, modules.raft, host.folder);
-  const { spec, warnings } = openReplayId(named, typed, modules, host);
-  refuseOtherShape(spec, typed);
-  // That is another run, and the commands in its report must work without `--anyway`.
-  const replayId =
-    typed.anyway === true && modules.raft === undefined && named.includes(':on=')
-      ? replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder)
-      : named;
+  const { spec, replayId, warnings } = openNamedRun(given, typed, modules, host);
   // A trace cannot be taken back, so the known bugs that the run relies on are verified first.
   await modules.known?.settled(
     () => runToEnd(new modules.RandomRun(spec, { raft: modules.raft }), host.interrupted, {}),
@@ -113,10 +106,26 @@ export async function replayCommand(
   const { interrupted } = host;
   const plan = (): string => run.planText([`replay id ${replayId}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
-  const explain: Parameters<typeof savedRun>[3] = (...failed) =>
-    typed.json === true
-      ? explainTest(...failed, interrupted, progress)
-      : announceAndExplain(...failed, host, progress);
+  // The seed that was typed makes shorter commands than the replay id, which --verbose has.
+  const shown =
+    ofSeed === undefined || typed.json === true || typed.verbose === true || typed.anyway === true
+      ? replay
+      : { ...replay, seedOptions: seedOptionsText(spec, typed), ticket: spec.seed };
+  const outcomeOf = (ended: TestResult, { sources }: TestCase): TestOutcome => ({
+    warnings,
+    codeChanged: host.codeChanged?.(),
+    known,
+    result: ended,
+    sources,
+    path: tracing.path,
+    replay: shown,
+  });
+  const isReported = reportsBeforeSearch(typed);
+  const explain: Parameters<typeof savedRun>[3] = (on, failed, ended, reported = ended) => {
+    if (typed.json === true) return explainTest(on, failed, ended, interrupted, progress);
+    if (isReported) reporter.failing?.(outcomeOf(reported, failed));
+    return announceAndExplain(on, failed, ended, { host, progress, isReported });
+  };
   const saved = isNews
     ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, explain)
     : undefined;
@@ -125,15 +134,7 @@ export async function replayCommand(
   if (isNews && saved === undefined) own = await explain(engine, test, result);
   else if (isNews && traced !== undefined)
     own = await explainTest(engine, test, result, interrupted, progress);
-  const outcome: TestOutcome = {
-    warnings,
-    codeChanged: host.codeChanged?.(),
-    known,
-    result: saved?.result ?? own,
-    sources: (saved?.test ?? test).sources,
-    path: tracing.path,
-    replay,
-  };
+  const outcome = outcomeOf(saved?.result ?? own, saved?.test ?? test);
   progress.hide();
   tracing.end(own, replay, engine);
   traced?.close();
@@ -144,10 +145,10 @@ export async function replayCommand(
     const finished = saved ?? (await asScenario(run, replay, engineOf(modules), interrupted));
     reporter.tested({ ...outcome, replay: await keepPage({ ...finished, replay }) });
   }
-  if (typed.json !== true) {
+  if (typed.json !== true && (result.failure === undefined || typed.verbose === true)) {
     const id = replayId === given ? '' : ` Replay id, for bug reports: ${replayId}`;
     host.out.write(
-      `Ran on ${printable(raftName({ ...typed, stage: spec.stage }, implementation))}.${id}\n`,
+      `${result.failure === undefined ? '' : '\n'}Ran on ${printable(raftName({ ...typed, stage: spec.stage }, implementation))}.${id}\n`,
     );
   }
   if (typed.save !== undefined && target !== null && !interrupted.aborted) {
@@ -170,20 +171,6 @@ export async function replayCommand(
   const opening = { file, text, test: 0, isKnown: true };
   const opened = await openPrompt(opening, { ...pickTargetOptions(typed), seed: spec.seed }, host);
   return opened === EXIT.interrupted ? opened : status;
-}
-
-/** A replay id has the options of its run, so others can only repeat them. */
-function refuseOtherShape({ seed, profile, overrides }: RunSpec, typed: TypedShape): void {
-  const wanted = shapeOf({ ...typed, profile: typed.profile ?? profile });
-  const own = new Map<string, unknown>(Object.entries({ profile, ...overrides }));
-  const other = Object.entries({ profile: wanted.profile, ...wanted.overrides }).find(
-    ([name, value]) => own.get(name) !== value,
-  );
-  if (other === undefined) return;
-  throw new UsageError(
-    `--${other[0]} would change the run that this replay id names`,
-    `leave out --${other[0]}, or type the seed ${seed} in place of the replay id`,
-  );
 }
 
 function savedLines(file: string, plan: string, tested: TestTargetOptions): string {

@@ -55,11 +55,16 @@ export function replayIdOf(
 }
 
 /** The shortest command that repeats a run. `tested` has the options of its fuzz session. */
-export function seedReplayLine(
-  { seed, profile, overrides, edition }: RunSpec,
+export function seedReplayLine(spec: RunSpec, tested: TestTargetOptions): string {
+  return `${commandName()} replay ${spec.seed}${seedOptionsText(spec, tested)}`;
+}
+
+/** The options that a run's seed needs beside it, each with a leading space. */
+export function seedOptionsText(
+  { profile, overrides, edition }: RunSpec,
   tested: TestTargetOptions,
 ): string {
-  const line = typedLine(`${commandName()} replay ${seed}`, {
+  const line = typedLine('', {
     profile: profile === DEFAULT_PROFILE ? undefined : profile,
     ...overrides,
     edition: edition === (tested.projectEdition ?? NEWEST_EDITION) ? undefined : edition,

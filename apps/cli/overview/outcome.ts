@@ -69,7 +69,7 @@ export function bugOf(
   const marked = (line: Line): Line => {
     if (line.number === failing) return { ...line, isFailing: true };
     const isCause = passesWithout.includes(line.number);
-    return isCause ? { ...line, mark: 'passes without this line' } : line;
+    return isCause ? { ...line, mark: 'cause' } : line;
   };
   return {
     ...bug,

@@ -31,10 +31,13 @@ import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
 import { drawnSeed } from '../run/seed.ts';
 import { finishReruns } from '../run/strict.ts';
-import { looksLikeReplayId, openReplayId } from '../replay-id.ts';
+import { openNamedRun, type RunNaming } from '../fuzz/named-run.ts';
+import { DEFAULT_PROFILE, shapeOf } from '../fuzz/options.ts';
+import { isRunSeed } from '../fuzz/run-seed.ts';
+import { looksLikeReplayId } from '../replay-id.ts';
 
 /** Options as they come from the command line. */
-export interface ViewOptions extends TestTargetOptions {
+export interface ViewOptions extends RunNaming {
   readonly seed: string;
   readonly grep?: string | undefined;
   readonly strict?: true | undefined;
@@ -57,6 +60,7 @@ export async function viewCommand(
 ): Promise<ExitStatus> {
   if (options.out !== undefined)
     refuseUsersWork(options.out, { option: '--out', folder: host.folder, writes: 'report' });
+  if (!isRandomRun(typed, host)) refuseShape(typed, options);
   const view = isTrace(resolve(host.folder, typed)) ? viewTrace : viewTest;
   const { run, result, warnings = [] } = await view(typed, options, host);
   if (host.interrupted.aborted) return EXIT.interrupted;
@@ -85,6 +89,25 @@ export async function viewCommand(
     );
   if (options.open) openBrowser(pathToFileURL(resolve(host.folder, page)).href);
   return EXIT.ok;
+}
+
+/** A file wins over the seed of the same name. */
+function isRandomRun(typed: string, { folder }: Host): boolean {
+  return looksLikeReplayId(typed) || (isRunSeed(typed) && !existsSync(resolve(folder, typed)));
+}
+
+function refuseShape(typed: string, options: ViewOptions): void {
+  const { profile, overrides } = shapeOf(options);
+  const [option] = [
+    ...(profile === DEFAULT_PROFILE ? [] : ['profile']),
+    ...Object.keys(overrides),
+    ...(options.anyway === true ? ['anyway'] : []),
+  ] as (string | undefined)[];
+  if (option === undefined) return;
+  throw new UsageError(
+    `--${option} is for a run of \`fuzz\`, but ${typed} is read as a file`,
+    `leave out --${option}, or type the seed of a run, such as 1.47`,
+  );
 }
 
 /** A scenario can have any ending, too. */
@@ -118,11 +141,11 @@ async function viewTest(typed: string, options: ViewOptions, host: Host): Promis
   const modules = await loadModules(options, host.folder);
   const engine = engineOf(modules);
   try {
-    const opened = looksLikeReplayId(typed)
-      ? openReplayId(typed, options, modules, host)
+    const opened = isRandomRun(typed, host)
+      ? openNamedRun(typed, options, modules, host)
       : undefined;
     const finished = opened
-      ? await runReplayId(typed, opened.spec, options, modules, host)
+      ? await runReplayId(opened.replayId, opened.spec, options, modules, host)
       : await runFile(typed, options, engine, host);
     const { result } = finished;
     if (result.skipped !== undefined) {

@@ -57,26 +57,18 @@ export function isWholeTest({ code }: Pick<Gap, 'code'>): boolean {
 }
 
 /** Whether a gap says what a stage leaves out. */
-export function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
+function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('stage/');
 }
 
-/** The gaps that `serverLines` does not explain. */
-export function besidesServer(gaps: readonly CountedGap[]): readonly CountedGap[] {
+/** The gaps that hold for a whole session, those of a server first, because its adapter can close them. */
+export function lastingGaps(gaps: readonly CountedGap[]): readonly CountedGap[] {
   if (!gaps.some(isOfServer)) return gaps;
-  return gaps.filter((gap) => !isOfServer(gap) && gap.code !== 'durability/unseen-syncs');
-}
-
-/** What a pass on a server does not cover. Unlike other gaps, each is always given in full. */
-export function serverLines(gaps: readonly CountedGap[]): string[] {
   // Some gap is in every run, because no server can do all that the built-in Raft can.
   const total = Math.max(...gaps.filter((gap) => !isWholeTest(gap)).map(({ runs }) => runs));
-  const lines = gaps
-    .filter((gap) => isOfServer(gap) && (gap.code !== 'server/no-snapshot' || gap.runs === total))
-    .map(({ text }) => `  - ${text}`);
-  return lines.length === 0
-    ? []
-    : ['Not checked on this server (see docs/connecting.md):', ...lines];
+  const isLasting = ({ code, runs }: CountedGap): boolean =>
+    code !== 'durability/unseen-syncs' && (code !== 'server/no-snapshot' || runs === total);
+  return [...gaps.filter(isOfServer), ...gaps.filter((gap) => !isOfServer(gap))].filter(isLasting);
 }
 
 function isOfServer({ code }: CountedGap): boolean {
@@ -158,35 +150,26 @@ export function exemptionLines({ rules = [] }: Account): string[] {
   );
 }
 
-/** `accountLines` with one line for the waivers, one for what was not checked, and one for what was skipped. */
-export function briefAccountLines(account: Account): string[] {
+/**
+ * `accountLines` with one line for all that was waived, skipped or not checked. Missed aims stay.
+ * The built-in Raft has that line only with a waiver or a stage, because its other gaps are usual.
+ */
+export function briefAccountLines(account: Account, isBuiltIn: boolean): string[] {
   const { waivers = [] } = account;
-  const gaps = account.gaps.filter((gap) => !isOfStage(gap));
-  const [skipped, unchecked] = [true, false].map((is) =>
-    gaps.filter(({ kind }) => (kind === 'skipped') === is),
-  );
-  const line = (label: string, part: Account, names: readonly string[]): string[] => {
-    if (names.length < 2) return accountLines(part);
-    const distinct = [...new Set(names)];
-    const more = distinct.length > NAMED_MAX ? ` and ${distinct.length - NAMED_MAX} more` : '';
-    return [`${label}: ${distinct.slice(0, NAMED_MAX).join(', ')}${more} (--verbose says why)`];
-  };
-  const inRuns = (all: readonly CountedGap[]): string => {
-    const most = Math.max(...all.map(({ runs }) => runs));
-    return `in ${all.every(({ runs }) => runs === most) ? '' : 'up to '}${counted(most, 'run')}`;
-  };
-  const subjects = (all: readonly CountedGap[]): string[] =>
-    all.map(({ text }) => text.split(':', 1)[0]);
+  const gaps = lastingGaps(account.gaps).filter((gap) => !isMissedAim(gap) && !isWholeTest(gap));
+  const subjects = new Set([
+    ...gaps.filter(isOfStage).map(({ text }) => text.replace(/.*: /, '')),
+    ...waivers.map(({ rule }) => `${rule} (waived)`),
+    ...gaps.filter((gap) => !isOfStage(gap)).map(({ text }) => text.split(':', 1)[0]),
+  ]);
+  const isUsual = isBuiltIn && waivers.length === 0 && !gaps.some(isOfStage);
+  const named = [...subjects].slice(0, NAMED_MAX).join('; ');
+  const more = subjects.size > NAMED_MAX ? `; ${subjects.size - NAMED_MAX} more` : '';
   return [
-    ...line(
-      'waived',
-      { gaps: [], waivers },
-      waivers.map(({ rule }) => rule),
-    ),
-    ...accountLines({ gaps: account.gaps.filter(isOfStage) }),
-    ...line(`not checked ${inRuns(unchecked)}`, { gaps: unchecked }, subjects(unchecked)),
-    ...line(`skipped ${inRuns(skipped)}`, { gaps: skipped }, subjects(skipped)),
-    ...accountLines({ ...account, gaps: [], waivers: [] }),
+    ...(isUsual || subjects.size === 0
+      ? []
+      : [`not checked: ${named}${more} (--verbose says why)`]),
+    ...accountLines({ ...account, gaps: account.gaps.filter(isMissedAim), waivers: [] }),
   ];
 }
 

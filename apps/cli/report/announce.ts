@@ -1,4 +1,4 @@
-// Says what has failed before the search for its cause begins, because the report waits for that search.
+// Says that the search for a failure's cause is running, and what has failed if the report has to wait.
 
 import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
 import { wrappedWithHangingIndent, reportOpeningOf, printable } from '../../../sim/view/index.ts';
@@ -10,15 +10,36 @@ import { paintFor } from '../paint.ts';
 import { reportLook } from './failure.ts';
 
 /** On the built-in Raft, most searches are over before anybody could read a line. */
-const BUILT_IN_DELAY_MS = 1_000;
+const QUIET_MS = 1_000;
 
-/** As `explainTest`, but first writes the headline and the place of the failure to standard error. */
+const SEARCHING = '  searching for the cause (--no-cause skips this)';
+
+/** The options with which a report waits for the search, whose findings, page or events it needs. */
+const WAITING_OPTIONS = [
+  'verbose',
+  'html',
+  'update',
+  'trace',
+  'traceForm',
+  'traceOut',
+  'request',
+] as const;
+
+export function reportsBeforeSearch(
+  options: Partial<Record<(typeof WAITING_OPTIONS)[number], string | boolean | undefined>>,
+): boolean {
+  return WAITING_OPTIONS.every((name) => options[name] === undefined || options[name] === false);
+}
+
+/**
+ * As `explainTest`, but says so on standard error if it takes a while. Unless the failure `isReported`
+ * already, that begins with its headline and its place.
+ */
 export function announceAndExplain(
   engine: Engine,
   test: TestCase,
   result: TestResult,
-  host: Host,
-  progress: Progress,
+  { host, progress, isReported }: { host: Host; progress: Progress; isReported: boolean },
 ): Promise<TestResult> {
   const { failure } = result;
   const { interrupted } = host;
@@ -26,11 +47,13 @@ export function announceAndExplain(
     return Promise.resolve(result);
   // `findCause` does not search for a cause if the Raft seems to have only elections.
   if (failure.suggestedStage?.stage === 'elections') return Promise.resolve(result);
-  let due = host.now() + (engine.implementation === undefined ? BUILT_IN_DELAY_MS : 0);
+  let due = host.now() + (isReported || engine.implementation === undefined ? QUIET_MS : 0);
   const announceIfDue = (): void => {
     if (host.now() < due) return;
     due = Infinity;
-    announce(failure, host, progress, '  searching for the cause (--no-cause skips this)');
+    if (!isReported) return announce(failure, host, progress, SEARCHING);
+    progress.hide();
+    host.err.write(`${wrappedWithHangingIndent(SEARCHING, lineWidth(host.err)).join('\n')}\n`);
   };
   announceIfDue();
   return explainTest(engine, test, result, interrupted, {

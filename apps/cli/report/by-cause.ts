@@ -1,22 +1,17 @@
-// Makes the report for people tell each cause once, the most frequent first. Counts are known only at the end, so from the
-// first failure that others may share, the report waits.
+// Makes the report for people tell each kind of failure once, as soon as it occurs. Further
+// failures of that kind are named at the end, the most frequent kind first.
 
 import type { TraceEvent } from '../../../sim/index.ts';
 import type { TraceStart } from '../../../sim/view/index.ts';
-import type { Diagnosed, Reporter, RunHeader, RunSummary, TestOutcome } from './reporter.ts';
+import {
+  type Diagnosed,
+  type Reporter,
+  type RunHeader,
+  runKeyOf,
+  type RunSummary,
+  type TestOutcome,
+} from './reporter.ts';
 import type { TextReporter } from './text.ts';
-
-/** The outcomes of each group, the smallest case first, and the largest group first. */
-function groupsOf<Outcome extends TestOutcome>(outcomes: readonly Outcome[]): Outcome[][] {
-  const groups = new Map<string, Outcome[]>();
-  for (const outcome of outcomes.toSorted(bySize)) {
-    const { group } = outcome;
-    if (group === undefined) continue;
-    if (!groups.has(group)) groups.set(group, []);
-    groups.get(group)?.push(outcome);
-  }
-  return [...groups.values()].sort((one, other) => other.length - one.length);
-}
 
 export function bySize(one: TestOutcome, other: TestOutcome): number {
   const [a, b] = [one, other].map(({ statements = [] }) => statements.length);
@@ -25,11 +20,9 @@ export function bySize(one: TestOutcome, other: TestOutcome): number {
 
 export class ByCauseReporter implements Reporter {
   private readonly text: TextReporter;
-  private readonly waiting: TestOutcome[] = [];
+  private readonly kinds = new Map<string, { first: TestOutcome; repeats: TestOutcome[] }>();
   /** A trace must be followed by its test. */
   private isTraced = false;
-  /** The first failure of a server, which has been reported ahead of all others. */
-  private first: TestOutcome | undefined;
 
   constructor(text: TextReporter) {
     this.text = text;
@@ -52,34 +45,34 @@ export class ByCauseReporter implements Reporter {
     this.text.traced(start, events);
   }
 
+  failing(outcome: TestOutcome): void {
+    if (this.isNews(outcome)) this.text.failing(outcome);
+  }
+
   tested(outcome: TestOutcome): void {
-    if (outcome.turn === 'first') {
-      this.first = outcome;
-      return this.text.tested(outcome);
-    }
-    // A series of seeds may take hours.
-    const mayWait = !this.isTraced && outcome.seeds === undefined && outcome.path === undefined;
-    if (this.waiting.length > 0 || (mayWait && outcome.group !== undefined))
-      this.waiting.push(outcome);
+    const { group = '', turn } = outcome;
+    if (!this.isNews(outcome)) this.kinds.get(group)?.repeats.push(outcome);
+    else if (turn === 'later' && outcome.group !== undefined) this.text.later(outcome);
     else this.text.tested(outcome);
+    const kind = this.kinds.get(group);
+    // Only now does the first outcome have its place in the suite.
+    if (kind !== undefined && runKeyOf(kind.first) === runKeyOf(outcome)) kind.first = outcome;
   }
 
   end(summary: RunSummary): void {
-    const { text } = this;
-    const isListed = ({ turn, group }: TestOutcome) => turn === 'later' && group !== undefined;
-    const waiting = this.waiting.filter((outcome) => !isListed(outcome));
-    const later = this.waiting.filter(isListed);
-    const others = later.filter(({ group }) => group !== this.first?.group);
-    text.list(
-      later.length - others.length,
-      groupsOf(others).map(([smallest, ...sameCause]) => ({ ...smallest, sameCause })),
-    );
-    if (summary.commonCause !== undefined && this.first === undefined)
-      text.lead(summary.commonCause);
-    const groups = groupsOf(waiting).filter(({ length }) => length > 1);
-    for (const [smallest, ...sameCause] of groups) text.tested({ ...smallest, sameCause });
-    const told = new Set(groups.flat());
-    for (const outcome of waiting) if (!told.has(outcome)) text.tested(outcome);
-    text.end(summary);
+    const kinds = [...this.kinds.values()].filter(({ repeats }) => repeats.length > 0);
+    for (const { first, repeats } of kinds.sort((a, b) => b.repeats.length - a.repeats.length))
+      this.text.repeated(first, repeats.toSorted(bySize));
+    this.text.end(summary);
+  }
+
+  /** Whether an outcome gets a report of its own. The first of a kind is remembered. */
+  private isNews(outcome: TestOutcome): boolean {
+    const { group, seeds, path } = outcome;
+    if (group === undefined || this.isTraced || seeds !== undefined || path !== undefined)
+      return true;
+    const kind = this.kinds.get(group) ?? { first: outcome, repeats: [] };
+    this.kinds.set(group, kind);
+    return runKeyOf(kind.first) === runKeyOf(outcome);
   }
 }

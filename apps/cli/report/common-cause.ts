@@ -12,6 +12,7 @@ import {
   grouped,
   wrappedWithHangingIndent,
   indented,
+  inStandardRaftTerms,
   printable,
   type Style,
 } from '../../../sim/view/index.ts';
@@ -57,8 +58,13 @@ export function waivableRuleOf(finding?: Pick<Finding, 'rule'>): string | undefi
   return finding && waiverProblem(finding.rule) === undefined ? finding.rule : undefined;
 }
 
-/** For the top of a report. */
-export function commonCauseLines(cause: CommonCause, style: Style, width: number): string[] {
+/** For the summary of `run` and `suite`. `listed` names a shipped list, and replaces the advice to waive. */
+export function commonCauseLines(
+  cause: CommonCause,
+  style: Style,
+  width: number,
+  listed?: string,
+): string[] {
   const { message, smallest, declarations = [], checked } = cause;
   const sentence = (text: string): string[] => wrappedWithHangingIndent(printable(text), width - 2);
   const rest = smallest.statements.length - STATEMENTS_MAX;
@@ -70,15 +76,17 @@ export function commonCauseLines(cause: CommonCause, style: Style, width: number
     ...wrappedWithHangingIndent(`✗ ${headlineOf(cause)}`, width).map(style.bad),
     ...indented([
       ...declarations.flatMap(({ name, seen }) => sentence(`\`${name}\`: ${seen}.`)),
-      ...sentence(`The smallest case is ${smallest.place}: ${message}`),
+      ...sentence(`The smallest case is ${smallest.place}: ${inStandardRaftTerms(message)}`),
       ...indented(statements),
-      ...remedyLines(cause, style, width - 2),
+      ...(listed !== undefined && cause.rule !== undefined
+        ? sentence(`${listed}.`)
+        : remedyLines(cause, style, width - 2)),
       ...(checked === undefined ? [] : sentence(checkedText(checked))),
     ]),
   ];
 }
 
-/** For the summary, which is what stays on a terminal. */
+/** For the summary of `fuzz`, whose findings have their own smallest cases. */
 export function commonCauseReminder(
   cause: CommonCause | undefined,
   style: Style,
@@ -87,23 +95,6 @@ export function commonCauseReminder(
   if (cause === undefined) return [];
   const headline = wrappedWithHangingIndent(`${headlineOf(cause)}.`, width).map(style.bad);
   return [...headline, ...indented(remedyLines(cause, style, width - 2)), ''];
-}
-
-/** The same in a report that has begun with `commonCauseLines`. */
-export function commonCausePointer(
-  cause: CommonCause | undefined,
-  style: Style,
-  width: number,
-): string[] {
-  if (cause === undefined) return [];
-  const headline = wrappedWithHangingIndent(`${headlineOf(cause)}.`, width).map(style.bad);
-  return [
-    ...headline,
-    ...indented(
-      wrappedWithHangingIndent('The report above begins with what to do about it.', width - 2),
-    ),
-    '',
-  ];
 }
 
 /** For reports that have no sections. */
@@ -120,7 +111,6 @@ export function headlineOf({
   total,
   unit,
   rule,
-  evidence,
   declarations,
   mismatch,
 }: CommonCause): string {
@@ -132,7 +122,7 @@ export function headlineOf({
     return `${share} do not pass because of what the adapter declares: ${names}`;
   }
   if (rule === undefined) return `${share} end in the same way`;
-  return `${share} fail by one rule: ${rule}${evidence === undefined ? '' : ` (${evidence})`}`;
+  return `${share} fail by one rule: ${rule}`;
 }
 
 function remedyLines(cause: CommonCause, style: Style, width: number): string[] {
@@ -178,10 +168,7 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
       ...offer('To try without the rule:', command),
     ];
   }
-  return [
-    ...(rule === undefined ? [] : offer('Users would see this, so it cannot be waived.', '')),
-    ...offer('To rule out a mistake in the adapter:', command),
-  ];
+  return rule === undefined ? [] : offer('Users would see this, so it cannot be waived.', '');
 }
 
 function checkedText({ cases, passed, skipped }: NonNullable<CommonCause['checked']>): string {

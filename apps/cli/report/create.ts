@@ -93,6 +93,7 @@ export function annotated(host: Host, ...others: readonly Reporter[]): Reporter 
     diagnosed: (parsed, refusals) =>
       reporters.forEach((reporter) => reporter.diagnosed(parsed, refusals)),
     traced: (test, events) => reporters.forEach((reporter) => reporter.traced(test, events)),
+    failing: (outcome) => reporters.forEach((reporter) => reporter.failing?.(outcome)),
     tested: (outcome) => reporters.forEach((reporter) => reporter.tested(outcome)),
     end: (summary) => reporters.forEach((reporter) => reporter.end(summary)),
   };

@@ -14,7 +14,11 @@ import {
   renderFacts,
   type Replay,
   reproduceCommandLine,
+  shellQuoted,
+  shortFormOf,
+  STANDARD_INPUT,
   type Style,
+  updateCommandLine,
   grouped,
   wrapped,
 } from '../../../sim/view/index.ts';
@@ -38,7 +42,7 @@ export function reportLook(out: Output, style: Style): ReportLook {
 }
 
 /** What is reported. Without a `replay` there is no command that shows it again. */
-export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite' | 'sameCause'> & {
+export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite'> & {
   readonly replay: Replay | null;
 };
 
@@ -53,7 +57,6 @@ export function renderInconclusive(outcome: TestOutcome, look: ReportLook): stri
     ['problem', message],
     ...(observed === '' ? [] : [['observed', observed] as const]),
     ...why.slice(0, 1).map((reason) => ['why', reason] as const),
-    ...groupFacts(outcome),
   ] as const;
   return [
     ...wrappedWithHangingIndent(`? inconclusive: ${printable(result.test)}`, width + 2).map(
@@ -61,7 +64,9 @@ export function renderInconclusive(outcome: TestOutcome, look: ReportLook): stri
     ),
     ...indented([
       ...renderFacts(facts, columns, style, width),
-      ...nextCommands(replay, undefined, style),
+      ...(look.detail === 'brief'
+        ? briefCommands(replay, result, style)
+        : nextCommands(replay, undefined, style)),
     ]),
   ];
 }
@@ -76,13 +81,15 @@ export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
     ...wrappedWithHangingIndent(`✗ ${title}`, width + 2).map((line) => style.bad(line)),
     ...indented([
       ...(sentence === undefined ? [] : wrapped(sentence, columns - 2)),
-      ...renderFacts([...ruleFacts(outcome), ...groupFacts(outcome)], columns, style, width),
       `${style.faint('report'.padEnd(10))}${style.strong(reproduceCommandLine(replay))}`,
     ]),
   ];
 }
 
-/** The whole report of a failed test; empty for any other. `details` are its output and notes. */
+/**
+ * The report of a failed test; empty for any other. `details` are its output and notes. A brief one
+ * leaves the findings of the search to `causeLines`.
+ */
 export function renderFailure(
   outcome: Reported,
   look: ReportLook,
@@ -102,26 +109,29 @@ export function renderFailure(
     `second run  ${difference.second}`,
   ];
   const sentence = opening?.sentence === undefined ? [] : wrapped(opening.sentence, columns - 2);
+  const isBrief = look.detail === 'brief';
+  const facts: readonly (readonly [string, string])[] = isBrief
+    ? []
+    : [
+        ...(source === undefined ? [] : [['source', source] as const]),
+        ...ruleFacts(outcome),
+        [verdict, run],
+      ];
+  // The name says what the test is about. A test without one is called after its line.
+  const isNamed = isBrief && !/^test at line \d+$/.test(test);
+  const opened = (opening?.facts ?? []).toSpliced(1, 0, ...(isNamed ? [['test', test] as const] : []));
   const sections = [
     runs?.flatMap((line) => wrappedWithHangingIndent(line, width)) ?? [],
-    ...(failure === undefined ? [] : failureSections(failure, look, opening?.facts)),
+    ...(failure === undefined ? [] : failureSections(failure, look, opened)),
     details,
     isInconclusive(result) ? wrappedWithHangingIndent(INCONCLUSIVE, columns - 2) : [],
     replay === null
       ? []
       : [
-          ...renderFacts(
-            [
-              ...(source === undefined ? [] : [['source', source] as const]),
-              ...ruleFacts(outcome),
-              ...groupFacts(outcome),
-              [verdict, run],
-            ],
-            columns,
-            style,
-            width,
-          ),
-          ...nextCommands(replay, failure, style),
+          ...renderFacts(facts, columns, style, width),
+          ...(isBrief
+            ? briefCommands(replay, result, style)
+            : nextCommands(replay, failure, style)),
         ],
   ];
   return [
@@ -131,6 +141,20 @@ export function renderFailure(
       .flatMap((section) => (section.length === 0 ? [] : ['', ...indented(section)]))
       .slice(1),
   ];
+}
+
+/** One command each to view and to repeat a failure, and one to accept new output of `show`. */
+function briefCommands(replay: Replay, { failure }: TestResult, style: Style): string[] {
+  const { file, suite, page } = replay;
+  const canView = file !== STANDARD_INPUT && suite === undefined;
+  const commands = {
+    accept: failure?.difference === undefined ? null : updateCommandLine(replay),
+    view: page ? shellQuoted(page) : canView ? reproduceCommandLine(replay, 'view') : null,
+    reproduce: reproduceCommandLine(replay),
+  };
+  return Object.entries(commands).flatMap(([label, command]) =>
+    command === null ? [] : `${style.faint(label.padEnd(10))}${style.strong(command)}`,
+  );
 }
 
 /** The reads of the final check and `recover alone` run in a copy, whose steps can lie after the end of the run. */
@@ -147,13 +171,24 @@ function ruleFacts({ result: { failure }, replay }: Reported): (readonly [string
   return [['rule', `${rule} (${failure?.evidence ?? ''}); to try without it: --waive ${rule}`]];
 }
 
-function groupFacts({ sameCause = [] }: Reported): (readonly [string, string])[] {
-  if (sameCause.length === 0) return [];
-  const places = sameCause
-    .slice(0, PLACES)
-    .map(({ result, suite }) => `${suite?.scenario ?? result.file}:${result.line}`);
+/** Names the tests that have ended like one whose report is above. */
+export function renderRepeats(
+  { sameCause = [], ...first }: TestOutcome,
+  { style, width = Infinity, columns }: ReportLook,
+): string[] {
+  const placeOf = ({ result, suite }: TestOutcome): string =>
+    printable(`${suite?.scenario ?? result.file}:${result.line}`);
+  const { failure } = first.result;
+  const count = counted(sameCause.length, 'more test');
+  const title =
+    failure === undefined
+      ? `? ${count} ${sameCause.length === 1 ? 'was' : 'were'} inconclusive like ${placeOf(first)}`
+      : `✗ ${count} failed like ${placeOf(first)}: ${shortFormOf(failure).headline}`;
+  const places = sameCause.slice(0, PLACES).map(placeOf);
   const rest = sameCause.length - places.length;
   const more = rest === 0 ? '' : ` and ${grouped(rest)} more, which --reporter tap lists`;
-  const count = counted(sameCause.length + 1, 'test');
-  return [['count', `${count} fail in this way; the others are ${places.join(', ')}${more}`]];
+  return [
+    ...wrappedWithHangingIndent(title, width + 2).map(failure ? style.bad : style.remark),
+    ...indented(wrappedWithHangingIndent(`${places.join(', ')}${more}`, columns - 2)),
+  ];
 }

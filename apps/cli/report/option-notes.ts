@@ -27,6 +27,10 @@ export function shippedListNotes(about: Implementation | undefined, folder: stri
   ];
 }
 
+export function isShippedListNote(note: string): boolean {
+  return note.startsWith('Whitewater ships a list');
+}
+
 /** For files that were named, but have no test of the suite. */
 export function leftOutNotes(files: readonly string[]): string[] {
   if (files.length === 0) return [];

@@ -178,6 +178,8 @@ export interface Reporter {
   diagnosed(parsed: Diagnosed, refusals: readonly string[]): void;
   /** Further events of the running test, of which there may be none; the same object for all of one test. */
   traced(test: TraceStart, events: readonly TraceEvent[]): void;
+  /** A failure whose cause is yet to be searched for. `tested` follows, perhaps after other tests. */
+  failing?(outcome: TestOutcome): void;
   tested(outcome: TestOutcome): void;
   end(summary: RunSummary): void;
 }
@@ -199,4 +201,9 @@ export function acceptedText({ known, result }: TestOutcome): string {
   const level = result.failure?.level;
   const actual = known?.inexact ? `; here, ${known.inexact.message}` : '';
   return `known ${level === undefined ? 'finding' : SEVERITY_NAMES[level]}: ${known?.reasons.at(-1) ?? ''}${actual}`;
+}
+
+/** Tells the runs of one command apart. It is the same before and after the search for a cause. */
+export function runKeyOf({ result: { file, line, test, seed } }: TestOutcome): string {
+  return JSON.stringify([file, line, test, seed]);
 }

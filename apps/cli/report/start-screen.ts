@@ -58,6 +58,10 @@ export class StartScreenReporter implements Reporter {
     this.usual.traced(...trace);
   }
 
+  failing(outcome: TestOutcome): void {
+    this.usual.failing?.(outcome);
+  }
+
   tested(outcome: TestOutcome): void {
     const { file, verdict } = outcome.result;
     if (verdict === 'passed' && !isFailure(outcome)) return this.count(file, 'passed');

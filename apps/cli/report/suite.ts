@@ -128,7 +128,10 @@ function skipLine({ lacks }: SuiteSummary): string[] {
   const more = lacks.length > 1 ? `; --verbose has all ${lacks.length} reasons` : '';
   return lacks
     .slice(0, 1)
-    .map((lack) => `would unlock the most skipped tests: ${lackText(lack)}${more}`);
+    .map(
+      ({ code, reason, unlocks }) =>
+        `${counted(unlocks, 'test')} ${unlocks === 1 ? 'was' : 'were'} skipped only because ${withDeclarationHint(reason, code)}${more}`,
+    );
 }
 
 function lackText({ code, reason, tests, unlocks }: SuiteSummary['lacks'][number]): string {

@@ -32,22 +32,23 @@ import {
 import type { TraceForm } from '../run/options.ts';
 import {
   accountLines,
-  besidesServer,
   briefAccountLines,
   exemptionLines,
   isMissedAim,
   isWholeTest,
+  lastingGaps,
   nextStepLine,
-  serverLines,
 } from './account.ts';
 import { wrappedLine } from './known-lines.ts';
+import { causeLines } from './cause-lines.ts';
+import { commonCauseLines } from './common-cause.ts';
 import {
-  type CommonCause,
-  commonCauseLines,
-  commonCausePointer,
-  commonCauseReminder,
-} from './common-cause.ts';
-import { renderBrief, renderFailure, renderInconclusive, reportLook } from './failure.ts';
+  renderBrief,
+  renderFailure,
+  renderInconclusive,
+  renderRepeats,
+  reportLook,
+} from './failure.ts';
 import { isUndecided } from './inconclusive.ts';
 import {
   acceptedText,
@@ -55,9 +56,11 @@ import {
   isAccepted,
   type Reporter,
   type RunHeader,
+  runKeyOf,
   type RunSummary,
   type TestOutcome,
 } from './reporter.ts';
+import { isShippedListNote } from './option-notes.ts';
 import { sweepLines } from './shrunk.ts';
 import { suiteLines } from './suite.ts';
 import { summaryLines } from './summary-line.ts';
@@ -81,6 +84,12 @@ export interface TextReporterOptions {
 const LATER_FAILURES =
   'One bug often breaks several rules, so fix the failure above before those below. --verbose has their whole reports.';
 
+/** The notes that only `--verbose` shows, because they do not lead to a bug. */
+const BOOKKEEPING = /^(?:this run has these settings and host behaviours|the run is saved as)/;
+
+/** The note that the summary gives once for all tests. */
+const LOOSE_MATCH = /^only the signature matched/;
+
 /** More unchecked properties than this are only counted. */
 const UNCHECKED_NAMED = 5;
 
@@ -93,7 +102,14 @@ export class TextReporter implements Reporter {
   private tests = 0;
   /** Whether the last line is empty. */
   private spaced = false;
-  private hasLead = false;
+  /** Whether the last line is a report's, so that all but its cause follows after an empty line. */
+  private endsInReport = false;
+  private matchedLoosely = 0;
+  private hasLater = false;
+  /** How often something was printed. */
+  private printed = 0;
+  /** For each failure that was reported before its search: `printed` at that time. */
+  private readonly unexplained = new Map<string, number>();
   private seed = '';
   private raft = '';
   /** The test whose trace is being drawn, and how. */
@@ -114,7 +130,8 @@ export class TextReporter implements Reporter {
         unchecked.length > UNCHECKED_NAMED
           ? `${unchecked.length} of ${PROPERTIES.length} properties`
           : unchecked.join(', ');
-      const rest = unchecked.length === 0 ? '' : `; not checked: ${names}`;
+      const rest =
+        unchecked.length === 0 || this.options.verbose !== true ? '' : `; not checked: ${names}`;
       const what = `tests ${printable(raftName(header, header.implementation))}${rest}`;
       this.print(wrappedWithHangingIndent(what, this.width));
     }
@@ -147,27 +164,68 @@ export class TextReporter implements Reporter {
     this.print(this.drawing?.take(events) ?? []);
   }
 
+  /** The whole report has the findings of the search in their places, so it waits for them. */
+  failing(outcome: TestOutcome): void {
+    if (this.options.verbose === true) return;
+    this.report(outcome);
+    this.unexplained.set(runKeyOf(outcome), this.printed);
+  }
+
   tested(outcome: TestOutcome): void {
     const { style, out, verbose = false } = this.options;
-    const isFirst = this.tests === 0;
-    this.tests += 1 + (outcome.sameCause?.length ?? 0);
-    if (outcome.result.skipped !== undefined) {
-      // They are listed at the end, by their reasons.
-      this.skipped.push(outcome.result);
-      return;
+    const { result, replay } = outcome;
+    const printedAt = this.unexplained.get(runKeyOf(outcome));
+    this.unexplained.delete(runKeyOf(outcome));
+    // Skipped tests are listed at the end, by their reasons.
+    if (result.skipped !== undefined) this.skipped.push(result);
+    const isReported = printedAt !== undefined || (!result.skipped && this.report(outcome));
+    this.tests += 1;
+    if (!verbose && result.notes.some((note) => LOOSE_MATCH.test(note))) this.matchedLoosely += 1;
+    if (!isReported) return;
+    if (!isAccepted(outcome)) this.failed.push(outcome);
+    const look = reportLook(out, style);
+    const found = verbose || !result.failure ? [] : causeLines(result.failure, replay, look);
+    if (found.length > 0) {
+      const isApart = printedAt !== undefined && printedAt !== this.printed;
+      const place = printable(`${result.file}:${result.line}  ${result.test}`);
+      if (isApart)
+        this.print([...(this.spaced ? [] : ['']), ...wrappedWithHangingIndent(place, this.width)]);
+      this.endsInReport = false;
+      this.print(found);
+      this.endsInReport = true;
     }
+    this.print(indented(sweepLines(outcome, this.width - 2)));
+  }
+
+  /** Failures like one that has been reported. They are only counted, and named in the summary. */
+  repeated(first: TestOutcome, sameCause: readonly TestOutcome[]): void {
+    const { style, out } = this.options;
+    this.tests += sameCause.length;
+    const at = this.failed.findIndex((one) => runKeyOf(one) === runKeyOf(first));
+    if (at >= 0) this.failed[at] = { ...first, sameCause };
+    const lines = renderRepeats({ ...first, sameCause }, reportLook(out, style));
+    this.print([...(this.spaced ? [] : ['']), ...lines, '']);
+  }
+
+  /** Prints a test's line or its report. Returns whether it was the report of a failure. */
+  private report(outcome: TestOutcome): boolean {
+    const { style, out, verbose = false } = this.options;
+    const isFirst = this.tests === 0;
+    const look = { ...reportLook(out, style), detail: verbose ? 'all' : 'brief' } as const;
     this.print(this.drawing?.flush() ?? []);
     const isTraced = this.drawing !== undefined;
     this.drawing = undefined;
     if (isUndecided(outcome)) {
-      const lines = renderInconclusive(outcome, reportLook(out, style));
-      return this.print([...(this.spaced || isFirst ? [] : ['']), ...lines, '']);
+      const lines = renderInconclusive(outcome, look);
+      this.print([...(this.spaced || isFirst ? [] : ['']), ...lines, '']);
+      return false;
     }
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
     const random = randomLineOf(outcome);
     if (random !== undefined) details.push(...wrappedWithHangingIndent(random, columns - 4));
     for (const note of outcome.result.notes) {
+      if (!verbose && (BOOKKEEPING.test(note) || LOOSE_MATCH.test(note))) continue;
       details.push(
         ...wrappedWithHangingIndent(`note: ${printable(note)}`, columns - 4).map(style.remark),
       );
@@ -178,42 +236,31 @@ export class TextReporter implements Reporter {
     const isKnown = isAccepted(outcome);
     const known = isKnown
       ? [acceptedText(outcome)]
-      : (outcome.known?.reasons ?? []).map((reason) => `went on past a known bug: ${reason}`);
+      : ((verbose || outcome.result.failure ? outcome.known?.reasons : undefined) ?? []).map(
+          (reason) => `went on past a known bug: ${reason}`,
+        );
     details.push(
       ...known.flatMap((text) => wrappedWithHangingIndent(printable(text), columns - 4)),
     );
-    const look = { ...reportLook(out, style), detail: verbose ? 'all' : 'brief' } as const;
     const report = isKnown && !isTraced ? [] : renderFailure(outcome, look, details);
-    if (report.length === 0) {
-      // The summary of the suite counts these.
-      if (outcome.suite !== undefined && !isTraced && outcome.path === undefined) return;
+    if (report.length > 0) {
+      this.print([...(this.spaced || isFirst ? [] : ['']), ...report]);
+      this.endsInReport = true;
+    } else if (outcome.suite === undefined || isTraced || outcome.path !== undefined) {
+      // The summary of the suite counts the others.
       this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
-    } else {
-      if (!isKnown) this.failed.push(outcome);
-      this.print([...(this.spaced || isFirst ? [] : ['']), ...report, '']);
-      this.print(indented(sweepLines(outcome, this.width - 2)));
     }
+    return report.length > 0;
   }
 
-  /** The failures after a server's first: how many are like it, and one for each other group. */
-  list(sameCount: number, outcomes: readonly TestOutcome[]): void {
+  /** A new kind of failure after a server's first, in a few lines. */
+  later(outcome: TestOutcome): void {
     const { style, out, verbose = false } = this.options;
-    if (sameCount > 0)
-      this.print([style.bad(`✗ ${counted(sameCount, 'more test')} failed in the same way`), '']);
-    if (verbose || outcomes.length === 0) return outcomes.forEach((one) => this.tested(one));
-    this.print([...wrappedWithHangingIndent(LATER_FAILURES, sentenceWidth(out)), '']);
-    for (const outcome of outcomes)
-      this.print([...renderBrief(outcome, reportLook(out, style)), '']);
-  }
-
-  /** Comes before the failures that it is about. */
-  lead(cause: CommonCause): void {
-    this.hasLead = true;
-    this.print([
-      ...(this.spaced ? [] : ['']),
-      ...commonCauseLines(cause, this.options.style, this.width),
-      '',
-    ]);
+    if (verbose) return this.tested(outcome);
+    if (!this.hasLater)
+      this.print([...wrappedWithHangingIndent(LATER_FAILURES, sentenceWidth(out)), '']);
+    this.hasLater = true;
+    this.print([...renderBrief(outcome, reportLook(out, style)), '']);
   }
 
   end(summary: RunSummary): void {
@@ -226,15 +273,22 @@ export class TextReporter implements Reporter {
       lines.push(...renderRuleCoverage(rules, { width: this.width, style }), '');
     if (suite === undefined || verbose) lines.push(...this.skipLines());
     // Skipped tests have a list of their own, and so have the suite's missed aims.
-    const gaps = (suite === undefined ? summary.gaps : besidesServer(summary.gaps)).filter(
+    const gaps = lastingGaps(summary.gaps).filter(
       (gap) => !isWholeTest(gap) && (suite === undefined || !isMissedAim(gap)),
     );
-    const account = (verbose ? accountLines : briefAccountLines)({
-      ...summary,
-      gaps,
-      nextStep: undefined,
-    });
-    if (verbose) account.unshift(...exemptionLines(summary));
+    const listed = summary.commonCause?.rule && summary.optionNotes?.find(isShippedListNote);
+    const optionNotes = [
+      ...(summary.optionNotes ?? []).filter((note) => note !== listed),
+      ...(this.matchedLoosely === 0
+        ? []
+        : [
+            `${counted(this.matchedLoosely, 'test')} matched only the signature of a known bug, which can be another bug (--verbose says which)`,
+          ]),
+    ];
+    const told = { ...summary, gaps, optionNotes, nextStep: undefined };
+    const account = verbose
+      ? [...exemptionLines(summary), ...accountLines(told)]
+      : briefAccountLines(told, this.implementation === undefined);
     if (account.length > 0)
       lines.push(...account.flatMap((line) => wrappedLine(line, this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
@@ -250,11 +304,8 @@ export class TextReporter implements Reporter {
       );
     }
     lines.push(...warningLines(summary.ruleWarnings, style, this.width));
-    const uncovered = suite === undefined ? [] : serverLines(summary.gaps);
-    if (uncovered.length > 0)
-      lines.push(...uncovered.flatMap((line) => wrappedWithHangingIndent(line, this.width)), '');
-    const causeLines = this.hasLead ? commonCausePointer : commonCauseReminder;
-    lines.push(...causeLines(summary.commonCause, style, this.width));
+    if (summary.commonCause !== undefined)
+      lines.push(...commonCauseLines(summary.commonCause, style, this.width, listed), '');
     for (const file of summary.updated) {
       lines.push(
         ...wrappedWithHangingIndent(`rewrote the golden lines of ${printable(file)}`, this.width),
@@ -312,8 +363,11 @@ export class TextReporter implements Reporter {
 
   private print(lines: readonly string[]): void {
     if (lines.length === 0) return;
-    this.options.out.write(`${lines.join('\n')}\n`);
+    const space = this.endsInReport && lines[0] !== '' ? '\n' : '';
+    this.options.out.write(`${space}${lines.join('\n')}\n`);
+    this.endsInReport = false;
     this.spaced = lines.at(-1) === '';
+    this.printed += 1;
   }
 }
 

@@ -23,17 +23,20 @@ export function hasLaterCauses(options: RunOptions): boolean {
 
 export class LaterCauses {
   private readonly tools: RunTools;
+  private readonly isReported: boolean;
   private readonly announced = new Set<TestCase>();
   private readonly deferred = new WeakSet<TestResult>();
   private readonly held: (readonly [TestOutcome, TestCase])[] = [];
 
-  constructor(tools: RunTools) {
+  /** `isReported`: whether each failure gets its report at once, so that it needs no announcement. */
+  constructor(tools: RunTools, isReported: boolean) {
     this.tools = tools;
+    this.isReported = isReported;
   }
 
   /** Says once that a test has failed. */
   announce(test: TestCase, { failure }: TestResult): void {
-    if (failure === undefined || this.announced.has(test)) return;
+    if (failure === undefined || this.isReported || this.announced.has(test)) return;
     this.announced.add(test);
     if (this.announced.size <= ANNOUNCED_MAX)
       announce(failure, this.tools.host, this.tools.progress);

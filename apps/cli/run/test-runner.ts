@@ -13,7 +13,8 @@ import {
 } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
 import { internalMistake } from '../mistakes.ts';
-import { announceAndExplain } from '../report/announce.ts';
+import { groupOf } from '../causes/tests.ts';
+import { announceAndExplain, reportsBeforeSearch } from '../report/announce.ts';
 import { isAccepted, type TestOutcome } from '../report/reporter.ts';
 import { explainsOnlyFirst, withMismatch } from '../suite/first-failure.ts';
 import type { Lookahead } from '../suite/lookahead.ts';
@@ -59,7 +60,9 @@ export class TestRunner {
     this.tools = tools;
     this.tally = tally;
     this.files = files;
-    this.later = hasLaterCauses(options) ? new LaterCauses(tools) : undefined;
+    this.later = hasLaterCauses(options)
+      ? new LaterCauses(tools, reportsBeforeSearch(options))
+      : undefined;
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
     const folder = bug && resolve(tools.host.folder, bug);
@@ -115,8 +118,20 @@ export class TestRunner {
     const { reporter, traceFile } = this.tools;
     const tracing = new Tracing(test, this.options, reporter, traceFile);
     let result: TestResult;
-    let difference;
+    let difference: TestOutcome['difference'];
     let turn: TestOutcome['turn'];
+    const outcomeOf = (ended: TestResult): TestOutcome => ({
+      result: ended,
+      replay: {
+        ...replayOf(ended, test, parsed.tests, this.options),
+        ...(dependsOnSuiteLeniency(ended) && { suite: placeOf(test, host.folder).scenario }),
+      },
+      sources: parsed.sources,
+      path: tracing.path,
+      difference,
+      turn,
+      known: known?.match(ended, test),
+    });
     try {
       result = await this.execute(test, this.listenerOf(test, tracing));
       if (this.options.checkDeterminism && result.verdict !== 'interrupted') {
@@ -126,28 +141,32 @@ export class TestRunner {
       result = (await known?.noted(test, result, signal)) ?? result;
       if (known?.match(result, test).isAccepted !== true) {
         turn = this.turnOf(result);
-        if (turn !== 'later') result = await this.explained(test, result, turn === 'first');
         if (turn === 'first') result = await withMismatch(result, this.options, this.tools);
+        if (turn !== 'later') {
+          this.reportFailure(outcomeOf(result), test);
+          result = await this.explained(test, result, turn === 'first');
+        }
       }
     } catch (error) {
       // A report that cannot be written is no mistake of ours.
       if (error instanceof UsageError) throw error;
       result = internalMistake(test, this.settings.seed, error, host);
     }
-    const replay = {
-      ...replayOf(result, test, parsed.tests, this.options),
-      ...(dependsOnSuiteLeniency(result) && { suite: placeOf(test, host.folder).scenario }),
-    };
-    tracing.end(result, replay, engine);
-    return {
-      result,
-      replay,
-      sources: parsed.sources,
-      path: tracing.path,
-      difference,
-      turn,
-      known: known?.match(result, test),
-    };
+    const outcome = outcomeOf(result);
+    tracing.end(result, outcome.replay, engine);
+    return outcome;
+  }
+
+  /** Reports a failure before the search for its cause, unless the report needs more than the run. */
+  private reportFailure(outcome: TestOutcome, test: TestCase): void {
+    const { engine, host, progress, reporter } = this.tools;
+    if (outcome.result.failure === undefined || !reportsBeforeSearch(this.options)) return;
+    progress.hide();
+    reporter.failing?.({
+      ...outcome,
+      group: groupOf(outcome, engine.implementation !== undefined),
+      suite: this.options.isSuite && placeOf(test, host.folder),
+    });
   }
 
   private turnOf({ failure }: TestResult): TestOutcome['turn'] {
@@ -207,8 +226,10 @@ export class TestRunner {
     const { isSuite, json, output, reporter = json ? 'json' : 'text' } = this.options;
     const searched = searchedFor(test, result);
     const isAnnounced = !isSuite || (isFirst && this.later === undefined);
-    if (isAnnounced && (reporter === 'text' || output !== undefined))
-      return announceAndExplain(engine, searched, result, host, progress);
+    if (isAnnounced && (reporter === 'text' || output !== undefined)) {
+      const isReported = reportsBeforeSearch(this.options);
+      return announceAndExplain(engine, searched, result, { host, progress, isReported });
+    }
     return (
       this.lookahead.examinedOf(result) ??
       explainTest(engine, searched, result, host.interrupted, progress)

@@ -21,7 +21,7 @@ import { stackLines, stacksOf } from './frames.ts';
 import { allLogs, briefLogs, lastLogsAndViews, logLinesPerStep, logText } from './library-lines.ts';
 import { printable } from './printable.ts';
 import { quotedStack, withoutStack } from './stack.ts';
-import { renderState } from './state-table.ts';
+import { renderState, renderStateDifferences } from './state-table.ts';
 import { PLAIN, type Style } from './style.ts';
 import { wrappedWithHangingIndent, indented } from './words.ts';
 
@@ -36,8 +36,9 @@ export interface FailureRenderOptions {
    */
   readonly width?: number;
   /**
-   * How much of a library's output is shown. `brief`: its last log lines, and one line of a crash's output.
-   * `all`: every log line. Default: the log lines near each step of the timeline.
+   * `brief`: only what leads to the bug, with a library's last log lines, and without the findings
+   * of the search for the cause. `all`: everything, with every log line. Default: everything, with
+   * the log lines near each step of the timeline.
    */
   readonly detail?: 'brief' | 'all' | undefined;
 }
@@ -188,14 +189,62 @@ export function failureSections(
     if (detail === 'brief') return briefLogs(failure.events, until ?? Infinity);
     return showsState ? lastLogsAndViews(failure.events, logs.flat()) : [];
   };
-  const sections = [
-    renderFacts(facts, columns, style, width),
-    renderFacts(steps, columns, style, width),
-    renderFacts(stacks, Infinity, style, width),
-    showsState ? renderState(state, topic, style, width) : [],
-    renderFacts(libraryFacts(), columns, style, width),
-  ];
+  const [known, timeline, log] = [facts, steps, libraryFacts()].map((part) =>
+    renderFacts(part, columns, style, width),
+  );
+  const stack = renderFacts(stacks, Infinity, style, width);
+  const table = (): string[] =>
+    detail === 'brief'
+      ? renderStateDifferences(state, topic, { style, width, columns })
+      : renderState(state, topic, style, width);
+  const nodes = showsState ? table() : [];
+  const sections =
+    detail === 'brief'
+      ? [known, stack, log, timeline, nodes]
+      : [known, timeline, stack, nodes, log];
   return sections.filter((section) => section.length > 0);
+}
+
+/** The part of `reportFactsOf` that leads to the bug, and needs no search. */
+export function briefFactsOf(failure: ShownFailure, headline: string): readonly LabelledFact[] {
+  const { property, request, expected } = failure;
+  const unsearched = { ...failure, cause: undefined };
+  const facts = reportFactsOf(unsearched, headline);
+  const labelled = (wanted: string) => facts.filter(([label]) => label === wanted);
+  // What a rule observed is hard to read without what it expected.
+  const isPaired = property !== undefined && request === undefined && expected !== '';
+  return [
+    ...labelled('after'),
+    ...(isPaired && labelled('observed').length > 0
+      ? [['expected', expected] as const]
+      : labelled('expected')),
+    ...labelled('observed'),
+    ...briefReasonsOf(unsearched).map(reasonFact),
+  ];
+}
+
+/** A few reasons about the cluster, the requests that are still open, and the last that has ended. */
+function briefReasonsOf(failure: ShownFailure): readonly (readonly RenderedClause[])[] {
+  const all = reasonsOf(failure);
+  const isOfRequest = ([{ code }]: readonly RenderedClause[]) =>
+    REQUEST_CLAUSE_CODES.includes(code);
+  const ofCluster = mainReasons(
+    all.filter((reason) => !isOfRequest(reason)),
+    failure,
+    REASONS_MAX + 1,
+  );
+  const lastEnded = all.findLast(([{ code }]) => code === 'ended');
+  return all.filter((reason, at) => {
+    if (!isOfRequest(reason)) return ofCluster.includes(reason);
+    const [{ code, text }] = reason;
+    return code === 'ended'
+      ? reason === lastEnded
+      : all.findIndex(([first]) => first.text === text) === at;
+  });
+}
+
+function reasonFact(reason: readonly RenderedClause[]): LabelledFact {
+  return ['why', reason.map(({ text }) => text).join('; ')];
 }
 
 /** The labelled lines of a failure's report, without what the `headline` already says. */
@@ -223,10 +272,7 @@ export function reportFactsOf(
     ]),
     ['expected', isPlain ? '' : expected],
     ['observed', isSaid(observed) ? '' : observed],
-    ...reasonsOf(failure).map((reason): LabelledFact => [
-      'why',
-      reason.map(({ text }) => text).join('; '),
-    ]),
+    ...reasonsOf(failure).map(reasonFact),
     ...(cause?.facts ?? []),
   ];
   return facts.filter(([, text]) => text !== '');
@@ -257,18 +303,27 @@ export function reasonsOf({
   const untold = all.map((reason) =>
     reason.filter(({ text }) => cause.covered?.includes(text) !== true),
   );
-  const shapes = untold.map((reason) =>
+  return mainReasons(untold, { refusal }, REASONS_MAX);
+}
+
+/** The first `most` reasons that differ in more than their nodes and numbers, and those that are never cut. */
+function mainReasons(
+  reasons: readonly (readonly RenderedClause[])[],
+  { refusal }: { readonly refusal?: string | undefined },
+  most: number,
+): readonly (readonly RenderedClause[])[] {
+  const shapes = reasons.map((reason) =>
     reason
       .map(({ code, text }) =>
         code === 'remark' || REQUEST_CLAUSE_CODES.includes(code) ? text : code,
       )
       .join(),
   );
-  return untold
+  return reasons
     .filter((reason, at) => reason.length > 0 && shapes.indexOf(shapes[at]) === at)
     .filter(
       ([{ code, text }], at) =>
-        at < REASONS_MAX ||
+        at < most ||
         refusal !== undefined ||
         REQUEST_CLAUSE_CODES.includes(code) ||
         isAdapterHint(text),

@@ -11,6 +11,8 @@ const REPORT_REWORDINGS: readonly (readonly [inTrace: RegExp, inReports: string]
   [/\banother change of the members\b/g, 'another membership change'],
   [/\bcuts its log off from\b/g, 'truncates its log from'],
   [/\bits disk is in order\b/g, 'its disk works again'],
+  [/\b(\d+)\.\.\1 ticks\b/g, '$1 ticks'],
+  [/\btake 1 ticks\b/g, 'take 1 tick'],
   [/\bare whole again\b/g, 'work again'],
 ];
 

@@ -3,6 +3,7 @@
 import { sanitizedLine } from '../../index.ts';
 import type { LabelledFact } from './facts.ts';
 import {
+  briefFactsOf,
   reportFactsOf,
   type FailureRenderOptions,
   type ShownFailure,
@@ -23,18 +24,19 @@ export function reportOpeningOf(
   failure: ShownFailure,
   { detail }: FailureRenderOptions,
 ): ReportOpening {
-  const { cause, story, finding, property, observed, message } = failure;
+  const { story, finding, property, observed, message } = failure;
   const isBrief = detail === 'brief';
+  // A brief report is printed before the search, and what that finds follows it.
+  const cause = isBrief ? undefined : failure.cause;
   const short = shortFormOf(failure);
-  const title = titleOf(short);
+  const title = isBrief ? short.headline : titleOf(short);
   const symptom = printable(story ?? symptomSentenceOf(failure));
   const obstacle = cause?.covered?.map((text): LabelledFact => ['why', text]) ?? [];
   const hasOutput = finding?.rule === 'crash' || (property ?? failure.level) === undefined;
-  const facts = reportFactsOf(failure, `${title} ${symptom}`).flatMap(
+  const facts = (isBrief ? briefFactsOf : reportFactsOf)(failure, `${title} ${symptom}`).flatMap(
     ([label, text]): LabelledFact[] => {
       if (label === 'compare' && text === short.comparison) return [];
-      if (label === `line ${failure.span.line}` || (isBrief && ['level', 'random'].includes(label)))
-        return [];
+      if (label === `line ${failure.span.line}`) return [];
       if (label === 'violates')
         return [[label, text.replace(`, at line ${failure.span.line}`, '')]];
       if (label === 'expected' && finding?.rule === 'crash' && isBrief) return [];

@@ -81,6 +81,8 @@ export interface Replay {
   readonly suite?: string;
   /** The replay id of a random run, which has no file. */
   readonly ticket?: string;
+  /** @internal If `ticket` is only the seed of the run: all options that it needs, as typed. */
+  readonly seedOptions?: string;
   /** The HTML file that shows the run in the viewer, if one was written. */
   readonly page?: string;
   /** The command that starts Whitewater. Set when Whitewater runs as a library inside another program. */
@@ -123,7 +125,9 @@ export function reproduceCommandLine(replay: Replay, command?: string): string {
   if (ticket === undefined) return rerunCommandLine(replay, command);
   // A replay id already has its stage, and one without `:on=` implies the built-in Raft, so omit those flags.
   const own = { ...tested, stage: undefined };
-  const options = targetFlagsText(ticket.includes(':on=') ? own : { ...own, builtIn: false });
+  const options =
+    replay.seedOptions ??
+    targetFlagsText(ticket.includes(':on=') ? own : { ...own, builtIn: false });
   return `${program} ${command ?? 'replay'} ${shellQuoted(ticket)}${options}`;
 }
 

@@ -47,7 +47,7 @@ export function ruleNotes(
   return [
     ...warnings.map(
       ({ rule, evidence, guardsSafety, tick, message }) =>
-        `${guardsSafety ? 'safety warning' : 'warning'}: ${rule} (${evidence}) in tick ${tick}: ${message}`,
+        `${guardsSafety ? 'safety warning' : 'warning'}: ${rule}${isBrief ? '' : ` (${evidence})`} in tick ${tick}: ${message}`,
     ),
     ...(isBrief && used.length > 1
       ? [`waived: ${used.map(({ rule }) => rule).join(', ')} (--verbose says why)`]

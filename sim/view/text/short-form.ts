@@ -58,7 +58,7 @@ export function titleOf(
   { headline, needs, comparison }: ShortFailureSummary,
   ...more: string[]
 ): string {
-  const settings = needs.length === 0 ? [] : [`needs ${needs.join(', ')}`];
+  const settings = needs.length === 0 ? [] : [`only with \`${needs.join(', ')}\``];
   return [headline, ...more, ...settings, comparison ?? []].flat().join(' · ');
 }
 

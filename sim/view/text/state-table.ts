@@ -8,6 +8,8 @@ import { wrappedWithHangingIndent } from './words.ts';
 
 /** The most nodes that the table lists. Any further nodes are only counted. */
 const ROWS_MAX = 12;
+/** The most nodes that one row names. */
+const NAMES_MAX = 6;
 
 /** What a failure is about: the name of the property that broke, or else the line of the test. */
 type FailureTopic = { readonly property: string } | { readonly statement: string };
@@ -58,6 +60,11 @@ const CONFIGURATION_COLUMN_RELEVANCE: ColumnRelevance = {
   words: /config|voter|learner/i,
 };
 
+const ENTRY_COLUMN: Column<StateRow> = {
+  title: 'its entry',
+  cell: (row) => row.configurationEntries ?? '',
+};
+
 const COLUMNS: readonly (Column<StateRow> & { readonly only?: ColumnRelevance })[] = [
   { title: 'node', cell: (row) => row.node },
   { title: 'state', cell: roleText, mark: markState },
@@ -74,7 +81,7 @@ const COLUMNS: readonly (Column<StateRow> & { readonly only?: ColumnRelevance })
     cell: (row) => row.configuration ?? '',
     only: CONFIGURATION_COLUMN_RELEVANCE,
   },
-  { title: 'its entry', cell: (row) => row.configurationEntries ?? '' },
+  ENTRY_COLUMN,
 ];
 
 function isColumnRelevant({ properties, words }: ColumnRelevance, topic: FailureTopic): boolean {
@@ -97,18 +104,59 @@ export function renderState(
   style: Style = PLAIN,
   width = Infinity,
 ): string[] {
-  const shown = rows.slice(0, ROWS_MAX);
+  return tableLines(rows, columnsFor(rows.slice(0, ROWS_MAX), topic), style, width);
+}
+
+/**
+ * As `renderState`, with equal nodes in one row. The last column is left out if the table would be
+ * wider than the report's sentences, because it follows from the columns before it.
+ */
+export function renderStateDifferences(
+  rows: readonly StateRow[],
+  topic: FailureTopic,
+  look: { readonly style: Style; readonly width: number; readonly columns: number },
+): string[] {
+  const all = columnsFor(rows, topic);
+  const merged = withEqualRowsMerged(rows, all);
+  const fits = renderTable(all, merged).every((line) => cellsOf(line) <= look.columns - 2);
+  const columns = fits ? all : all.filter((column) => column !== ENTRY_COLUMN);
+  return tableLines(withEqualRowsMerged(rows, columns), columns, look.style, look.width);
+}
+
+function withEqualRowsMerged(rows: readonly StateRow[], columns: typeof COLUMNS): StateRow[] {
+  const groups = new Map<string, StateRow[]>();
+  for (const row of rows) {
+    const key = JSON.stringify(columns.slice(1).map(({ cell }) => cell(row)));
+    groups.set(key, [...(groups.get(key) ?? []), row]);
+  }
+  return [...groups.values()].map((group) => {
+    const names = group.slice(0, NAMES_MAX).map(({ node }) => node);
+    const more = group.length > NAMES_MAX ? ` and ${group.length - NAMES_MAX} more` : '';
+    return { ...group[0], node: `${names.join(' ')}${more}` };
+  });
+}
+
+function columnsFor(rows: readonly StateRow[], topic: FailureTopic): typeof COLUMNS {
   // If logs are not reported, `applied` is the only column that shows progress, so it is always included.
-  const hasLog = shown.some(({ log }) => log !== '');
-  const hasChange = shown.some((row) => row.configurationEntries !== undefined);
+  const hasLog = rows.some(({ log }) => log !== '');
+  const hasChange = rows.some((row) => row.configurationEntries !== undefined);
   const isNeeded = (only: ColumnRelevance): boolean =>
     isColumnRelevant(only, topic) ||
     (only === APPLIED_COLUMN_RELEVANCE && !hasLog) ||
     (only === CONFIGURATION_COLUMN_RELEVANCE && hasChange);
-  const columns = COLUMNS.filter(
+  return COLUMNS.filter(
     ({ only, cell }) =>
-      shown.some((row) => cell(row) !== '') && (only === undefined || isNeeded(only)),
+      rows.some((row) => cell(row) !== '') && (only === undefined || isNeeded(only)),
   );
+}
+
+function tableLines(
+  rows: readonly StateRow[],
+  columns: typeof COLUMNS,
+  style: Style,
+  width: number,
+): string[] {
+  const shown = rows.slice(0, ROWS_MAX);
   const fits = renderTable(columns, shown).every((line) => cellsOf(line) <= width);
   const lines = fits
     ? renderTable(columns, shown, style)

@@ -43,7 +43,6 @@ long.describe('a campaign on threads', () => {
     const audited = await runProcess(folderWith({}), [...words, '--check-determinism']);
     expect(audited.out).toMatchInlineSnapshot(`
       "✓ 24 runs on the built-in Raft: 24 passed, each made twice with the same hash  (seed 1, hash 81aa0c778f91c482, <time>)
-      Some checks did not apply. For details, add --verbose.
       "
     `);
     expect(audited.status).toBe(0);
@@ -73,7 +72,7 @@ long.describe('a campaign on threads', () => {
     }
     const last = await runProcess(folder, words);
     expect(lastLines(last.out).split('  ')[0]).toMatchInlineSnapshot(
-      `"Some checks did not apply. For details, add --verbose."`,
+      `"✓ 24 runs on the built-in Raft: 24 passed"`,
     );
     const whole = {
       edition: '0.8' as const,

@@ -89,7 +89,7 @@ slow.test.each([
 ])('a failure in %s is new', async (_, files) => {
   const { status, out } = await project(files).run();
   expect(status).toBe(1);
-  expect(out).toContain('--known known.json --trace');
+  expect(out).toContain('--known known.json\n');
 });
 
 slow.test('a case that passes is reported, and removed with its reason', async () => {

@@ -151,7 +151,7 @@ test('harm after known rules is a finding of its own, also when it is shrunk', a
     "✗ Wrong entry applied
       n1 applies a different entry at index 2 than n0 committed
       where     small.raft:17: tick 100
-      violates  state machine safety (paper Figure 3, section 5.4.3)
+      test      Wrong entry applied
       after     a known bug in tick 2: n1 acknowledges entries up to 2, which are not on its disk
                 a known bug in tick 3: n0 commits 2@1 in term 1, but no quorum has it on disk
                 a known bug in tick 28: n1 leads term 2 without entry 2@1, which n0 committed in term

@@ -140,7 +140,6 @@ describe('a fuzz session', () => {
         if that rise is harmless, record it: fuzz with --update-known and --runs 30
 
         ✗ 8 runs on the built-in Raft: 8 went on past known bugs, 1 known signature too frequent  …
-        Some checks did not apply. For details, add --verbose or --html FOLDER.
         "
       `);
     for (const other of ['--edition 0.7', '--clients 2', '--fail-on act'])

@@ -161,14 +161,13 @@ test('a merge runs the scenarios that its folder had before', async () => {
       n0 won the first election, of term 1, in tick 18; no other node has campaigned since
 
         1  cluster of 1
-        2  tick 100          ← the test passes without this line
+        2  tick 100          ← cause
         3  check no leader   ✗
 
       view    whitewater view found/old.raft
       run     whitewater run found/old.raft
 
     ✗ 7 runs on the built-in Raft: 7 passed, 1 saved scenario still failing  (2 shards, seed 1, hash 817bd0260b65bb36, <time>)
-    Some checks were skipped. For details, add --verbose or --html FOLDER.
     "
   `);
   expect(merged.status).toBe(1);
@@ -204,7 +203,6 @@ test('a shard that is given twice counts once', async () => {
   expect(status).toBe(0);
   expect(out).toMatchInlineSnapshot(`
     "✓ 7 runs on the built-in Raft: 7 passed  (2 shards, seed 1, hash 817bd0260b65bb36, <time>)
-    Some checks were skipped. For details, add --verbose.
     "
   `);
 });

@@ -34,12 +34,16 @@ export function claimsIn(report: string, scenario: string): Claim[] {
   const fact = (label: string): string[] =>
     new RegExp(`^  ${label} +(.*(?:\\n {14}.*)*)`, 'm').exec(report)?.slice(1).map(unwrapped) ?? [];
   const failed = Number(/:(\d+)/.exec(fact('where').join())?.[1]);
-  const marked = [...report.matchAll(/^ +(\d+) .*← (.*)$/gm)];
+  const marked = [...report.matchAll(/^ +(?:line )?(\d+) .*← cause$/gm)];
   return [
     ...title
       .split(' · ')
       .slice(1)
       .flatMap((tag) => tagClaims(tag, lines)),
+    ...fact('compare').flatMap((text) => tagClaims(text.replace(/: .*/, ''), lines)),
+    ...[...report.matchAll(/^ +option +(.*?) +← cause$/gm)].flatMap(([, option]) =>
+      tagClaims(`only with \`${option}\``, lines),
+    ),
     ...['tried', 'also', 'chance'].flatMap(fact).flatMap((text) => triedClaims(text, lines)),
     ...fact('hint').map((sentence): Claim => {
       const wait = /write `(.*)`$/.exec(sentence)?.[1];
@@ -59,9 +63,9 @@ function unwrapped(text: string): string {
 }
 
 function tagClaims(sentence: string, lines: readonly string[]): Claim[] {
-  if (sentence.startsWith('needs ')) {
+  if (sentence.startsWith('only with ')) {
     return sentence
-      .slice('needs '.length)
+      .slice('only with `'.length, -1)
       .split(', ')
       .map((option) => edited(lines, [], [option]))
       .map((text) => ({ kind: 'needs an option', sentence, text, holds: passes }));

@@ -14,6 +14,7 @@ import {
   wrapped,
 } from '../../../../sim/view/index.ts';
 import { needsSeed } from '../../../system/failures/remarks.ts';
+import { CAUSE_MARK } from '../../report/cause-lines.ts';
 import type { ReportLook } from '../../report/failure.ts';
 import type { FailedRun } from '../schemas.ts';
 import { isStatement } from '../../../system/failures/statements.ts';
@@ -23,7 +24,6 @@ const PROSE_MAX = 6;
 const TITLE_MAX = 3;
 /** Only a scenario whose shrinking was cut short has more than `whole` statements. Its `first` ones are shown. */
 const STATEMENTS = { whole: 60, first: 20 };
-const NEEDED = '← the test passes without this line';
 
 type Labelled = readonly [label: string, text: string];
 
@@ -117,14 +117,14 @@ function statementLines(
   const rows = shown.map(({ line, text }) => ({
     number: String(line).padStart(3),
     text: printable(text.trimEnd()),
-    mark: line === failed ? '✗' : passesWithout.includes(line) ? NEEDED : '',
+    mark: line === failed ? '✗' : passesWithout.includes(line) ? CAUSE_MARK : '',
   }));
   const marked = rows.filter(({ mark }) => mark !== '');
   const widest = Math.max(0, ...marked.map(({ text }) => cellsOf(text)));
-  const column = Math.min(widest, width - NEEDED.length - 8);
+  const column = Math.min(widest, width - CAUSE_MARK.length - 8);
   const lines = rows.map(({ number, text, mark }) => {
     const gap = ' '.repeat(3 + Math.max(0, column - cellsOf(text)));
-    const paint = mark === NEEDED ? style.remark : style.bad;
+    const paint = mark === CAUSE_MARK ? style.remark : style.bad;
     return `${style.faint(number)}  ${text}${mark === '' ? '' : gap + paint(mark)}`;
   });
   const more = all.length - rows.length;

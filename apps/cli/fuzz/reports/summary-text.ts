@@ -14,13 +14,11 @@ import { EXIT } from '../../../system/exit.ts';
 import { secondsText, speedText } from '../../../system/progress.ts';
 import {
   accountLines,
-  type CountedGap,
   exemptionLines,
-  isOfStage,
+  isMissedAim,
   isWholeTest,
-  besidesServer,
+  briefAccountLines,
   nextStepLine,
-  serverLines,
 } from '../../report/account.ts';
 import { riseBlocks, risenCount, wrappedLine } from '../../report/known-lines.ts';
 import { commonCauseReminder } from '../../report/common-cause.ts';
@@ -58,7 +56,6 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     head.verbose === true
       ? [...exemptionLines(summary), ...accountLines(summary)]
       : accountLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
-  const uncovered = head.verbose === true ? [] : serverLines(summary.gaps);
   const before = [
     ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),
@@ -67,7 +64,6 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     ]),
     ...account.flatMap((line) => wrappedLine(line, width)),
     ...(account.length > 0 ? [''] : []),
-    ...(uncovered.length > 0 ? [...uncovered.flatMap((line) => wrappedLine(line, width)), ''] : []),
     ...warningLines(ruleWarnings, style, width),
     ...(printed > SCREEN_LINES || head.verbose === true
       ? commonCauseReminder(commonCause, style, width)
@@ -75,7 +71,7 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     ...(commonCause?.suggestedStage ? [] : stageLines(summary.suggestedStage, style, width)),
   ];
   const notes = [
-    ...(head.verbose === true ? [] : briefAccount(summary, context)),
+    ...(head.verbose === true ? [] : briefAccount(summary)),
     ...nextLines(summary, context),
   ];
   const counts = countsLine(summary, context);
@@ -141,44 +137,16 @@ function factsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
 }
 
 /** What `--verbose` lists, in a line for each kind. */
-function briefAccount(summary: FuzzSessionSummary, { saved }: SummaryContext): string[] {
-  const { waivers = [], nextStep, status, overview } = summary;
-  const gaps = besidesServer(summary.gaps);
+function briefAccount(summary: FuzzSessionSummary): string[] {
+  const { waivers = [], nextStep, gaps, session } = summary;
   const skip = gaps.find(isWholeTest);
-  const rules = [...new Set(waivers.map(({ rule }) => rule))];
-  const untested = gapsText(
-    gaps.filter((gap) => !isWholeTest(gap) && !isOfStage(gap) && !isOfDurability(gap)),
-  );
-  const hasDetails =
-    untested.length + rules.length + saved.waived + saved.skipped > 0 || status === EXIT.failed;
-  const html = status === EXIT.failed && overview === undefined ? ' or --html FOLDER' : '';
-  const sentences = [
-    ...gaps.filter(isOfStage).map(({ text }) => `not checked: ${text.replace(/.*: /, '')}`),
-    ...gaps.filter(isOfDurability).map(({ text }) => text.replace(':', ' was not checked:')),
-    ...(rules.length === 0 ? [] : [`waived: ${rules.join(', ')}`]),
-    ...untested,
-    ...(hasDetails ? [`for details, add --verbose${html}`] : []),
-  ];
+  // A random run is not meant to reach each of its aims.
+  const told = { gaps: gaps.filter((gap) => !isMissedAim(gap)), waivers };
   return [
-    skip && sentence(`skipped in ${counted(skip.runs, 'run')}: ${skip.text}`),
-    sentences.map(sentence).join(' '),
-    nextStep && sentence(nextStepLine(nextStep)),
-  ].flatMap((line) => (line === undefined || line === '' ? [] : printable(line)));
-}
-
-/** One clause, or none. */
-function gapsText(gaps: readonly CountedGap[]): string[] {
-  const [excused, unchecked, skipped] = (['excused', 'unchecked', 'skipped'] as const).map((kind) =>
-    gaps.some((gap) => gap.kind === kind),
-  );
-  const nouns = [(excused || unchecked) && 'checks', skipped && 'features'].filter(Boolean);
-  const verbs = [(unchecked || skipped) && 'were skipped', excused && 'did not apply'];
-  if (gaps.length === 0) return [];
-  return [`some ${nouns.join(' and ')} ${verbs.filter(Boolean).join(' or ')}`];
-}
-
-function isOfDurability({ code }: CountedGap): boolean {
-  return code === 'durability/unseen-syncs';
+    ...(skip === undefined ? [] : [`skipped in ${counted(skip.runs, 'run')}: ${skip.text}`]),
+    ...briefAccountLines(told, session.implementation === undefined),
+    ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
+  ].map((line) => printable(sentence(line)));
 }
 
 function sentence(text: string): string {

@@ -20,12 +20,17 @@ interface FailedRun {
   readonly file: string | undefined;
 }
 
-/** The run as a test in a file, with steps and cause. Undefined if that file would not fail in the same way. */
+/** The run as a test in a file, with steps and cause. Undefined if that file would not fail in the same way. `explain` also gets the result to report before its search. */
 export async function savedRun(
   { plan, result, file: chosen }: FailedRun,
   engine: Engine,
   host: Host,
-  explain: (engine: Engine, test: TestCase, result: TestResult) => Promise<TestResult>,
+  explain: (
+    engine: Engine,
+    test: TestCase,
+    result: TestResult,
+    reported?: TestResult,
+  ) => Promise<TestResult>,
 ): Promise<{ readonly test: TestCase; readonly result: TestResult } | undefined> {
   const { seed, hash } = result;
   const file = chosen ?? freeName(`${FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
@@ -35,8 +40,16 @@ export async function savedRun(
   if (again.hash !== hash) return undefined;
   if (again.failure === undefined) return undefined;
   const notes = [...result.notes, ...(chosen === undefined ? [save(plan, file, host)] : [])];
-  const { failure = again.failure } = await explain(engine, test, again);
-  return { test, result: { ...result, file, test: test.name, line: test.line, failure, notes } };
+  const saved = {
+    ...result,
+    file,
+    test: test.name,
+    line: test.line,
+    failure: again.failure,
+    notes,
+  };
+  const { failure = again.failure } = await explain(engine, test, again, saved);
+  return { test, result: { ...saved, failure } };
 }
 
 /** Returns a note for the report, which a folder without permission must not cost. */

@@ -1,0 +1,65 @@
+// What the search for a failure's cause adds to its default report. `--verbose` has all findings.
+
+import type { Failure } from '../../../dsl/index.ts';
+import {
+  indented,
+  renderFacts,
+  type Replay,
+  reproduceCommandLine,
+} from '../../../sim/view/index.ts';
+import type { ReportLook } from './failure.ts';
+
+/** How many alternative causes are shown, the likeliest first. */
+const CAUSES_MAX = 2;
+/** The most lines of one cause that are shown. */
+const LINES_MAX = 4;
+
+/** Marks a line or an option without which the test passes. */
+export const CAUSE_MARK = '← cause';
+
+type Fact = readonly [label: string, text: string];
+
+/** Empty if the search has found nothing, or has not run. */
+export function causeLines(failure: Failure, replay: Replay | null, look: ReportLook): string[] {
+  const { cause } = failure;
+  if (cause === undefined) return [];
+  const { style, columns, width = Infinity } = look;
+  const causes = causeFacts(failure, replay?.ticket === undefined ? CAUSES_MAX : 1);
+  // A wait that was too short has its `hint`, which says more.
+  const blame = causes.length > 0 || cause.later !== null ? undefined : cause.blame;
+  const facts: Fact[] = [
+    ...causes,
+    ...(blame === undefined ? [] : [['tried', blame] as const]),
+    ...cause.facts.filter(([label]) => label === 'compare' || label === 'hint'),
+  ];
+  const lines = renderFacts(facts, columns, style, width);
+  // The cause is somewhere inside a `run random`, and only shrinking says where.
+  const isInFile = replay !== null && replay.ticket === undefined && replay.name === null;
+  if (cause.plan.length > 0 && isInFile && replay.suite === undefined)
+    lines.push(
+      `${style.faint('shrink'.padEnd(10))}${style.strong(reproduceCommandLine(replay, 'shrink'))}`,
+    );
+  return indented(lines);
+}
+
+/** The lines and options without which the test passes. */
+function causeFacts({ cause, file }: Failure, most: number): Fact[] {
+  const facts = (cause?.edits ?? [])
+    .slice(0, most)
+    .flatMap(({ lines, options, dependent }): Fact[] => {
+      const isWhole = lines.length + options.length + dependent.length === 1;
+      const mark = isWhole ? CAUSE_MARK : `${CAUSE_MARK}, in part`;
+      const more = lines.length - LINES_MAX;
+      return [
+        ...options.map(({ text }): Fact => ['option', `${text}  ${mark}`]),
+        ...lines.slice(0, LINES_MAX).map((one): Fact => {
+          const text = `${one.text}  ${mark}`;
+          return one.file === file
+            ? [`line ${one.line}`, text]
+            : ['line', `${one.file}:${one.line}: ${text}`];
+        }),
+        ...(more > 0 ? [['', `and ${more} more, which --verbose lists`] as const] : []),
+      ];
+    });
+  return [...new Map(facts.map((fact) => [fact.join(), fact])).values()];
+}
