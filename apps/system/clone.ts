@@ -5,15 +5,18 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Option } from '@commander-js/extra-typings';
-import type * as Planting from '../../tools/detection/planting/index.ts';
-import { type ExitStatus, UsageError } from './exit.ts';
-import type { Host } from './host.ts';
+import type * as Planting from '../../tools/detection/planting/for-command.ts';
+import { UsageError } from './exit.ts';
 import { packageRoot } from './version.ts';
 
-/** The source of the tool, or what `npm run build` makes of it. The installed package has neither. */
-const ending = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+/** The source of the tool, or its bundle. The installed package has neither. */
 const TOOL = pathToFileURL(
-  join(packageRoot(), ending === 'ts' ? '' : 'dist', `tools/detection/planting/index.${ending}`),
+  join(
+    packageRoot(),
+    import.meta.url.endsWith('.ts')
+      ? 'tools/detection/planting/for-command.ts'
+      : 'dist/planting/for-command.js',
+  ),
 );
 
 /** The option, which the help shows in a clone only. */
@@ -27,18 +30,16 @@ export function bugOption(): Option<'--bug <folder>'> {
 
 /** The tool. Errors: a `UsageError` outside of a clone. */
 export function loadPlanting(): Promise<typeof Planting> {
-  return loadTool(TOOL, '--bug');
+  return loadTool('--bug');
 }
 
 /** For `whitewater zoo` of 0.1.0, which is now `npm run planted-built-in`. Errors: as `loadPlanting`. */
-export function loadPlantedBuiltIn(): Promise<{
-  runPlantedBuiltIn(words: readonly string[], host: Host): Promise<ExitStatus>;
-}> {
-  return loadTool(new URL(`../planted-built-in/command.${ending}`, TOOL), 'zoo');
+export async function loadPlantedBuiltIn(): ReturnType<typeof Planting.loadPlantedBuiltIn> {
+  return (await loadTool('zoo')).loadPlantedBuiltIn();
 }
 
-async function loadTool<Tool>(file: URL, name: string): Promise<Tool> {
-  if (existsSync(file)) return (await import(/* @vite-ignore */ file.href)) as Tool;
+async function loadTool(name: string): Promise<typeof Planting> {
+  if (existsSync(TOOL)) return (await import(/* @vite-ignore */ TOOL.href)) as typeof Planting;
   throw new UsageError(
     `${name} needs the sources of Whitewater, which the installed package does not include`,
     'clone the repository, type npm ci there, and use its command',

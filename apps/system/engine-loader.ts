@@ -256,6 +256,9 @@ async function modulesOf(
     };
   } catch (error) {
     const reason = (error instanceof Error ? error.message : String(error)).replaceAll('\n', '; ');
-    throw new UsageError(reason, existsSync(join(bug, 'bug.json')) ? undefined : bugHint(bug));
+    throw new UsageError(
+      reason,
+      existsSync(join(bug, 'bug.json')) ? undefined : await bugHint(bug),
+    );
   }
 }

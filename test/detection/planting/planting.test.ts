@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { CodeCache } from '../../../tools/detection/planting/code-cache.ts';
 import type { Bug, BugEdit } from '../../../tools/detection/planting/index.ts';
 import {
   findSourceRoot,
@@ -163,6 +164,20 @@ test('the next engine uses a source edited on disk', async () => {
   writeFileSync(join(other, 'core/state.ts'), 'export const state = { votes: 5 };');
   const engine = (await loadCleanEngine(other)) as unknown as TinyEngine;
   expect(engine.votes()).toBe(16);
+});
+
+test('a cache never gives the code of an older source, or of another bug', async () => {
+  const other = writeSources(sources);
+  const votesWith = async (replace: string): Promise<number> => {
+    const cache = new CodeCache(join(other, 'cache'));
+    const engine = await plantBug(bugWith({ ...twoVotes, replace }), other, cache);
+    cache.save();
+    return (engine as unknown as TinyEngine).votes();
+  };
+  expect(await votesWith('state.votes += 2;')).toBe(12);
+  expect(await votesWith('state.votes += 3;')).toBe(13);
+  writeFileSync(join(other, 'core/state.ts'), 'export const state = { votes: 7 };');
+  expect(await votesWith('state.votes += 3;')).toBe(20);
 });
 
 test('an engine that needs a module of Node is refused', async () => {

@@ -8,6 +8,7 @@ import type * as Core from '../../../core/index.ts';
 import type * as Language from '../../../dsl/index.ts';
 import type * as Storms from '../../../fuzz/index.ts';
 import { BugError, type Bug } from './bug.ts';
+import type { CodeCache } from './code-cache.ts';
 import { type CompiledModule, compileModule } from './compile.ts';
 import { editSources } from './edits.ts';
 import { linkModules } from './loader.ts';
@@ -23,10 +24,14 @@ const MARKER = { file: 'sim/common/planted.ts', text: 'export const IS_PLANTED =
  * The engine with `bug` in it. Throws a `BugError` when an edit does not match exactly once, leaves
  * text that does not parse, or is in a file that the engine does not use.
  */
-export async function plantBug(bug: Bug, sourceRoot = findSourceRoot()): Promise<PlantedEngine> {
+export async function plantBug(
+  bug: Bug,
+  sourceRoot = findSourceRoot(),
+  cache?: CodeCache,
+): Promise<PlantedEngine> {
   const edited = plantedSources(bug, sourceRoot);
   try {
-    return await build<PlantedEngine>(ENTRIES, sourceRoot, edited, bug.id);
+    return await build<PlantedEngine>(ENTRIES, sourceRoot, edited, bug.id, cache);
   } catch (error) {
     if (error instanceof BugError) throw error;
     // Sources that were edited may throw anything while they are loaded.
@@ -77,18 +82,19 @@ async function build<Exports>(
   root: string,
   edited: ReadonlyMap<string, string>,
   bug = '',
+  cache?: CodeCache,
 ): Promise<Exports> {
   const compile = async (file: string): Promise<CompiledModule> => {
     const edits = edited.get(file);
     if (edits !== undefined) {
-      return compileModule(file, edits).catch((error: Error) => {
+      return compileModule(file, edits, cache).catch((error: Error) => {
         throw new BugError(bug, [`its edits do not compile: ${error.message}`]);
       });
     }
     const text = readSource(root, file);
     if (text === undefined) throw new Error(`there is no ${file} in ${root}`);
     const key = `${file}\n${text}`;
-    const known = compiled.get(key) ?? compileModule(file, text);
+    const known = compiled.get(key) ?? compileModule(file, text, cache);
     compiled.set(key, known);
     return known;
   };

@@ -4,7 +4,7 @@
 // The clean sources know nothing of it. tools/detection/planting/README.md explains how to add one.
 
 export { BugError, loadBug, type Bug, type BugEdit } from './bug.ts';
-export { bugHint, bugIds, nearestBug, OWN_BUGS } from './folder.ts';
+export { bugIds, nearestBug, OWN_BUGS } from './folder.ts';
 export {
   findSourceRoot,
   loadCleanEngine,

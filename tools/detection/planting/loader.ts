@@ -7,6 +7,14 @@ import type { CompiledModule } from './compile.ts';
 
 export type Namespace = Record<string, unknown>;
 
+/** The packages of the real engine, spelled out so that a bundle of this file includes them. */
+const BUNDLED = new Map<string, () => Promise<unknown>>([
+  ['@sinclair/typebox', () => import('@sinclair/typebox')],
+  ['@sinclair/typebox/compiler', () => import('@sinclair/typebox/compiler')],
+  ['@sinclair/typebox/errors', () => import('@sinclair/typebox/errors')],
+  ['chevrotain', () => import('chevrotain')],
+]);
+
 /** Evaluates `entries` and everything they import. Returns all their exports, and every file of the graph. */
 export async function linkModules(
   entries: readonly string[],
@@ -48,8 +56,9 @@ async function importPackage(specifier: string): Promise<Namespace> {
   if (specifier.startsWith('node:') || builtinModules.includes(specifier)) {
     throw new Error(`an engine must not import ${specifier}, a module of Node's own`);
   }
+  const exports: unknown = await (BUNDLED.get(specifier)?.() ?? import(specifier));
   // Marked as a module, because `import()` has already found the default export of a CommonJS package.
-  return { ...((await import(specifier)) as Namespace), __esModule: true };
+  return { ...(exports as Namespace), __esModule: true };
 }
 
 function isRelative(specifier: string): boolean {
