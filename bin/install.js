@@ -1,11 +1,13 @@
-// `npm start` and `npm test` run this first. In a clone, it installs and builds what is missing.
-// `--current` also replaces a build that is older than its sources. It can use no package.
+// `npm start` and `npm test` run this first. In a clone, it installs what is missing, and builds
+// the command. `--current` also replaces a command that is older than its sources. It can use no
+// package.
 'use strict';
 
 const { spawnSync } = require('node:child_process');
 const { existsSync, readFileSync } = require('node:fs');
 
-const INSTALL = 'npm ci --include=dev';
+/** The script `prepare` would build the whole package, and no dependency needs its own script. */
+const INSTALL = 'npm ci --include=dev --ignore-scripts --no-audit --no-fund';
 /** A build writes its stamp last. */
 const BUILT = ['dist/command/main.js', 'dist/build.stamp'];
 
@@ -40,12 +42,12 @@ function install() {
     return 2;
   }
   if (!isInstalled()) {
-    process.stderr.write(`installing and building Whitewater, once: ${INSTALL}\n`);
+    process.stderr.write(`installing Whitewater’s dependencies, once: ${INSTALL}\n`);
     // On Windows, npm is a script.
     if (spawnSync(INSTALL, { stdio, shell: true }).status !== 0) return 2;
   }
   if (BUILT.every(existsSync) && !process.argv.includes('--current')) return 0;
-  return spawnSync(process.execPath, ['bin/prepare.js', '--no-page'], { stdio }).status === 0
+  return spawnSync(process.execPath, ['bin/prepare.js', '--command'], { stdio }).status === 0
     ? 0
     : 2;
 }

@@ -1,7 +1,7 @@
 // Follows the README in a fresh clone, on a machine that has only Node, npm and a shell.
 
 import assert from 'node:assert/strict';
-import { symlinkSync } from 'node:fs';
+import { existsSync, symlinkSync } from 'node:fs';
 import { blocksOf } from '../../tools/docs/pages.ts';
 import { assertShown, commandsOf } from '../docs/transcripts.ts';
 import { sweep } from '../setup/sweep.ts';
@@ -29,6 +29,8 @@ export async function checkReadme(home: Shell): Promise<void> {
     if (language === 'raft') clone.write(word, text);
     if (word === 'clone') await typeIn(clone, text);
   }
+  assert(!existsSync(clone.path('dist/index.d.ts')), 'the command needs no declarations');
+  assert(existsSync(clone.path('dist/planting/compiled.json')), '`--bug` keeps what it compiled');
   const withArguments = await clone.run('npm start -- --grep "split vote" --json');
   assert.match(withArguments, /^\{"type":"summary"/m);
 }

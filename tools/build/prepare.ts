@@ -1,32 +1,48 @@
-// Builds what is missing or older than its sources. `--always` builds the command anyway, `--page` adds
-// the page, and `--no-page` never does. npm runs this on `npm ci`, on `npx` in a clone, before it packs,
-// and twice when it installs from Git.
+// Builds what is missing or older than its sources: the command, and the package's declarations.
+// `--always` builds both anyway, `--page` adds the page, and `--command` builds only the command.
+// npm runs this on `npm ci`, on `npx` in a clone, before it packs, and twice when it installs from
+// Git.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, relative } from 'node:path';
+import { relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { builtPage } from '../../apps/system/page/built.ts';
 import { isCurrent, stampOf } from '../../apps/system/page/stamp.ts';
 
 const CONFIG = 'tsconfig.build.json';
-const STAMP = 'dist/build.stamp';
+const flags = process.argv.slice(2);
+const { include } = JSON.parse(readFileSync(CONFIG, 'utf8')) as { include: string[] };
 
-function build(): void {
-  const { include } = JSON.parse(readFileSync(CONFIG, 'utf8')) as { include: string[] };
+/** The stamp is written last, so an interrupted build has none. */
+function keepCurrent(product: string, stampFile: string, build: () => void): void {
+  if (!flags.includes('--always') && isCurrent('.', stampFile) && existsSync(product)) return;
   const sources = globSync([...include, 'apps/web/data'], { ignore: ['**/node_modules'] });
   const settings = globSync(['package{,-lock}.json', 'tsconfig*.json']);
   const stamp = stampOf('.', [...sources, ...settings]);
+  rmSync(stampFile, { force: true });
+  build();
+  writeFileSync(stampFile, stamp);
+}
+
+function buildCommand(): void {
+  process.stderr.write('building the command …\n');
+  // `npm start` runs the command next, which fills the code cache too.
+  node(
+    '--import',
+    'tsx',
+    'tools/build/main.ts',
+    ...(flags.includes('--command') ? ['--cold'] : []),
+  );
+}
+
+function buildDeclarations(): void {
+  process.stderr.write('building the type declarations …\n');
   // What a deleted source was compiled to must not be packed.
-  const folders = new Set(sources.map((path) => dirname(path).split('/')[0]));
-  for (const folder of folders) {
-    if (folder !== '.') rmSync(`dist/${folder}`, { recursive: true, force: true });
-  }
-  rmSync(STAMP, { force: true });
+  for (const path of include)
+    rmSync(`dist/${path.split('/')[0]}`, { recursive: true, force: true });
   // `npm run typecheck` checks the types.
   node('node_modules/typescript/bin/tsc', '-p', CONFIG, '--noCheck');
-  node('--import', 'tsx', 'tools/build/main.ts');
-  writeFileSync(STAMP, stamp);
 }
 
 function node(...words: string[]): void {
@@ -39,9 +55,10 @@ function isForAnotherProject(): boolean {
   return relative('.', process.env.INIT_CWD ?? '.').startsWith('..');
 }
 
-const isBuilt = isCurrent('.', STAMP) && existsSync('dist/command/main.js');
-if (process.argv.includes('--always') || !isBuilt) build();
-if (process.argv.includes('--page') || (process.argv.length === 2 && isForAnotherProject())) {
+keepCurrent('dist/command/main.js', 'dist/build.stamp', buildCommand);
+if (!flags.includes('--command'))
+  keepCurrent('dist/index.d.ts', 'dist/types.stamp', buildDeclarations);
+if (flags.includes('--page') || (flags.length === 0 && isForAnotherProject())) {
   await builtPage('playground');
   await builtPage('viewer');
 }

@@ -28,8 +28,8 @@ const newestFirst = releases().reverse();
 
 if ((options.accept === undefined) !== !options.because?.trim())
   program.error('give --accept and --because together');
-if (!existsSync(join(PROJECT, 'dist/index.js')))
-  program.error('nothing is built: run `npm run build`');
+if (!existsSync(join(PROJECT, 'dist/index.d.ts')))
+  program.error('the package is not built: run `npm run build`');
 // Reading certificates triples the cost of starting Node, and only Go uses the network here.
 delete process.env.NODE_EXTRA_CA_CERTS;
 try {

@@ -144,7 +144,7 @@ export const PARTS: Record<string, Part> = {
     }
   },
   async link(user) {
-    const { decodeLink } = await user.load<typeof Data>('dist/apps/web/data/index.js');
+    const { decodeLink } = await user.load<typeof Data>('apps/web/data/index.ts');
     const read = await decodeLink(user.read('link.txt'), user.version);
     const { at, scenario } = read.link;
     user.gives('link', JSON.stringify([at, scenario?.seed, scenario?.text, scenario?.used]));

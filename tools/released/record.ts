@@ -150,7 +150,7 @@ async function writeStored(user: Workspace): Promise<void> {
   writeFileSync(user.path('random-faults.raft'), tests.join('\n'));
   for (const name of ['passing', 'failing'])
     user.whitewater(`run ${name}.raft --trace-out ${name}.trace.jsonl`);
-  const { encodeLink } = await user.load<typeof Data>('dist/apps/web/data/index.js');
+  const { encodeLink } = await user.load<typeof Data>('apps/web/data/index.ts');
   const scenario = {
     file: 'passing.raft',
     text: user.read('passing.raft'),
