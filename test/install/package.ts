@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { globSync } from 'tinyglobby';
 import { Shell } from './shell.ts';
 
 /** An alarm for accidents, such as a packed build folder. If the package outgrows it, raise it by a quarter. */
@@ -34,6 +35,12 @@ export async function pack(home: Shell): Promise<Packed> {
 export function checkSize({ bytes, paths }: Packed): void {
   console.log(`the package unpacks to ${(bytes / 1e6).toFixed(2)} MB in ${paths.length} files`);
   assert(bytes <= BYTES_MAX, 'npm pack --dry-run lists them');
+  // `files` in package.json names each folder, because npm 12 takes minutes for a pattern.
+  const declarations = globSync('dist/**/*.d.ts', { ignore: ['dist/{apps/cli,tools,page}'] });
+  assert.deepEqual(
+    declarations.filter((path) => !paths.includes(path)),
+    [],
+  );
 }
 
 /** test/docs checks the links within the repository, which has more files. */
