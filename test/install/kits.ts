@@ -35,6 +35,7 @@ export async function checkKit(language: string, shell: Shell): Promise<void> {
   await Promise.all([checkFirst(), checkOthers()]);
   // Other programs may share the small Raft, so this comes last.
   await checkThrow(project, language, first);
+  await checkUpToDate(project);
   if (LANGUAGES[language].server !== undefined) await checkServer(language, shell);
 }
 
@@ -43,6 +44,12 @@ async function checkServer(language: string, shell: Shell): Promise<void> {
   const { next, programs } = JSON.parse(said) as Written;
   assert.match(await shell.run(next), PASSED);
   await checkFirstTest(shell.in('with-server'), programs[0]);
+  await checkUpToDate(shell.in('with-server'));
+}
+
+/** What builds and tests leave behind must not count as an edit of the kit. */
+async function checkUpToDate(project: Shell): Promise<void> {
+  assert.match(await project.run('whitewater init --update'), /is already that of/);
 }
 
 /** Builds every step, and runs the suite and random runs on each, with all rules fatal. */
@@ -66,11 +73,13 @@ async function checkUpdates(language: string, shell: Shell): Promise<void> {
   for (const { release, kind, files } of [all[0], ...last]) {
     const project = shell.in(`${release}-${kind}`);
     for (const [file, text] of Object.entries(files)) project.write(file, text);
-    await project.run('whitewater init --update');
     // The commands of the project's own guide, up to its first test.
     const commands = files[GUIDE].match(/(?<=^\$ ).*/gm) ?? [];
     const end = commands.findIndex((command) => command.startsWith('whitewater run'));
-    assert.match(await project.run(commands.slice(0, end + 1).join(' && ')), /^1 passed on /m);
+    const firstTest = commands.slice(0, end + 1).join(' && ');
+    await project.run(firstTest);
+    await project.run('whitewater init --update');
+    assert.match(await project.run(firstTest), /^1 passed on /m);
   }
 }
 

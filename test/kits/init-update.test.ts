@@ -1,6 +1,17 @@
 // `whitewater init --update`, and the warning that leads to it. test/install/ builds updated projects.
 
-import { readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import {
+  appendFileSync,
+  chmodSync,
+  existsSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
@@ -8,10 +19,11 @@ import { checkKits } from '../../apps/cli/init/check-kits.ts';
 import { checksumOf, isKitPath, type Stamp } from '../../apps/cli/init/kit.ts';
 import { languageForServer, LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { projectFiles } from '../../apps/cli/init/project.ts';
+import { PROJECT_FILE } from '../../apps/system/project-file.ts';
 import { packageRoot, packageVersion } from '../../apps/system/version.ts';
 import { start } from '../cli/built-command.ts';
 import { folderWith, hostIn, whitewater } from '../cli/surroundings.ts';
-import { CAN_LINK } from '../platform.ts';
+import { CAN_LINK, IS_WINDOWS } from '../platform.ts';
 import { slow } from '../setup/tier.ts';
 import { needsUnix } from '../setup/unix.ts';
 import { oldProjects } from './old-projects.ts';
@@ -25,6 +37,8 @@ const old = (language: string, release: string, kind = 'library'): Files =>
   OLD.find((one) => one.language === language && one.release === release && one.kind === kind)!
     .files;
 const today = (name: string): Files => Object.fromEntries(projectFiles(LANGUAGES[name]));
+const todayWithConfig = (): Files =>
+  Object.fromEntries(projectFiles(LANGUAGES.typescript, process.platform, true));
 const update = (folder: string, ...words: string[]) =>
   whitewater(folder, ['init', '--update', ...words]);
 const changed = (files: Files, change: (text: string) => string): Files =>
@@ -80,6 +94,49 @@ slow.test.each(
     expect(warningsIn(folder)).toBe('');
   },
 );
+
+describe('a built project', () => {
+  const built = (files: Files, below = '', outDir = 'dist'): string => {
+    const folder = folderWith(files);
+    const tsc = join(packageRoot(), 'node_modules/typescript-7/bin/tsc');
+    const types = ['--typeRoots', join(packageRoot(), 'node_modules/@types')];
+    const cwd = join(folder, below);
+    execFileSync(process.execPath, [tsc, ...types, '--noCheck', '--outDir', outDir], { cwd });
+    expect(existsSync(join(cwd, outDir, below, 'kit/plain.mjs'))).toBe(true);
+    return folder;
+  };
+  const projects = [
+    ...OLD.filter(({ language, files }) => language === 'typescript' && PROJECT_FILE in files),
+    { release: 'today', kind: 'library', files: todayWithConfig() },
+  ].filter(({ kind }) => !kind.startsWith('server') && !kind.endsWith('README'));
+
+  slow.test.each(projects)('of $release keeps tsc’s copy of the kit: $kind', async (project) => {
+    const below = project.kind.endsWith('subfolder') ? 'whitewater-adapter' : '';
+    const folder = built({ 'package.json': '{}', ...project.files }, below);
+    const output = filesIn(join(folder, below, 'dist'));
+    const { status, out, err } = await update(folder, '--json');
+    expect({ status, err }).toEqual({ status: 0, err: '' });
+    expect(JSON.parse(out)).toMatchObject({ kits: [{ folder: join(folder, below) }] });
+    expect(filesIn(join(folder, below, 'dist'))).toEqual(output);
+    const { adapter } = JSON.parse(project.files[PROJECT_FILE]) as { adapter: string };
+    expect(warningsIn(folder, adapter)).toBe('');
+  });
+
+  slow.test('may have any output folder, and is still refused if its kit was edited', async () => {
+    const config = JSON.stringify({ adapter: 'node lib/src/adapter.js' });
+    const folder = built({ ...todayWithConfig(), [PROJECT_FILE]: config }, '', 'lib');
+    expect((await update(folder)).status).toBe(0);
+    appendFileSync(join(folder, 'kit/plain.mjs'), '// mine\n');
+    expect((await update(folder)).err).toContain('edited: kit/plain.mjs\n');
+  });
+});
+
+test.skipIf(IS_WINDOWS)('a file of the kit keeps its mode', async () => {
+  const folder = folderWith(old('python', '0.6.0'));
+  chmodSync(join(folder, 'kit/plain.py'), 0o750);
+  expect((await update(folder, '--json')).out).toContain('"kit/plain.py"');
+  expect(statSync(join(folder, 'kit/plain.py')).mode & 0o777).toBe(0o750);
+});
 
 test.each(Object.keys(LANGUAGES))(
   'a new kit for %s carries its release, and needs no update',

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
 import { withSlashes } from '../../system/files/port.ts';
 import type { Host } from '../../system/host.ts';
-import { kitIn, kitRoots } from './installed.ts';
+import { type InstalledKit, isBuildOutput, kitIn, kitRoots } from './installed.ts';
 import { stampPath } from './kit.ts';
 import { type Language, LANGUAGES } from './languages.ts';
 import { undoKilledSwap } from './swap.ts';
@@ -15,7 +15,8 @@ const UNGUARDED = '1.0.0';
 
 /** Errors: a `UsageError` if a kit is being updated. */
 export function checkKits(adapter: string, host: Host): void {
-  for (const root of kitRoots(host.folder, adapter)) {
+  const roots = kitRoots(host.folder, adapter);
+  for (const root of roots) {
     const warn = (problem: string): void => {
       const folder = root === host.folder ? '' : ` ${shellQuoted(folderArgument(root, host))}`;
       host.err.write(
@@ -23,17 +24,19 @@ export function checkKits(adapter: string, host: Host): void {
       );
     };
     if (undoKilledSwap(root)) warn('an update was cut off, so the old kit was put back');
-    if (Object.values(LANGUAGES).some((language) => isUnguarded(root, language)))
+    const kits = Object.values(LANGUAGES).flatMap((language) => unguardedKit(root, language) ?? []);
+    if (kits.some((kit) => !isBuildOutput(kit, roots, host.folder)))
       warn(
         `the server kit of ${UNGUARDED} lets a server under test change your real files and databases`,
       );
   }
 }
 
-function isUnguarded(root: string, language: Language): boolean {
+function unguardedKit(root: string, language: Language): InstalledKit | undefined {
   const has = (file: string): boolean => existsSync(join(root, file));
-  if (language.server === undefined || !has(language.server.kitPart)) return false;
-  return !has(stampPath(language)) && kitIn(root, language)?.release === UNGUARDED;
+  if (language.server === undefined || !has(language.server.kitPart)) return undefined;
+  const kit = has(stampPath(language)) ? undefined : kitIn(root, language);
+  return kit?.release === UNGUARDED ? kit : undefined;
 }
 
 /** Cannot be taken for a language or a flag. */

@@ -35,14 +35,18 @@ type Version = Pick<Stamp, 'release' | 'files'>;
 
 /** Where a kit may be: where `init` puts it, and around the adapter. Never Whitewater's own originals. */
 export function kitRoots(folder: string, adapter?: string): string[] {
-  const below = namesIn(folder).filter((name) =>
-    new RegExp(`^${ADAPTER_FOLDER}(-\\d+)?$`).test(name),
-  );
   const around = programsOf(adapter).flatMap((program) =>
     foldersAround(resolve(folder, program), folder),
   );
-  const all = new Set([folder, ...below.map((name) => join(folder, name)), ...around]);
+  const all = new Set([...usualRoots(folder), ...around]);
   return [...all].filter((root) => !isOriginal(root));
+}
+
+function usualRoots(folder: string): string[] {
+  const below = namesIn(folder).filter((name) =>
+    new RegExp(`^${ADAPTER_FOLDER}(-\\d+)?$`).test(name),
+  );
+  return [folder, ...below.map((name) => join(folder, name))];
 }
 
 /** An invalid command is reported when the adapter starts, with its line in the project file. */
@@ -100,6 +104,23 @@ export function kitIn(root: string, language: Language, isNamed = false): Instal
   const [first] = language.kitFolders;
   const isEmptied = isNamed && has(first) && !holdsFiles(join(root, first));
   return isEmptied ? { root, language, stamp, release: packageVersion(), known } : undefined;
+}
+
+/**
+ * A compiler such as tsc mirrors the kit beside the adapter that it writes, as in `dist/kit`. Such a
+ * copy has the kit's file names, but neither its stamp nor its texts, and its source is in another
+ * of the `roots`. An edited kit in a place where `init` writes one is never taken for a copy.
+ */
+export function isBuildOutput(
+  { root, language, stamp, known }: InstalledKit,
+  roots: readonly string[],
+  folder: string,
+): boolean {
+  if (stamp !== undefined || usualRoots(folder).includes(root)) return false;
+  const { kitFile } = language;
+  if (known.get(kitFile)?.includes(checksumAt(join(root, kitFile))) === true) return false;
+  const isSource = (other: string): boolean => !isWithin(other, root);
+  return roots.some((other) => isSource(other) && kitIn(other, language) !== undefined);
 }
 
 /** At any depth, apart from hidden files and Python's caches. */

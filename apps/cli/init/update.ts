@@ -8,7 +8,7 @@ import { type Host, writeJson } from '../../system/host.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
 import { packageVersion } from '../../system/version.ts';
 import { type InitOptions, nameOf } from './command.ts';
-import { type InstalledKit, isWithin, kitIn, kitRoots } from './installed.ts';
+import { type InstalledKit, isBuildOutput, isWithin, kitIn, kitRoots } from './installed.ts';
 import { objectAt } from './kit.ts';
 import { ALIASES, LANGUAGES } from './languages.ts';
 import { type Changes, swapFiles, undoKilledSwap } from './swap.ts';
@@ -70,7 +70,7 @@ function kitsIn(folder: string, named: string | undefined, host: Host): NamedKit
   const kits = roots.flatMap((root) =>
     (named === undefined ? Object.keys(LANGUAGES) : [named]).flatMap((name) => {
       const kit = kitIn(root, LANGUAGES[name], named !== undefined);
-      return kit === undefined ? [] : { ...kit, name };
+      return kit === undefined || isBuildOutput(kit, roots, folder) ? [] : { ...kit, name };
     }),
   );
   if (kits.length > 0) return kits;
