@@ -27,7 +27,12 @@ import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from
 import { rateOf, wordsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
 import { joinedInexact } from './inexact.ts';
-import { finalCheckNotes, runFinalCheck, signatureNotes } from './own-test-notes.ts';
+import {
+  finalCheckNotes,
+  runFinalCheck,
+  signatureNotes,
+  unlistedSuiteTestNote,
+} from './own-test-notes.ts';
 import { placeOfTest } from './own-tests.ts';
 import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
 import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
@@ -232,12 +237,15 @@ export class KnownFindings {
     return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
   }
 
-  /** Adds to the result of a user's own test what the list suggests, but cannot confirm. */
+  /** Adds to the result of a test what the list suggests, but cannot confirm. */
   async noted(test: TestCase, result: TestResult, signal: AbortSignal): Promise<TestResult> {
     const { patterns, shown, file, scenarios } = this;
     const place = placeOfTest(test, this.folder);
-    if (place.needs === undefined) return result;
     const list = { patterns, shown, titles: file.findings.map(titleOf) };
+    if (place.needs === undefined) {
+      const note = this.tested.updateKnown ? undefined : unlistedSuiteTestNote(list, result, place);
+      return note === undefined ? result : { ...result, notes: [...result.notes, note] };
+    }
     const notes = signatureNotes(list, result, place, test.namesakeLine);
     const isOpen =
       result.verdict === 'failed' && !matchKnownBugs(patterns, result, place).isAccepted;

@@ -1,4 +1,4 @@
-// Notes for a user's own test that looks like a listed bug. An equal signature does not prove an equal cause.
+// Notes for a test that looks like a listed bug. An equal signature does not prove an equal cause.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import {
@@ -54,6 +54,26 @@ export function signatureNotes(
     ...notes,
     `this failure has the signature of “${alike}”, but ${shellQuoted(shown)} does not name this test for it; ${next}`,
   ];
+}
+
+/** An upgrade can add a test of a listed bug to the suite, and no list names that test yet. */
+export function unlistedSuiteTestNote(
+  list: List,
+  result: TestResult,
+  place: TestBeingMatched,
+): string | undefined {
+  const { patterns, shown } = list;
+  if (place.suiteName === undefined || result.failure?.finding === undefined) return undefined;
+  if (patterns.length === 0 || matchKnownBugs(patterns, result, place).isAccepted) return undefined;
+  const unnamed = `${shellQuoted(shown)} does not name this test`;
+  const alike = titleBySignature(list, result);
+  if (alike !== undefined)
+    return `this failure has the signature of “${alike}”, but ${unnamed} for it; if this is that bug, run \`suite\` with --update-known`;
+  // A failed line has no signature to compare.
+  const isUnknown = result.verdict === 'failed' && !patterns.some((one) => namesTest(one, place));
+  return isUnknown
+    ? `${unnamed}; if it shows a listed bug, run \`suite\` with --update-known`
+    : undefined;
 }
 
 interface FinalCheck extends TestResult {

@@ -61,7 +61,9 @@ describe('in the suite', () => {
     const listed = entry('A', caseOf(rule));
     expect((await project(1, listed).type('suite', ALONE)).status).toBe(0);
     const { type, list } = project(2, listed);
-    expect((await type('suite', ALONE)).status).toBe(1);
+    const unnamed = await type('suite', ALONE);
+    expect(unnamed.status).toBe(1);
+    expect(unnamed.out).toMatch(/signature of “A”[^]*--update-known/);
     expect((await type('run', join(process.cwd(), 'scenarios', ALONE))).status).toBe(1);
     expect((await type('suite', ALONE, '--update-known')).out).toContain('1 more test for: A');
     expect(list().findings).toEqual([entry('A', { ...caseOf(rule), alsoIn: [ALONE_NAME] })]);
