@@ -133,7 +133,8 @@ async function fuzzOn(
     // Progress that has no sample runs may have to be verified by repeating all of its runs.
     if (stored.samples === undefined) refuseFewer(stored, options);
     const resumption = { progress: stored, session: sessionOf(stored), code, options };
-    const stale = await whyStale({ ...resumption, workers, host, variants });
+    const { upgradedFrom } = folder;
+    const stale = await whyStale({ ...resumption, workers, host, variants, upgradedFrom });
     if (signal.aborted && stored.totals.runs > 0) {
       host.err.write(
         `interrupted before the fuzz session could continue. To continue: ${command}\n`,

@@ -133,6 +133,12 @@ describe('a campaign', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
+  slow.test('of 0.5.0 names the upgrade if it must start again', async () => {
+    const text = released(`campaign/${OLD_PROGRESS}`).replace(/("digest":\[)\d+/, '$11');
+    const { err } = await fuzz(folderWith({ [OLD_PROGRESS]: text }), { runs: 32 });
+    expect(err).toContain(`another hash since the upgrade from Whitewater 0.5.0 to ${VERSION}`);
+  });
+
   test('says that it does not continue one with other options', async () => {
     const folder = interrupted();
     const [head] = objectsIn(await fuzz(folder, { ticks: '5', json: true }));

@@ -6,6 +6,7 @@ import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { type BugFiles, FailureFolder, filesNamed } from '../../system/failures/folder.ts';
+import { packageVersion } from '../../system/version.ts';
 import { typedLine } from '../command-line.ts';
 import type { Shard } from './shard.ts';
 import { refuseOtherVersion } from '../stored-version.ts';
@@ -70,6 +71,8 @@ const AFRESH = 'start the fuzz session again with --fresh, or name another folde
 export class FuzzSessionFolder extends FailureFolder {
   /** How the files begin that belong to this fuzz session alone. */
   readonly stem: string;
+  /** After `load`: the release that saved the progress, if that is not this one. */
+  upgradedFrom: string | undefined;
   private readonly progressFile: string;
 
   /** Makes the folder if there is none. */
@@ -122,6 +125,8 @@ export class FuzzSessionFolder extends FailureFolder {
     if (version !== undefined)
       refuseOtherVersion(`the fuzz session in ${shown}`, version, `or ${AFRESH}`);
     if (progress === undefined) throw new UsageError(`cannot read ${shown}: it is damaged`, AFRESH);
+    // The first format has no version.
+    if (version !== packageVersion()) this.upgradedFrom = version ?? '0.5.0';
     if (edition === undefined || edition === progress.edition) return progress;
     throw new UsageError(
       `the fuzz session in ${shown} was interrupted in edition ${progress.edition}`,

@@ -6,6 +6,7 @@ import { type Code, differenceOf, unnoticedNote } from '../../../system/code/cod
 import type { Host } from '../../../system/host.ts';
 import { createProgress } from '../../../system/progress.ts';
 import { PROJECT_FILE } from '../../../system/project-file.ts';
+import { packageVersion } from '../../../system/version.ts';
 import type { FuzzOptions } from '../options.ts';
 import { makeRuns } from '../runs.ts';
 import type { FuzzSession, Progress, Sample, Summary } from '../schemas.ts';
@@ -27,6 +28,8 @@ export interface Resumption {
   readonly workers: Workers;
   readonly host: Host;
   readonly variants?: VariantSource | undefined;
+  /** The release that saved `progress`, if that is not this one. */
+  readonly upgradedFrom?: string | undefined;
 }
 
 /**
@@ -40,11 +43,13 @@ export function withSample(samples: readonly Sample[], from: number, made: Summa
 
 /** Why the runs of a progress are not those of today's code. Undefined if they are, or if the command is interrupted. */
 export async function whyStale(resumption: Resumption): Promise<string | undefined> {
-  const { progress, session, code, options, host } = resumption;
+  const { progress, session, code, options, host, upgradedFrom } = resumption;
+  const upgrade =
+    upgradedFrom && `since the upgrade from Whitewater ${upgradedFrom} to ${packageVersion()}`;
   const changed = progress.code && differenceOf(progress.code, code);
   if (changed !== undefined || progress.totals.runs === 0) return changed;
   if (progress.tests !== session.tests?.checksum)
-    return 'its tests have changed, or run differently';
+    return `its tests have changed, or run differently${upgrade ? `, ${upgrade}` : ''}`;
   const samples = samplesOf(resumption);
   for (const sample of samples) {
     const digest = await repeated(sample, resumption);
@@ -52,7 +57,7 @@ export async function whyStale(resumption: Resumption): Promise<string | undefin
     if (String(digest) === String(sample.digest)) continue;
     const [first, last] = [sample.from, sample.to - 1].map((index) => specOf(session, index).seed);
     const runs = first === last ? `run ${first}` : `one of runs ${first} to ${last}`;
-    return `${runs} has another hash now (other code, or a nondeterministic adapter)`;
+    return `${runs} has another hash ${upgrade ?? 'now (other code, or a nondeterministic adapter)'}`;
   }
   if (options.adapter !== undefined && options.project?.sources === undefined) {
     const files = progress.code === undefined ? [] : Object.keys(code.files);
