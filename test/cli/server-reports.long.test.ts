@@ -23,23 +23,28 @@ async function edited(old: string | RegExp, text: string, ...words: string[]) {
   });
   const command = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
   const host = hostIn(folder);
-  const status = await runCommandLine([...words, '--adapter', command, '--jobs', '1'], host);
+  const status = await runCommandLine(
+    words[0] === 'check-adapter'
+      ? [...words, command]
+      : [...words, '--adapter', command, '--jobs', '1'],
+    host,
+  );
   const out = host.out.text();
   return { status, out, err: host.err.text(), sentences: out.replaceAll(/\s+/g, ' ') };
 }
 
 test('the failures of one bug get one report and one search', async () => {
   const tests = ['figure-8', 'answers-of-an-earlier-term', 'stale-entry-behind-a-heartbeat'];
-  const { status, out, err } = await edited(
+  const { status, out } = await edited(
     'log.splice(prevLogIndex + offset - snapshot.index, Infinity, ',
     'log.push(',
     'suite',
     ...tests.map((name) => `commit/${name}.raft`),
   );
   expect(status).toBe(1);
-  expect(err.match(/--no-cause skips this/g)).toHaveLength(1);
+  expect(out.match(/^ {2}compare /gm)).toHaveLength(1);
   expect(out.match(/^ {2}reproduce /gm)).toHaveLength(1);
-  expect(out).toContain('✗ 1 more test failed in the same way');
+  expect(out).toContain('✗ 1 more test failed like commit/');
   expect(out).toMatch(/^ {2}report .* run .*figure-8\.raft/m);
   expect(out).not.toContain('check the adapter first');
 });
@@ -61,11 +66,23 @@ test.each([
   ['suite', 'clients/no-leader-yet.raft'],
   ['fuzz', '--runs', '1', '--ticks', '20'],
 ])('a green %s says what it has not checked', async (...words) => {
-  const { status, sentences } = await edited(/^ *(rpcs|can|store|powerCuts): .*$/gm, '', ...words);
+  const lacks = /^ *(rpcs|can|store|powerCuts): .*$/gm;
+  expect((await edited(lacks, '', ...words)).out).toMatch(
+    /^not checked: .*power cuts.*--verbose/im,
+  );
+  const { status, sentences } = await edited(lacks, '', ...words, '--verbose');
   expect(status).toBe(0);
   expect(sentences).toContain('name the RPCs in the adapter’s `rpcs`');
   expect(sentences).toContain('turn power cuts on');
   expect(sentences).toContain('the function `snapshot`');
   expect(sentences).toContain('add `store`');
   expect(sentences).not.toContain('`reports`');
+});
+
+test.each([
+  ['lastLogIndex: lastIndex(),', 'lastLogIndex: lastIndex() + 1,', 'rpcs', 'correct the server'],
+  ['fs.fsyncSync(folder);', '', 'a node starts', 'also the folder'],
+])('`check-adapter` names the server’s fault in `%s`', async (old, text, check, advice) => {
+  const { status, sentences } = await edited(old, text, 'check-adapter', '--grep', check);
+  expect([status, sentences]).toEqual([1, expect.stringContaining(advice)]);
 });

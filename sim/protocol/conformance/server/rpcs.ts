@@ -116,7 +116,7 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
   );
   if (named.length === 0) return;
   let names = given;
-  const wrong: { field: string; seen: string; right: string | undefined }[] = [];
+  const wrong: { field: string; seen: string; right: string | undefined; isNamed: boolean }[] = [];
   for (const field of Object.keys(expectedOf(cluster, kind, names, named[0]))) {
     const cases = named.flatMap((sample) => {
       const rpc = RESPONSE_FIELDS.includes(field) ? sample.response : sample.request;
@@ -139,7 +139,10 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
     const { rpc, expected } = last;
     const name = names[field] ?? (field === 'replyTerm' ? (names.term ?? 'term') : field);
     const seen = `by the views, \`${field}\` is ${expected[0]} in this ${rpc.response === true ? 'response' : 'request'} of ${sanitizedLine(rpc.name, 80)}, but Whitewater reads it from "${name}": ${sanitizedLine(rpc.fields, 300)}`;
-    wrong.push({ field, seen, right });
+    const isNamed =
+      plainName(name) === plainName(field) &&
+      plainName(rpc.fields).includes(`"${plainName(field)}"`);
+    wrong.push({ field, seen, right, isNamed });
     if (right !== undefined) names = { ...names, [field]: right };
   }
   if (wrong.length === 0) return;
@@ -147,13 +150,19 @@ function ensureFields(cluster: ServerCluster, { kind, names: given, samples }: N
     right === undefined ? `the server’s name for \`${field}\`` : `\`${field}: "${right}"\``,
   );
   const hasNoTerm = wrong.some(({ field, right }) => field === 'replyTerm' && right === undefined);
-  throw new Mismatch(
-    wrong[0].seen,
-    withLookalikeBug(
-      `in \`rpcs.${kind}\`, beside \`name\`, write ${lines.join(' and ')}${hasNoTerm ? ' (`replyTerm: "term?"` if responses have no term)' : ''}`,
-      `the server may send a wrong \`${wrong[0].field}\``,
-    ),
-  );
+  const change = `in \`rpcs.${kind}\`, beside \`name\`, write ${lines.join(' and ')}${hasNoTerm ? ' (`replyTerm: "term?"` if responses have no term)' : ''}`;
+  const [{ field, seen, isNamed }] = wrong;
+  // A field that has the paper's name is meant to have the paper's value.
+  const advice =
+    isNamed && wrong.length === 1
+      ? `the server sends a wrong \`${field}\`, so correct the server; only if that field means something else than in the paper, ${change}`
+      : withLookalikeBug(change, `the server may send a wrong \`${field}\``);
+  throw new Mismatch(seen, advice);
+}
+
+/** A field's name without its case and underscores. */
+function plainName(name: string): string {
+  return name.replaceAll('_', '').toLowerCase();
 }
 
 function expectedOf(
