@@ -50,8 +50,13 @@ describe('a wrong answer', () => {
   });
 
   it('has both operations first, and nothing of the probe', () => {
-    const { evidence, steps, concernsProbe } = opened(text);
-    expect(evidence.map(({ label }) => label)).toEqual(['c1.1', 'c2.1']);
+    const { contrast, accused, steps, concernsProbe } = opened(text);
+    expect(contrast).toMatchObject([
+      { label: 'expected' },
+      { label: 'observed', clauses: [{ text: expect.stringMatching(/^c1\.1: x = 5/) as string }] },
+      { label: '', clauses: [{ text: expect.stringMatching(/^c2\.1: stale read/) as string }] },
+    ]);
+    expect(accused.requests).toEqual(['c1.1', 'c2.1']);
     expect(steps.map((step) => step.text).join()).not.toMatch(/probe|converged/);
     expect(concernsProbe).toBe(false);
   });

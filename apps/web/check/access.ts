@@ -58,7 +58,7 @@ check(
     await button(page, 'crash 0').tap();
     await sees(page, '.goal', 'Done');
     await settled(page);
-    const { y = 0, height = 0 } = (await page.locator('.halo').first().boundingBox()) ?? {};
+    const { y = 0, height = 0 } = (await page.locator('.node .halo').first().boundingBox()) ?? {};
     const screen = await page.context().newCDPSession(page);
     for (const [type, x] of [
       ['touchStart', 30],

@@ -76,14 +76,18 @@ check('a message is dropped, held and released', async (page) => {
 
 check('a drag cuts one link, several, or the whole cluster in two', async (page) => {
   await visit(page, await linkTo(`${PASSING.replace('of 3', 'of 5')}settle\n`));
-  const { x = 0, y = 0, height = 0 } = (await page.locator('.halo').first().boundingBox()) ?? {};
+  const {
+    x = 0,
+    y = 0,
+    height = 0,
+  } = (await page.locator('.node .halo').first().boundingBox()) ?? {};
   const middle = x + height / 2;
   for (const [reach, statement] of [
     [-60, /cut 0 <-> 4$/],
     [0, /cut 0 <-> 3; cut 0 <-> 4/],
     [220, /partition 0 \| 1 2 3 4/],
   ] as const) {
-    await page.mouse.move(middle - 170, y + height + 10);
+    await page.mouse.move(middle - 150, y + height + 10);
     await page.mouse.down();
     await page.mouse.move(middle + reach, y + height + 10, { steps: 3 });
     await page.mouse.up();

@@ -77,7 +77,12 @@ for (const [name, device] of sampleOf(Object.entries({ desktop: DESKTOP, phone: 
         'c2: read of x',
       ]);
       await sees(page, '.why .told', /acknowledged x = 5.*x is unset/);
-      await sees(page, '.why > dl', /x = 5, sent.*read of x, sent/);
+      await sees(page, '.why .contrast', /expected.*observed.*x = 5, sent.*read of x, sent/);
+      assert.deepEqual(await page.locator('.names .caller').allTextContents(), ['c1', 'c2']);
+      assert.deepEqual(await page.locator('.conflicting text').allTextContents(), [
+        '✕ x = 5',
+        '✕ read of x → unset',
+      ]);
       const underlined = await page
         .locator('.why *')
         .evaluateAll((all) =>

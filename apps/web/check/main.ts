@@ -3,6 +3,7 @@
 import './access.ts';
 import './changes.ts';
 import './failures.ts';
+import './cause.ts';
 import './viewer.ts';
 import './overview.ts';
 import './bad-input.ts';

@@ -81,7 +81,7 @@ export const lineNotes = computed((): readonly LineNote[] => {
       : is.skipped
         ? 'skipped'
         : is.blamed
-          ? 'cause'
+          ? '← cause'
           : (ticks.get(line) ?? (is.unreached && statements.has(line) ? 'not run' : ''));
     return { line, attributes: { class: classes(is), 'data-note': note } };
   });

@@ -6,6 +6,7 @@ import { isClient, type Packet, type TraceChange, type TraceEvent } from '../../
 import { printable } from '../../../sim/view/index.ts';
 import { changesLinks, groupsOf, linksAfter } from './link-history.ts';
 import { PendingWrites } from './pending-writes.ts';
+import { SlowLinkHistory } from './slow-links.ts';
 import { type Cuts, LANES_MAX, type LogEntry, type LostEntry, type NodeState } from './timeline.ts';
 
 type Change<Kind> = Extract<TraceChange, { kind: Kind }>;
@@ -43,6 +44,7 @@ export class ClusterHistory {
   readonly lanes: { states: NodeState[]; lost: Map<number, LostEntry[]> }[] = [];
   readonly entries: LogEntry[] = [];
   readonly cuts: Cuts[] = [{ row: -1, links: new Set(), groups: [] }];
+  readonly slowLinks = new SlowLinkHistory();
   /** The number of nodes so far, with or without a lane. */
   nodes = 0;
   private row = -1;
@@ -56,6 +58,7 @@ export class ClusterHistory {
   take(event: TraceEvent, row: number): void {
     this.row = row;
     this.changeNode(event);
+    this.slowLinks.take(event, row);
     if (event.change?.kind === 'fault') this.changeLinks(event.node, event.change);
     if (event.change?.kind === 'core') this.changeNewcomers(event.change.event);
   }

@@ -51,7 +51,9 @@ export interface Explanation {
   /** What happened, in a few words, and in full. The story is empty if the headline has all of it. */
   readonly headline: string;
   readonly story: string;
-  /** The operations that no order explains, or the reasons. */
+  /** `expected`, and below it `observed`. Either is missing if the failure does not have it. */
+  readonly contrast: readonly Fact[];
+  /** The reasons. */
   readonly evidence: readonly Fact[];
   /** What changed tests have shown. */
   readonly trials: readonly Fact[];
@@ -80,6 +82,8 @@ export interface Explanation {
     readonly indexes: readonly number[];
     readonly nodes: readonly number[];
     readonly culprit: number;
+    /** The names of the requests that conflict, or of the one that breaks a rule. */
+    readonly requests: readonly string[];
   };
 }
 
@@ -130,8 +134,6 @@ export function explain(
   };
   const clausesOf = (label: string, text: string): Clause[][] => {
     if (label === 'why') return [linked(text)];
-    if (label === 'observed')
-      return text.split('\n').map((line) => [clause(line.replace(/(?<=\S) {2,}/g, ' · '))]);
     if (label !== 'diverges') return [quoting(text)];
     const divergence =
       (cause?.reference?.passes === true && cause.reference.divergence) || cause?.divergence;
@@ -146,17 +148,25 @@ export function explain(
   const hasOutput = isCrash && failure.observed.includes('\n');
   const isCompared = comparison === undefined || told.some(([label]) => label === 'compare');
   const facts = [...told, ...(isCompared ? [] : [['compare', comparison]])].filter(
-    ([label]) => label !== 'observed' || !hasOutput,
+    ([label]) => label !== 'expected' && label !== 'observed',
   );
   // A story is about the last two requests. Other wrong answers need the whole table of operations.
   const pair = failure.story === undefined ? [] : (about?.requests ?? []).slice(-2);
-  const operations = pair.flatMap((each): Fact[] => {
+  const operations = pair.flatMap((each) => {
     const { text, event } = operationOf(events, each) ?? {};
-    return text === undefined ? [] : [{ label: requestName(each), clauses: [clause(text, event)] }];
+    return text === undefined ? [] : clause(`${requestName(each)}: ${text}`, event);
   });
-  const table = operations.length === 2 ? [] : ['observed'];
-  const evidence = request === undefined ? ['observed', 'why'] : table;
-  const trials = ['tried', 'also', 'compare', 'hint'];
+  const linesOf = (text: string): Clause[] =>
+    text
+      .split('\n')
+      .filter((line) => line !== '')
+      .map((line) => clause(line.replace(/(?<=\S) {2,}/g, ' · ')));
+  const labelled = (label: string, clauses: readonly Clause[]): Fact[] =>
+    clauses.map((each, at) => ({ label: at === 0 ? label : '', clauses: [each] }));
+  const observed = operations.length === 2 ? operations : linesOf(failure.observed);
+  const accused = pair.length === 2 ? pair : [...(about?.requests ?? []), request ?? []].flat();
+  const evidence = request === undefined ? ['why'] : [];
+  const trials = ['tried', 'compare', 'hint'];
   const factsWhere = (isWanted: (label: string) => boolean): Fact[] =>
     facts
       .filter(([label]) => isWanted(label))
@@ -172,7 +182,12 @@ export function explain(
   return {
     headline,
     story: clause(sentence).text,
-    evidence: [...operations, ...factsWhere((label) => evidence.includes(label))],
+    // The output of a crash, and the lines that `show` should print, have their own places.
+    contrast:
+      hasOutput || difference.length > 0
+        ? []
+        : [...labelled('expected', linesOf(failure.expected)), ...labelled('observed', observed)],
+    evidence: factsWhere((label) => evidence.includes(label)),
     trials: factsWhere((label) => trials.includes(label)),
     details: factsWhere((label) => ![...evidence, ...trials].includes(label)),
     output: hasOutput ? printableLines(failure.observed.slice(0, OUTPUT_MAX)) : '',
@@ -198,6 +213,7 @@ export function explain(
       indexes: property === undefined || about?.index === undefined ? [] : [about.index],
       nodes: about?.nodes ?? [],
       culprit,
+      requests: [...new Set(accused.map(requestName))],
     },
   };
 }

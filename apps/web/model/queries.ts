@@ -11,6 +11,7 @@ import {
   type LogEntry,
   type Moment,
   type NodeState,
+  type SlowLinks,
   type Timeline,
 } from './timeline.ts';
 
@@ -81,6 +82,10 @@ export function nodesAt({ lanes }: Timeline, row: number): NodeState[] {
 
 export function cutsAt({ cuts }: Timeline, row: number): Cuts {
   return cuts[lastWhere(cuts, (each) => each.row <= row)];
+}
+
+export function slowLinksAt({ slowLinks }: Timeline, row: number): SlowLinks {
+  return slowLinks[lastWhere(slowLinks, (each) => each.row <= row)];
 }
 
 /** The requests for whose outcome a client waits after the event in a row. */

@@ -1,13 +1,7 @@
 // Builds a timeline from the events of a run.
 
 import type { Configuration } from '../../../core/index.ts';
-import {
-  askText,
-  eventText,
-  isClient,
-  grammaticalSubjectOf,
-  type TraceEvent,
-} from '../../../sim/index.ts';
+import { eventText, grammaticalSubjectOf, type TraceEvent } from '../../../sim/index.ts';
 import { HeartbeatFilter, inStandardRaftTerms, printable } from '../../../sim/view/index.ts';
 import { EVENTS_MAX } from '../data/index.ts';
 import { axisOf } from './beats.ts';
@@ -16,8 +10,8 @@ import { faultKindOf } from './faults.ts';
 import { flightsOf } from './flights.ts';
 import { momentOf } from './queries.ts';
 import { timesOf } from './repetitions.ts';
+import { requestsOf } from './requests.ts';
 import {
-  type ClientRequest,
   type Events,
   JOINTS,
   type Mark,
@@ -90,6 +84,7 @@ export class Recorder {
       nodes,
       entries,
       cuts,
+      slowLinks: history.slowLinks.states,
       partitions: spansOf(cuts, ({ groups }) => groups.join('|'), xOf, end.x),
       requests: requestsOf(events),
       marks,
@@ -196,20 +191,6 @@ function spansOf<Item extends { readonly row: number }>(
     const next = starts.at(at + 1);
     return keyOf(item) === '' ? [] : { ...item, x0: xOf(item.row), x1: next ? xOf(next.row) : end };
   });
-}
-
-function requestsOf(events: readonly TraceEvent[]): ClientRequest[] {
-  const requests = new Map<string, ClientRequest>();
-  for (const [row, { node, kind, request, message, change }] of events.entries()) {
-    if (request === null || !isClient(node)) continue;
-    const key = `${request.client}.${request.sequence}`;
-    const known = requests.get(key);
-    if (known !== undefined && change?.kind === 'ended') known.endRow = row;
-    if (known !== undefined || kind !== 'send' || message === null || !('ask' in message)) continue;
-    const text = printable(askText(message.ask).slice(0, TEXT_MAX));
-    requests.set(key, { client: node, row, endRow: Infinity, text });
-  }
-  return [...requests.values()];
 }
 
 function stretchesOf(states: readonly NodeState[], xOf: (row: number) => number): Stretch[] {

@@ -93,12 +93,33 @@ export interface Cuts {
   readonly groups: readonly (readonly number[])[];
 }
 
+/** The ticks that a message takes on a slow link. */
+export interface Slowness {
+  readonly min: number;
+  readonly max: number;
+}
+
+/** The delays and clogs from a row on. */
+export interface SlowLinks {
+  readonly row: number;
+  /** The links with a fault of their own, see `linkKey`. Undefined if it leaves the link fast. */
+  readonly links: ReadonlyMap<number, Slowness | 'clogged' | undefined>;
+  /** The delay of all other links. */
+  readonly others: Slowness | undefined;
+}
+
 /** A client's request, from the row that first sends it to the row in which it ends (Infinity for none). */
 export interface ClientRequest {
+  /** Such as `c1.2`. */
+  readonly name: string;
   readonly client: number;
   readonly row: number;
   endRow: number;
   readonly text: string;
+  /** `unknown` also if it never ends. */
+  status: 'ok' | 'error' | 'unknown';
+  /** The value that it has read, or why it failed. Empty if there is neither. */
+  result: string;
 }
 
 /** Everything that happened to one node. */
@@ -175,6 +196,7 @@ export interface Timeline {
   /** The highest index in any log. */
   readonly longestLog: number;
   readonly cuts: readonly Cuts[];
+  readonly slowLinks: readonly SlowLinks[];
   readonly partitions: readonly (Span & Pick<Cuts, 'groups'>)[];
   readonly requests: readonly ClientRequest[];
   readonly beats: readonly Beat[];
@@ -187,7 +209,7 @@ export interface Timeline {
   readonly end: Moment;
 }
 
-/** The most nodes that are drawn. The list of events has all. */
+/** The most nodes that are drawn, and the most clients. The list of events has all. */
 export const LANES_MAX = 25;
 
 /** One number for a direction of a link between nodes that are drawn. */

@@ -14,7 +14,7 @@ import {
   nodesAt,
   relativesOf,
 } from '../model/queries.ts';
-import type { Mark, Moment } from '../model/timeline.ts';
+import type { Mark, Moment, Span } from '../model/timeline.ts';
 import { prefersReducedMotion } from './preferences.ts';
 import { run, timeline } from './versions.ts';
 
@@ -33,6 +33,9 @@ export const speed = signal(1);
 export const pinned = signal<{ readonly line?: number; readonly step?: number }>({});
 /** The line under the pointer; 0 for none. */
 export const hoveredLine = signal(0);
+
+/** The span that the user has zoomed to. A new value without one fits the timeline again. */
+export const framing = signal<{ readonly zoomed?: Span }>({});
 
 export const row = computed(() => moment.value.row);
 export const tick = computed(() => beatAt(timeline.value, moment.value.x).tick);
@@ -122,9 +125,12 @@ export function jump(direction: Direction, kind?: Mark['kind']): void {
   else if (kind === undefined && direction > 0) goToOutcome();
 }
 
-/** Goes to the failure, or else to the end of the text. */
+/** Goes to the failure, or else to the end of the text, and undoes any zoom. */
 export function goToOutcome(): void {
-  goTo(failureMoment.value ?? endOfText.value);
+  batch(() => {
+    goTo(failureMoment.value ?? endOfText.value);
+    framing.value = {};
+  });
 }
 
 /** Goes to where a line has first been carried out. */

@@ -4,7 +4,9 @@ import { useSignalEffect } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { grouped } from '../../../sim/index.ts';
 import { printable } from '../../../sim/view/index.ts';
+import { LANES_MAX } from '../model/timeline.ts';
 import { openFile } from '../state/address.ts';
+import { clients } from '../state/clients.ts';
 import { dismiss, notices } from '../state/notices.ts';
 import { hidesPanels, type Tab, tab } from '../state/preferences.ts';
 import { activity, isRecorded, isStale, runLonger } from '../state/session.ts';
@@ -122,6 +124,14 @@ function Notices() {
           <span>
             The pictures show the first {lanes.length} of {grouped(nodes)} nodes. The list of events
             covers all of them.
+          </span>
+        </p>
+      )}
+      {clients.value.length > LANES_MAX && (
+        <p>
+          <span>
+            The timeline shows {LANES_MAX} of {grouped(clients.value.length)} clients. The list of
+            events covers all of them.
           </span>
         </p>
       )}

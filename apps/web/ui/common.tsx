@@ -72,6 +72,8 @@ const ICONS = {
   help: 'M5.5 5.5a2.5 2.5 0 1 1 3.7 2.2c-.8.5-1.2 1-1.2 2M8 13v.1',
   more: 'M2 5h12M2 11h12M6 3v4M10 9v4',
   undo: 'M6 3L3 6l3 3M3 6h6.5a3.5 3.5 0 0 1 0 7H7',
+  zoomOut: 'M7 2.5a4.5 4.5 0 1 0 .01 0zM10.5 10.5L14 14M5 7h4',
+  zoomIn: 'M7 2.5a4.5 4.5 0 1 0 .01 0zM10.5 10.5L14 14M5 7h4M7 5v4',
   election: 'M2 5.5h12v5H2z',
   commit: 'M4 4h8v8H4z',
   fault: 'M4 4l8 8M12 4l-8 8',

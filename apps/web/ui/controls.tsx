@@ -17,6 +17,7 @@ import {
   togglePlay,
 } from '../state/time.ts';
 import { run, shown, timeline, versions } from '../state/versions.ts';
+import { stepZoom } from '../state/zoom.ts';
 import { Icon, IconButton, Prose, verdictSign, verdictText } from './common.tsx';
 
 export function Controls() {
@@ -50,8 +51,14 @@ export function Controls() {
         </select>
       </div>
       <Clock />
+      <div class="zoom">
+        <IconButton icon="zoomOut" label="Zoom out" onClick={() => stepZoom(-1)} />
+        <IconButton icon="zoomIn" label="Zoom in" onClick={() => stepZoom(1)} />
+      </div>
       <div class="jumps" role="group" aria-label="Go to the next">
-        <span aria-hidden="true">next</span>
+        <span class="roomy" aria-hidden="true">
+          next
+        </span>
         {(['election', 'commit', 'fault'] as const).map((kind) => (
           <button
             disabled={!timeline.value.marks.some((mark) => mark.kind === kind)}

@@ -9,6 +9,7 @@ import { dialog } from '../state/preferences.ts';
 import { draft, fileName } from '../state/session.ts';
 import { CopyButton, IconButton, Modal } from './common.tsx';
 import { SHORTCUTS } from './keys.ts';
+import { wave } from './ring/link.tsx';
 import { Badge, Cell, Parcel, PendingDot } from './symbols.tsx';
 
 export function Dialogs() {
@@ -52,7 +53,25 @@ const LEGEND: readonly (readonly [ComponentChildren, string])[] = [
   [<Parcel kind="vote-response" isRefusal />, 'rejection'],
   [<Parcel kind="append-request" isRefusal={false} />, 'heartbeat; an acknowledgement is hollow'],
   [<Parcel kind="client-request" isRefusal={false} />, 'client request or response'],
-  [<path class="strokes" d="M5 -7L1 7M-1 -7L-5 7" />, 'cut link'],
+  [<path class="strokes" d="M5 -7L1 7M-1 -7L-5 7" />, 'cut link, which is dashed'],
+  [
+    <g class="slow">
+      <path class="wire" d={`M-11 0${wave(22)}`} />
+    </g>,
+    'slow or clogged link',
+  ],
+  [
+    <g class="operation">
+      <rect x="-11" y="-6" width="22" height="12" rx="2" />
+    </g>,
+    'a client’s operation, from call to return; dashed if its outcome is unknown',
+  ],
+  [
+    <g class="operation conflicting">
+      <rect x="-11" y="-6" width="22" height="12" rx="2" />
+    </g>,
+    'an operation that the failure is about, marked ✕',
+  ],
   [
     <g class="group g0">
       <path d="M-4 0H4" stroke-width="14" />

@@ -16,6 +16,7 @@ import {
   togglePlay,
 } from '../state/time.ts';
 import { showsPrevious, timeline } from '../state/versions.ts';
+import { stepZoom } from '../state/zoom.ts';
 
 /** Of two keys, the first goes back and the second forward. */
 type Shortcut = readonly [
@@ -35,8 +36,9 @@ export const SHORTCUTS: readonly Shortcut[] = [
     'start or end of the run',
     (direction) => goTo(direction < 0 ? START : timeline.value.end),
   ],
-  [['-', '+'], 'slower or faster', changeSpeed],
-  [['v'], 'go to the failure', goToOutcome],
+  [['-', '+'], 'zoom the timeline out or in, as the wheel does', stepZoom],
+  [['<', '>'], 'slower or faster', changeSpeed],
+  [['v'], 'go to the failure, and fit the timeline to it', goToOutcome],
   [['n'], 'next node; Enter changes it or its links', () => focusNext('.node')],
   [['m'], 'next message; Enter drops or holds it', () => focusNext('.message')],
   [['w'], 'write, read, or add any statement', () => document.getElementById('write')?.click()],

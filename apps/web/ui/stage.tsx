@@ -14,14 +14,17 @@ import { changesMembers, Configurations } from './configurations.tsx';
 import { Versions } from './controls.tsx';
 import { openClusterMenu, openNextMenu } from './menu.tsx';
 import { Faults } from './faults.tsx';
+import { wave } from './ring/link.tsx';
 import { Ring } from './ring/ring.tsx';
 import { Cell, PendingDot } from './symbols.tsx';
+import { Contrast } from './why.tsx';
 
 export function Stage() {
   return (
     <section class="stage" aria-label="Cluster">
       {steps.value.length > 0 ? <Story /> : <LatestEvent />}
       <Goal />
+      {isViewer.value && <Contrast facts={run.value?.explanation?.contrast ?? []} />}
       <Ring />
 
       <Configurations />
@@ -85,6 +88,14 @@ function Key() {
             <Cell term={1} size={14} look="committed" isConfiguration />
           </svg>
           configuration
+        </span>
+      )}
+      {timeline.value.slowLinks.some(({ links, others }) => links.size > 0 || others) && (
+        <span>
+          <svg class="slow" viewBox="-9 -9 18 18" aria-hidden="true">
+            <path class="wire" d={`M-10 0${wave(20)}`} />
+          </svg>
+          slow link
         </span>
       )}
       {hasPending.value && (

@@ -10,6 +10,7 @@ import { run, timeline } from '../state/versions.ts';
 import { pressable } from './common.tsx';
 import { AllConfigurations } from './configurations.tsx';
 import { openMessageMenu } from './menu.tsx';
+import { slowText } from './ring/link.tsx';
 import { flying, FLYING_MAX } from './ring/messages.tsx';
 
 const ENTRIES_MAX = 12;
@@ -19,6 +20,11 @@ export function StatePanel() {
   const cuts = cutsAt(timeline.value, row.value).links;
   const requests = requestsAt(timeline.value, row.value);
   const ids = [...nodes.value.keys()];
+  const slow = ids
+    .flatMap((from) =>
+      ids.slice(from + 1).map((to) => ({ from, to, text: slowText({ from, to }) })),
+    )
+    .filter(({ text }) => text !== '');
   const underWay = flying.value.filter(({ endRow }) => endRow > row.value);
   const timers = timeline.value.timers.get(tick.value);
   return (
@@ -78,6 +84,15 @@ export function StatePanel() {
           )
         );
       })}
+      {slow.length > 0 && <h2>Slow links</h2>}
+      {slow.map(({ from, to, text }) => (
+        <p>
+          <b>
+            n{from}, n{to}
+          </b>{' '}
+          {text}
+        </p>
+      ))}
       {underWay.length > 0 && (
         <h2>{flying.value.length < FLYING_MAX ? 'Messages' : 'The latest messages'} in flight</h2>
       )}

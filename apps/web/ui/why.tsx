@@ -61,7 +61,7 @@ export function Why() {
 }
 
 /** What happened, and what shows it. */
-function Headline({ headline, story, evidence }: Explanation) {
+function Headline({ headline, story, contrast, evidence }: Explanation) {
   return (
     <>
       <h2>
@@ -72,8 +72,18 @@ function Headline({ headline, story, evidence }: Explanation) {
           <Prose text={story} />
         </p>
       )}
+      <Contrast facts={contrast} />
       <Facts facts={evidence} />
     </>
+  );
+}
+
+/** What was expected, above what was observed. */
+export function Contrast({ facts }: { facts: readonly Fact[] }) {
+  return (
+    <div class="contrast">
+      <Facts facts={facts} />
+    </div>
   );
 }
 

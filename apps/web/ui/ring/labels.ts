@@ -88,6 +88,28 @@ function isFree(
   });
 }
 
+/** The box of a client. It grows inwards to `wanted` pixels, until it meets a node or a label. */
+export function clientBox(
+  layout: RingLayout,
+  labels: readonly (Box | undefined)[],
+  client: number,
+  wanted: number,
+): Box {
+  const [x = 0, y = 0] = layout.spots.get(client) ?? [];
+  const boxOf = (width: number): Box => ({
+    x: x < layout.width / 2 ? x - CLIENT.width / 2 : x + CLIENT.width / 2 - width,
+    y: y - CLIENT.height / 2,
+    width,
+    height: CLIENT.height,
+  });
+  // The other half belongs to the client opposite.
+  let width = Math.min(wanted, layout.width / 2 - MARGIN);
+  const isClear = (box: Box): boolean =>
+    isFree(layout, client, box) && !labels.some((label) => label && overlap(label, box));
+  while (width > CLIENT.width && !isClear(boxOf(width))) width -= 2;
+  return boxOf(Math.max(CLIENT.width, width));
+}
+
 export function overlap(one: Box, other: Box): boolean {
   return (
     one.x < other.x + other.width &&

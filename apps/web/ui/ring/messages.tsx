@@ -41,10 +41,14 @@ export function Messages({ layout: { spots, radius } }: { layout: RingLayout }) 
     crowds.set(place, crowd + 1);
     const length = distance(from, to);
     const start = Math.max(radius + 18, length * 0.3);
-    const along =
-      start +
-      Math.max(0, length - radius - 12 - start) * progress +
-      Math.min(crowd, 3) * (progress > 0.5 ? -15 : 15);
+    const end = Math.max(start, length - radius - 12);
+    // A crowd closes up on a short link, so that it does not cover the name of a node.
+    const spacing = Math.min(15, (end - start) / 3) * (progress > 0.5 ? -1 : 1);
+    const along = clamp(
+      start,
+      start + (end - start) * progress + Math.min(crowd, 3) * spacing,
+      end,
+    );
     const angle = bearing(from, to);
     const label = `${sentenceOf(timeline.value, flight.row)}${isLost ? ' (lost)' : isHeld ? ' (held)' : ''}`;
     return (

@@ -2,52 +2,37 @@
 
 import { computed } from '@preact/signals';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import { endpointName, isClient } from '../../../../sim/index.ts';
-import { isProbeEndpoint } from '../../model/decisive-event.ts';
-import { cutsAt, requestsAt } from '../../model/queries.ts';
-import { linkKey } from '../../model/timeline.ts';
+import { isClient } from '../../../../sim/index.ts';
+import { cutsAt } from '../../model/queries.ts';
+import { clients as allClients } from '../../state/clients.ts';
 import { isRecorded } from '../../state/session.ts';
 import { nodes, row } from '../../state/time.ts';
 import { timeline } from '../../state/versions.ts';
 import { classes, useSize } from '../common.tsx';
-import { cutLinks, openLinkMenu } from '../menu.tsx';
-import { PendingDot, shadeOf } from '../symbols.tsx';
-import {
-  bearing,
-  CLIENT,
-  crosses,
-  distance,
-  type RingLayout,
-  ringLayout,
-  type Spot,
-} from './geometry.ts';
+import { cutLinks } from '../menu.tsx';
+import { shadeOf } from '../symbols.tsx';
+import { Client } from './client.tsx';
+import { crosses, distance, type RingLayout, ringLayout, type Spot } from './geometry.ts';
 import { labelsOf } from './labels.ts';
+import { type DrawnLink, RingLink, slowText } from './link.tsx';
 import { Messages } from './messages.tsx';
 import { RingNode, wishOf } from './node.tsx';
 
 const CLIENTS_MAX = 6;
-/** The most letters in the box of a client. */
-const CLIENT_LETTERS = 13;
+/** The most slow links that get a label each. More would cover each other. */
+const LABELLED_MAX = 4;
 /** Pixels that a pointer must move to cut anything. */
 const DRAG_MIN = 16;
 
 /** The first clients, each with the row of its first message. */
-const clients = computed(() => {
-  const found = new Map<number, number>();
-  for (const flight of timeline.value.flights) {
-    if (isClient(flight.from) && !found.has(flight.from) && found.size < CLIENTS_MAX)
-      found.set(flight.from, flight.row);
-  }
-  return found;
-});
-
-const waiting = computed(() => requestsAt(timeline.value, row.value));
-
-interface DrawnLink {
-  readonly from: number;
-  readonly to: number;
-  readonly ends: readonly [Spot, Spot];
-}
+const clients = computed(
+  () =>
+    new Map(
+      allClients.value
+        .slice(0, CLIENTS_MAX)
+        .map(({ client, requests }) => [client, requests[0].row]),
+    ),
+);
 
 export function Ring() {
   const frame = useRef<HTMLDivElement>(null);
@@ -68,6 +53,7 @@ export function Ring() {
   const links = present.flatMap(([from, one], at) =>
     present.slice(at + 1).map(([to, other]): DrawnLink => ({ from, to, ends: [one, other] })),
   );
+  const isLabelled = links.filter((link) => slowText(link) !== '').length <= LABELLED_MAX;
   const isDragging = knife !== null && distance(...knife) >= DRAG_MIN;
   const crossed = isDragging ? links.filter(({ ends }) => crosses(...knife, ...ends)) : [];
 
@@ -112,10 +98,11 @@ export function Ring() {
         <svg viewBox={`0 0 ${width} ${height}`} role="group" aria-label="Nodes and messages">
           <Groups layout={layout} />
           {links.map((link) => (
-            <RingLink {...link} isCrossed={crossed.includes(link)} />
+            <RingLink {...link} isCrossed={crossed.includes(link)} isLabelled={isLabelled} />
           ))}
           {[...clients.value].map(
-            ([client, since]) => since <= row.value && <Client client={client} layout={layout} />,
+            ([client, since]) =>
+              since <= row.value && <Client client={client} layout={layout} labels={labels} />,
           )}
           {nodes.value.map((node, id) => (
             <RingNode
@@ -155,52 +142,6 @@ function Groups({ layout: { spots, radius } }: { layout: RingLayout }) {
           </g>
         );
       })}
-    </g>
-  );
-}
-
-/** A client, with the request for whose outcome it waits. */
-function Client({ client, layout }: { client: number; layout: RingLayout }) {
-  const { width, height } = CLIENT;
-  const name = endpointName(client);
-  const request = waiting.value.find((each) => each.client === client);
-  const own = request ? cut(`${name}: ${request.text}`) : name.replace(/^c/, 'client ');
-  return (
-    <g class="client" transform={`translate(${layout.spots.get(client)?.join() ?? ''})`}>
-      {request && <title>{`${name} waits for an answer to ${request.text}`}</title>}
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx="4" />
-      <text y="4">{isProbeEndpoint(client) ? 'final check' : own}</text>
-      {request && <PendingDot x={width / 2 - 1} y={1 - height / 2} />}
-    </g>
-  );
-}
-
-function cut(text: string): string {
-  return text.length > CLIENT_LETTERS ? `${text.slice(0, CLIENT_LETTERS - 1)}…` : text;
-}
-
-/** Two strokes mark a link that is cut within a group, and an arrow into a stroke one that is cut in that direction only. */
-function RingLink({ from, to, ends, isCrossed }: DrawnLink & { isCrossed: boolean }) {
-  const { links: cuts, groups } = cutsAt(timeline.value, row.value);
-  const isBetweenGroups = groups.some((group) => group.includes(from) !== group.includes(to));
-  const [there, back] = [cuts.has(linkKey(from, to)), cuts.has(linkKey(to, from))];
-  const length = distance(...ends);
-  const mark = there && back ? 'M5 -7L1 7M-1 -7L-5 7' : 'M4 -7V7M-12 0H0M-4 -4L0 0L-4 4';
-  return (
-    <g
-      class={classes({ link: true, cut: there && back, crossed: isCrossed })}
-      transform={`translate(${ends[0].join()}) rotate(${bearing(...ends)})`}
-      onClick={({ clientX, clientY }) => openLinkMenu({ from, to }, new DOMRect(clientX, clientY))}
-    >
-      <path class="reach" d={`M0 0H${length}`} />
-      <path class="wire" d={`M0 0H${length}`} />
-      {(there || back) && !isBetweenGroups && (
-        <path
-          class="strokes"
-          d={mark}
-          transform={`translate(${length / 2} 0) scale(${there ? 1 : -1})`}
-        />
-      )}
     </g>
   );
 }

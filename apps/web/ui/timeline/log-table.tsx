@@ -6,7 +6,7 @@ import { hasFailedYet, nodes, row } from '../../state/time.ts';
 import { run, timeline } from '../../state/versions.ts';
 import { pressable } from '../common.tsx';
 import { CELL_GAP, LogStrip } from '../symbols.tsx';
-import { laneY, type Viewport } from './painter.ts';
+import { laneY, type Rows } from './viewport.ts';
 
 /** The room at both sides of the cells. */
 const SIDE = 22;
@@ -19,11 +19,7 @@ export function logTableWidth(cells: number, lane: number): number {
   return cells * (cellSize(lane) + CELL_GAP) + 2 * SIDE - CELL_GAP;
 }
 
-export function LogTable({
-  cells,
-  zoom,
-  ...rows
-}: Pick<Viewport, 'top' | 'lane' | 'height'> & { cells: number; zoom: number }) {
+export function LogTable({ cells, zoom, ...rows }: Rows & { cells: number; zoom: number }) {
   const [paged, setPaged] = useState<number | null>(null);
   useLayoutEffect(() => setPaged(null), [row.value, timeline.value]);
   const ends = nodes.value.map((node) => lastIndexOf(timeline.value, node));

@@ -1,30 +1,18 @@
 // Draws the timeline: one lane per node, with time running to the right.
 
 import { grouped } from '../../../../sim/index.ts';
-import { beatNumber, flightsBetween, lastWhere } from '../../model/queries.ts';
+import type { Focus } from '../../model/focus.ts';
+import { beatAt, flightsBetween, lastWhere } from '../../model/queries.ts';
 import { isRunning } from '../../model/status.ts';
 import type { Flight, Span, Stretch, Timeline } from '../../model/timeline.ts';
 import { hueOf, shadeOf } from '../symbols.tsx';
+import { laneY, MARGIN, pixelOf, type Viewport } from './viewport.ts';
 
-/** Heights of the strip with the whole run and of the axis, and the margin at both sides. */
-export const OVERVIEW = 16;
-export const AXIS = 26;
-export const MARGIN = 12;
 /** The most messages in one picture. */
 const FLIGHTS_MAX = 1500;
 
-/** The part of the time axis that is visible, and its size. */
-export interface Viewport {
-  readonly width: number;
-  readonly height: number;
-  /** The height of the overview, which is 0 if the whole run fits, and that of a lane. */
-  readonly top: number;
-  readonly lane: number;
-  readonly from: number;
-  readonly to: number;
-  /** The end of the whole axis. */
-  readonly extent: number;
-}
+/** With fewer pixels for a beat, heartbeats are left out. */
+const HEARTBEAT_ROOM = 5;
 
 /** What to draw. Places are on the axis of `timeline`. */
 export interface Scene {
@@ -33,6 +21,7 @@ export interface Scene {
   readonly related: Uint8Array | null;
   readonly selected: number;
   readonly failure: number | undefined;
+  readonly focus: Focus | undefined;
   readonly divergence: number | undefined;
   /** The other run. */
   readonly ghost:
@@ -41,34 +30,21 @@ export interface Scene {
   readonly line: number;
 }
 
-function pixelOf({ width, from, to }: Viewport, x: number): number {
-  return MARGIN + ((x - from) / (to - from)) * (width - 2 * MARGIN);
-}
-
-export function placeOf({ width, from, to }: Viewport, pixel: number): number {
-  return from + ((pixel - MARGIN) / (width - 2 * MARGIN)) * (to - from);
-}
-
-/** The middle of a lane. Clients and the network are at the top edge. */
-export function laneY(
-  { top, lane, height }: Pick<Viewport, 'top' | 'lane' | 'height'>,
-  node: number,
-): number {
-  const y = top + AXIS + lane * (node + 0.5);
-  return node < 0 || y > height ? top + AXIS - 4 : y;
-}
-
-/** The ends of a message's line. That of a lost message stops halfway. */
+/** The ends of a message's line. That of a lost message stops short of its receiver's lane. */
 function segmentOf(
   view: Viewport,
   { x0, x1, from, to, isLost }: Flight,
 ): [number, number, number, number] {
-  const [px, py, part] = [pixelOf(view, x0), laneY(view, from), isLost ? 0.55 : 1];
+  const [px, py] = [pixelOf(view, x0), laneY(view, from)];
+  const part = isLost ? Math.max(0.55, 1 - view.lane / 2 / Math.abs(laneY(view, to) - py)) : 1;
   return [px, py, px + (pixelOf(view, x1) - px) * part, py + (laneY(view, to) - py) * part];
 }
 
-function visibleFlights(timeline: Timeline, { from, to }: Pick<Viewport, 'from' | 'to'>): Flight[] {
-  return flightsBetween(timeline, from, to, FLIGHTS_MAX, ({ x0, x1 }) => x1 - x0 > 0.5);
+function visibleFlights(timeline: Timeline, { from, to, width }: Viewport): Flight[] {
+  const hasHeartbeats = width / (to - from) >= HEARTBEAT_ROOM;
+  const isDrawn = ({ x0, x1, row }: Flight): boolean =>
+    x1 - x0 > 0.5 && (hasHeartbeats || timeline.events.isHeartbeat[row] === 0);
+  return flightsBetween(timeline, from, to, FLIGHTS_MAX, isDrawn);
 }
 
 /** Of spans that follow each other, those in sight with their edges in pixels. */
@@ -120,9 +96,11 @@ export class Painter {
     this.pen.setTransform(scale, 0, 0, scale, 0, 0);
     this.pen.font = this.font;
     this.box('paper', 0, 0, view.width + 1, view.height + 1);
-    if (view.top > 0) this.overview(scene, view);
+    this.overview(scene, view);
     this.axis(scene, view);
+    this.ticks(scene, view);
     this.partitions(scene, view);
+    for (const client of view.clients) this.box('hair', 0, laneY(view, client), view.width, 1);
     this.messages(scene, view);
     for (const [id, { stretches, writing }] of timeline.lanes.entries()) {
       this.lane(view, stretches, timeline.end.x, laneY(view, id), 1);
@@ -170,7 +148,7 @@ export class Painter {
   }
 
   private axis({ timeline, line }: Scene, view: Viewport): void {
-    const { beats, lines, end } = timeline;
+    const { lines, end } = timeline;
     for (
       let at = Math.max(
         0,
@@ -187,26 +165,41 @@ export class Painter {
         this.box('lit', left - 1, view.top, Math.max(3, right - left), 17);
     }
     const folds = timeline.folds.filter(({ x0, x1 }) => x1 > view.from && x0 < view.to);
+    let taken = 0;
     for (const { x0, x1, ticks } of folds) {
       const [left, right] = [pixelOf(view, x0), pixelOf(view, x1)];
       this.box('wash', left, view.top + 18, right - left, view.height);
-      if (left > 0 && right < view.width)
-        this.label(`${grouped(ticks)} quiet`, (left + right) / 2, view.top + 12, 'soft');
+      const text = `${grouped(ticks)} quiet`;
+      const half = this.pen.measureText(text).width / 2;
+      const middle = (Math.max(0, left) + Math.min(view.width, right)) / 2;
+      if (middle - half < taken || middle + half > view.width) continue;
+      this.label(text, middle, view.top + 12, 'soft');
+      taken = middle + half + 6;
     }
-    for (
-      let x = Math.ceil(view.from), free = 0, labelled = -1;
-      x <= Math.min(view.to, end.x);
-      x++
-    ) {
-      const [at, pixel] = [beatNumber(timeline, x), pixelOf(view, x)];
-      const isFolded = folds.some(
-        ({ x0, x1 }) => pixel > pixelOf(view, x0) - 26 && pixel < pixelOf(view, x1) + 26,
-      );
-      if (pixel < free || isFolded || beats[at].tick === labelled) continue;
-      labelled = beats[at].tick;
-      const text = grouped(beats[at].tick);
+  }
+
+  /** The numbers on the axis. That of the failure stands beside its flag, and others make room. */
+  private ticks({ timeline, failure }: Scene, view: Viewport): void {
+    const taken = timeline.folds
+      .filter(({ x0, x1 }) => x1 > view.from && x0 < view.to)
+      .map(({ x0, x1 }) => [pixelOf(view, x0) - 12, pixelOf(view, x1) + 12]);
+    const textAt = (x: number): string => grouped(beatAt(timeline, x).tick);
+    const isFree = (left: number, right: number): boolean =>
+      left >= 0 && right <= view.width && taken.every(([from, to]) => to < left || from > right);
+    if (failure !== undefined) {
+      const [flag, { width }] = [pixelOf(view, failure), this.pen.measureText(textAt(failure))];
+      const left = flag - 11 - width;
+      if (isFree(left, flag)) this.label(textAt(failure), left + width / 2, view.top + 12, 'bad');
+      taken.push([left - 8, flag + 12]);
+    }
+    const last = Math.min(view.to, timeline.end.x);
+    for (let x = Math.ceil(view.from), free = 0, labelled = ''; x <= last; x++) {
+      const [text, pixel] = [textAt(x), pixelOf(view, x)];
+      const half = 3.5 * text.length;
+      if (pixel < free || text === labelled || !isFree(pixel - half, pixel + half)) continue;
+      labelled = text;
       this.label(text, pixel, view.top + 12, 'soft');
-      free = pixel + 24 + 7 * text.length;
+      free = pixel + 24 + 2 * half;
     }
   }
 
@@ -234,18 +227,21 @@ export class Painter {
     }
   }
 
-  private messages({ timeline, related }: Scene, view: Viewport): void {
+  private messages({ timeline, related, focus }: Scene, view: Viewport): void {
     const { pen } = this;
     const flights = visibleFlights(timeline, view);
     // In a crowd, thick lines only blur, and they take longer to draw.
-    const isCrowded = flights.length > view.width / 8;
+    const isCrowded = flights.length > Math.min(view.width / 8, 16 * (view.to - view.from));
     for (const flight of flights) {
       const [ax, ay, bx, by] = segmentOf(view, flight);
-      const usual = timeline.events.isHeartbeat[flight.row] === 1 ? 0.22 : 0.8;
-      const isRelated = related?.[flight.row] === 1;
-      pen.globalAlpha = related === null ? usual : isRelated ? 1 : 0.1;
+      const usual = timeline.events.isHeartbeat[flight.row] === 1 || isCrowded ? 0.22 : 0.8;
+      // Until the user selects an event, the messages of the explanation stand out.
+      const isTold =
+        focus !== undefined && [flight.row, flight.endRow].some((row) => focus.rows.has(row));
+      const isRelated = related === null ? isTold : related[flight.row] === 1;
+      pen.globalAlpha = isRelated ? 1 : related === null ? usual : 0.1;
       pen.strokeStyle = this.colour(hueOf(flight.term));
-      pen.lineWidth = isRelated || (flight.carries !== undefined && !isCrowded) ? 1.75 : 1;
+      pen.lineWidth = isRelated ? 2.25 : flight.carries !== undefined && !isCrowded ? 1.75 : 1;
       pen.beginPath();
       pen.moveTo(ax, ay);
       pen.lineTo(bx, by);

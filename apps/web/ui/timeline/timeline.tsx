@@ -2,9 +2,12 @@
 
 import { computed } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { isClient } from '../../../../sim/index.ts';
+import { endpointName } from '../../../../sim/index.ts';
+import { isProbeEndpoint } from '../../model/decisive-event.ts';
 import { beatAt, clamp, momentAt, momentOf, sentenceOf, translated } from '../../model/queries.ts';
-import { theme } from '../../state/preferences.ts';
+import { LANES_MAX } from '../../model/timeline.ts';
+import { clients } from '../../state/clients.ts';
+import { isEmbedded, theme } from '../../state/preferences.ts';
 import {
   currentLine,
   failureMoment,
@@ -18,23 +21,18 @@ import {
   tick,
 } from '../../state/time.ts';
 import { divergence, otherTimeline, timeline } from '../../state/versions.ts';
+import { focus, visibleSpan, zoomBy } from '../../state/zoom.ts';
 import { useSize } from '../common.tsx';
 import { Badge } from '../symbols.tsx';
+import { textWidth } from '../text-width.ts';
+import { ClientLanes } from './client-lanes.tsx';
 import { LogTable, logTableWidth } from './log-table.tsx';
-import {
-  AXIS,
-  laneY,
-  MARGIN,
-  OVERVIEW,
-  Painter,
-  placeOf,
-  rowAtPoint,
-  type Viewport,
-} from './painter.ts';
+import { Painter, rowAtPoint } from './painter.ts';
+import { AXIS, CLIENT_LANE, laneY, MARGIN, OVERVIEW, placeOf, type Viewport } from './viewport.ts';
 
 const NAMES_WIDTH = 58;
-/** The fewest pixels for one beat. */
-const BEAT_MIN = 11;
+/** How far a wheel must turn to double the scale, in pixels, and the pixels of one of its lines. */
+const WHEEL = { doubling: 250, line: 30 };
 
 /** The other run on the axis of the shown one. */
 const ghost = computed(() => {
@@ -47,7 +45,9 @@ const ghost = computed(() => {
   return { lanes, end: moved(from.end.x) };
 });
 
-const hasClients = computed(() => timeline.value.flights.some(({ from }) => isClient(from)));
+function nameOf(client: number): string {
+  return isProbeEndpoint(client) ? 'final check' : endpointName(client);
+}
 
 export function TimelineView() {
   const frame = useRef<HTMLDivElement>(null);
@@ -55,33 +55,37 @@ export function TimelineView() {
   const zoom = Math.min(size.zoom, Math.max(1, size.width / 390));
   const { lanes, end, longestLog } = timeline.value;
   const whole = size.width / zoom;
-  const lane = Math.floor(
-    clamp(19, ((innerHeight / zoom) * (whole < 600 ? 0.13 : 0.19)) / lanes.length, 36),
-  );
+  const shown = clients.value.slice(0, LANES_MAX).map(({ client }) => client);
+  const below = shown.length * CLIENT_LANE;
+  const room = (innerHeight / zoom) * (whole < 600 ? 0.13 : 0.19) - below / 2;
+  const lane = Math.floor(clamp(19, room / lanes.length, 36));
   const cells = clamp(2, longestLog, whole < 600 ? 5 : 12);
-  const width = Math.floor(whole - NAMES_WIDTH - logTableWidth(cells, lane));
-  const extent = Math.max(4, clamp(end.x, ghost.value?.end ?? 0, end.x + 20));
-  const span = Math.min(extent, (width - 2 * MARGIN) / BEAT_MIN);
-  const top = span < extent ? OVERVIEW : 0;
-  const rows = { top, lane, height: top + AXIS + lane * lanes.length + 2 };
+  const names = Math.ceil(
+    Math.max(NAMES_WIDTH, ...shown.map((each) => textWidth(nameOf(each)) + 8)),
+  );
+  const width = Math.floor(whole - names - logTableWidth(cells, lane));
+  // A failure at the end needs room after it, for the messages that are still under way.
+  const extent = Math.max(4, clamp(end.x + 0.5, ghost.value?.end ?? 0, end.x + 20));
+  const height = OVERVIEW + AXIS + lane * lanes.length + below + 4;
+  const rows = { top: OVERVIEW, lane, height, nodes: lanes.length, clients: shown };
   return (
     <div class="timeline" ref={frame}>
-      {span > 0 && lanes.length > 0 && (
+      {width > 2 * MARGIN && lanes.length > 0 && (
         <>
           <svg
             class="names"
             aria-hidden="true"
-            width={NAMES_WIDTH * zoom}
-            viewBox={`0 0 ${NAMES_WIDTH} ${rows.height}`}
+            width={names * zoom}
+            viewBox={`0 0 ${names} ${rows.height}`}
           >
-            <text class="head" x="22" y={top + 12}>
+            <text class="head" x="22" y={rows.top + 12}>
               tick
             </text>
-            {hasClients.value && (
-              <text class="head" x="22" y={laneY(rows, -1) + 2}>
-                clients
+            {shown.map((client) => (
+              <text class="head caller" x={names - 4} y={laneY(rows, client) + 4}>
+                {nameOf(client)}
               </text>
-            )}
+            ))}
             {nodes.value.map(({ state, term }, id) => (
               <g transform={`translate(45 ${laneY(rows, id)})`}>
                 <text x="-24" y="4">
@@ -92,11 +96,11 @@ export function TimelineView() {
             ))}
           </svg>
           <Lanes
+            labelWidth={whole - names}
             key={theme.value}
             {...rows}
             width={width}
             extent={extent}
-            span={span}
             zoom={zoom}
           />
           <LogTable {...rows} cells={cells} zoom={zoom} />
@@ -107,20 +111,19 @@ export function TimelineView() {
 }
 
 function Lanes({
-  span,
   zoom,
+  labelWidth,
   ...size
-}: Omit<Viewport, 'from' | 'to'> & { span: number; zoom: number }) {
+}: Omit<Viewport, 'from' | 'to'> & { zoom: number; labelWidth: number }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<Painter | null>(null);
   const dragged = useRef<'overview' | 'lanes' | null>(null);
-  const from = useRef(0);
 
-  // The view moves only when the present comes near its edge, so that it stays still under the pointer.
   const { x } = moment.value;
-  const edge = dragged.current === 'lanes' ? 0 : span / 4;
-  from.current = clamp(0, clamp(x + edge - span, from.current, x - edge), size.extent - span);
-  const view = { ...size, from: from.current, to: from.current + span };
+  const pixels = size.width - 2 * MARGIN;
+  const { x0, x1 } = visibleSpan(pixels, size.extent, dragged.current === 'lanes');
+  const view = { ...size, from: x0, to: x1 };
+  const [first, last] = [Math.ceil(x0), x1].map((each) => beatAt(timeline.value, each).tick);
   const [differing = -1] = divergence.value ?? [];
   const scene = {
     timeline: timeline.value,
@@ -129,6 +132,7 @@ function Lanes({
     selected: selected.value,
     ghost: ghost.value,
     failure: failureMoment.value?.x,
+    focus: focus.value,
     divergence: differing < 0 ? undefined : momentOf(timeline.value, differing).x,
     line: hoveredLine.value || currentLine.value,
   };
@@ -155,28 +159,36 @@ function Lanes({
     if (row < 0) move(event);
     else select(row);
   };
-  const scroll = (event: WheelEvent): void => {
-    if (Math.abs(event.deltaX) <= Math.abs(event.deltaY)) return;
+  const turn = (event: WheelEvent): void => {
+    const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY);
+    // In another page, a plain wheel must go on scrolling that page.
+    if (!isSideways && isEmbedded.value && !event.ctrlKey) return;
     event.preventDefault();
-    goTo(momentAt(timeline.value, x + event.deltaX / BEAT_MIN));
+    const unit = event.deltaMode === event.DOM_DELTA_PIXEL ? 1 : WHEEL.line;
+    const pixel = (event.clientX - (canvas.current?.getBoundingClientRect().left ?? 0)) / zoom;
+    if (isSideways) goTo(momentAt(timeline.value, x + (event.deltaX * unit * (x1 - x0)) / pixels));
+    else zoomBy(2 ** ((-event.deltaY * unit) / WHEEL.doubling), placeOf(view, pixel));
   };
   return (
-    <canvas
-      ref={canvas}
-      width={Math.round(view.width * zoom * devicePixelRatio)}
-      height={Math.round(view.height * zoom * devicePixelRatio)}
-      style={{ width: `${view.width * zoom}px`, height: `${view.height * zoom}px` }}
-      tabindex={0}
-      role="slider"
-      aria-label="Time. The list of events has the same content."
-      aria-valuemin={timeline.value.beats[0].tick}
-      aria-valuemax={beatAt(timeline.value, Infinity).tick}
-      aria-valuenow={tick.value}
-      aria-valuetext={`tick ${tick.value}`}
-      onPointerDown={press}
-      onPointerMove={move}
-      onLostPointerCapture={() => (dragged.current = null)}
-      onWheel={scroll}
-    />
+    <div class="lanes" onWheel={turn}>
+      <canvas
+        ref={canvas}
+        width={Math.round(view.width * zoom * devicePixelRatio)}
+        height={Math.round(view.height * zoom * devicePixelRatio)}
+        style={{ width: `${view.width * zoom}px`, height: `${view.height * zoom}px` }}
+        tabindex={0}
+        role="slider"
+        aria-label="Time. The list of events has the same content."
+        aria-description={`Ticks ${first} to ${last} are in sight.`}
+        aria-valuemin={timeline.value.beats[0].tick}
+        aria-valuemax={beatAt(timeline.value, Infinity).tick}
+        aria-valuenow={tick.value}
+        aria-valuetext={`tick ${tick.value}`}
+        onPointerDown={press}
+        onPointerMove={move}
+        onLostPointerCapture={() => (dragged.current = null)}
+      />
+      <ClientLanes view={view} width={labelWidth} />
+    </div>
   );
 }

@@ -1,0 +1,36 @@
+// The clients that are drawn, each with its requests.
+
+import { computed } from '@preact/signals';
+import type { ClientRequest } from '../model/timeline.ts';
+import { isProbeEndpoint } from '../model/decisive-event.ts';
+import { run, timeline } from './versions.ts';
+
+export interface ShownClient {
+  readonly client: number;
+  readonly requests: readonly ClientRequest[];
+}
+
+/** The names of the requests that the failure is about. */
+export const accusedRequests = computed(
+  (): readonly string[] => run.value?.explanation?.accused.requests ?? [],
+);
+
+/** The clients of a failure come first, so that they are never left out. The rest go by number. */
+export const clients = computed((): readonly ShownClient[] => {
+  const hasProbe = run.value?.explanation?.concernsProbe === true;
+  const byClient = new Map<number, ClientRequest[]>();
+  for (const request of timeline.value.requests) {
+    if (!hasProbe && isProbeEndpoint(request.client)) continue;
+    if (!byClient.has(request.client)) byClient.set(request.client, []);
+    byClient.get(request.client)?.push(request);
+  }
+  const accused = new Set(
+    timeline.value.requests.flatMap(({ name, client }) =>
+      accusedRequests.value.includes(name) ? client : [],
+    ),
+  );
+  const rank = ({ client }: ShownClient): number => (accused.has(client) ? 0 : 1);
+  return [...byClient]
+    .map(([client, requests]) => ({ client, requests }))
+    .sort((one, other) => rank(one) - rank(other) || one.client - other.client);
+});
