@@ -11,7 +11,7 @@ export function textWidth(text: string): number {
   return pen?.measureText(text).width ?? 6.5 * text.length;
 }
 
-/** A text, or its longest start with `…` that fits into `room`. Empty if too little would be left. */
+/** A text, or its longest start with `…` that fits into `room`. Empty if too little is left. */
 export function fitted(text: string, room: number): string {
   if (textWidth(text) <= room) return text;
   const letters = [...text];

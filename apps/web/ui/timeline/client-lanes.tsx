@@ -1,4 +1,4 @@
-// A lane for each client, with a bar for each operation from its call to its return, as in Porcupine.
+// A lane for each client, with a bar from the call of each operation to its return (Porcupine).
 
 import { lastWhere, momentOf } from '../../model/queries.ts';
 import { operationText } from '../../model/requests.ts';
