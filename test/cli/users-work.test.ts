@@ -156,6 +156,22 @@ describe('an output may replace', () => {
     },
   );
 
+  slow.test('a report of the suite that begins with a waiver', async () => {
+    const folder = folderWith({});
+    const words = ['suite', ...ARGUMENTS.suite, '--waive', 'two-leaders', '-o', 'out'];
+    expect((await whitewater(folder, words)).status).toBe(0);
+    expect(usersWorkAt(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+  });
+
+  test('a text report that was cut off before its summary', async () => {
+    const folder = folderWith(files);
+    for (const file of ['fails.raft', 'passes.raft']) {
+      await whitewater(folder, ['run', file, '--no-cause', '-o', 'out']);
+      writeFileSync(join(folder, 'out'), read(folder, 'out').replace(/^\d passed[^]*/m, ''));
+      expect(usersWorkAt(join(folder, 'out'), 'report'), read(folder, 'out')).toBeUndefined();
+    }
+  });
+
   const old = join(packageRoot(), 'fixtures/outputs/beginnings.json');
   test.each(Object.entries(JSON.parse(readFileSync(old, 'utf8')) as Record<string, string>))(
     'the output %s',

@@ -107,7 +107,7 @@ export function kitIn(root: string, language: Language, isNamed = false): Instal
 }
 
 /**
- * A compiler such as tsc mirrors the kit beside the adapter that it writes, as in `dist/kit`. Such a
+ * A compiler such as tsc mirrors the kit beside the built adapter, as in `dist/kit`. Such a
  * copy has the kit's file names, but neither its stamp nor its texts, and its source is in another
  * of the `roots`. An edited kit in a place where `init` writes one is never taken for a copy.
  */

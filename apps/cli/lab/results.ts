@@ -74,7 +74,7 @@ export class Results {
     this.failures.remove(`${key}.raft`);
   }
 
-  /** A name in `failures` is a key, so a scenario whose name is not free goes into another folder. */
+  /** A name in `failures` is a key, so a scenario whose name is taken goes elsewhere. */
   private placeFor(key: string): { folder: FailureFolder; name: string } {
     const wanted = `${key}.raft`;
     const folder = this.failures.isFree(wanted) ? this.failures : this.folder('latest');

@@ -30,12 +30,15 @@ const BEGINNINGS = [
   /^@startuml\s+hide footbox\s+skinparam responseMessageBelowArrow true\s/,
   /^\(\?<host>\\S\+\) \(\?<clock>.*\) \(\?<tick>/,
   // A text report that a killed command has left without its summary.
-  /^(tests .*\s+(.*\s+)?)?(seed \S+, drawn for this run\s+)?([✓-] +[\d,]+ ticks? +seed |trace of .*\s+(#0|tick) |✗ .*\s+(.*\s+){0,3}?where {2})/,
+  /^(tests .*\r?\n( .*\r?\n)?)?(seed \S+, drawn for this run)?\s*([✓-] +[\d,]+ ticks? +seed |trace of .*\r?\n *(#0|tick) |✗ (.*\r?\n){1,4} +where {2})/,
 ];
 
-/** A text report has both. Notes that only quote a report begin otherwise. */
+/**
+ * A text report has both. That of `suite` begins with an empty line if no test has failed. Notes
+ * that only quote a report begin otherwise.
+ */
 const FIRST_LINE =
-  /^\s*([✓✗?] |- +[\d,]+ ticks? |tests \S|seed \S+, drawn|trace of |error: |.+:\d+:\d+: (error|warning)|not checked|skipped|topic {2}|\d[\d,]* (passed|skipped|tests?)\b)/;
+  /^(\r?\n|[✓✗?] |- +[\d,]+ ticks? |tests \S|seed \S+, drawn|trace of |error: |.+:\d+:\d+: (error|warning)|not checked|skipped|\d[\d,]* (passed|skipped|tests?)\b)/;
 const SUMMARY = /^\d[\d,]* passed\b[^]*?\(\d[\d,]* files?,\s[^)]*\d\ss\)\r?$/m;
 
 export function isOwnOutput({ head, tail }: FileEnds): boolean {
