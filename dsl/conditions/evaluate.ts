@@ -142,8 +142,8 @@ function evaluateCondition(
     case 'or':
       return condition.terms.some((term) => evaluateCondition(term, question, asker, ifUnknown));
     case 'not': {
-      // In a watch, `not` swaps "any node" and "every node", so `never not all has x` fails if one node
-      // lacks x.
+      // In a watch, `not` swaps "any node" and "every node", so `never not all has x` fails if one
+      // node lacks x.
       const swaps =
         asker === 'never' ||
         (asker === 'always' && editionOf(question.scope).deniesEachNode === true);

@@ -15,7 +15,9 @@ export type EventCountBaseline = ReadonlyMap<string, readonly number[]>;
 export interface EvaluationContext extends Quantifier {
   readonly scope: Scope;
   readonly marks: EventCountBaseline;
-  /** The result of a predicate about who has a role, such as `learners in {3}`, if no node has it. */
+  /**
+   * The result of a predicate about who has a role, such as `learners in {3}`, if no node has it.
+   */
   readonly withoutNodes: Truth;
   /** The result of a predicate about a role's values, such as `leader.term > 1`, if no node has that role. */
   readonly withoutValues: Truth;

@@ -35,7 +35,8 @@ export class StatementRun implements Run {
   }
 
   noteRole(word: string): void {
-    // Conditions are handled separately: they get a warning only if a later edition would change their result.
+    // Conditions are handled separately: they get a warning only if a later edition would change
+    // their result.
     if (!('condition' in this.place.statement.action))
       this.outcome.warnings.laterMeanings.lookedUp(this.place, word);
   }

@@ -63,8 +63,8 @@ function upgradeStepsFrom(own: Edition): readonly EditionUpgradeStep[] {
 }
 
 /**
- * Collects notes on lines that would behave differently in a later edition, at most one for each statement.
- * Recorded runs and the suite get none, because the user did not write their lines.
+ * Collects notes on lines that would behave differently in a later edition, at most one for each
+ * statement. Recorded runs and the suite get none, because the user did not write their lines.
  */
 export class LaterMeanings {
   /** Whether the run can get such notes at all. */

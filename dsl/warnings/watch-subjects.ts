@@ -48,7 +48,8 @@ function wordsOf(predicate: Predicate, variables: Variables): readonly string[] 
   };
   const operands = [...traitsOf({ kind: 'always', condition: predicate }).nodes] as Operand[];
   if (predicate.kind !== 'member') return operands.flatMap(wordsIn);
-  // `3 in learners` asks whether there is such a learner, and `new leader` whether there is an old one.
+  // `3 in learners` asks whether there is such a learner, and `new leader` whether there is an old
+  // one.
   return operands
     .filter((operand) => operand !== predicate.group)
     .flatMap(wordsIn)

@@ -1,4 +1,5 @@
-// `npm start` runs the bundled scenarios in the newest edition, and prints no notes of passed tests.
+// `npm start` runs the bundled scenarios in the newest edition, and prints no notes of passed
+// tests.
 
 import { expect, it } from 'vitest';
 import { parseFile, runTest } from '../../dsl/index.ts';

@@ -61,7 +61,10 @@ function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('stage/');
 }
 
-/** The gaps that hold for a whole session, those of a server first, because its adapter can close them. */
+/**
+ * The gaps that hold for a whole session, those of a server first, because its adapter can close
+ * them.
+ */
 export function lastingGaps(gaps: readonly CountedGap[]): readonly CountedGap[] {
   if (!gaps.some(isOfServer)) return gaps;
   // Some gap is in every run, because no server can do all that the built-in Raft can.

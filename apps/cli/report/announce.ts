@@ -1,4 +1,5 @@
-// Says that the search for a failure's cause is running, and what has failed if the report has to wait.
+// Says that the search for a failure's cause is running, and what has failed if the report has to
+// wait.
 
 import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
 import { wrappedWithHangingIndent, reportOpeningOf, printable } from '../../../sim/view/index.ts';
@@ -14,7 +15,9 @@ const QUIET_MS = 1_000;
 
 const SEARCHING = '  searching for the cause (--no-cause skips this)';
 
-/** The options with which a report waits for the search, whose findings, page or events it needs. */
+/**
+ * The options with which a report waits for the search, whose findings, page or events it needs.
+ */
 const WAITING_OPTIONS = [
   'verbose',
   'html',
@@ -32,8 +35,8 @@ export function reportsBeforeSearch(
 }
 
 /**
- * As `explainTest`, but says so on standard error if it takes a while. Unless the failure `isReported`
- * already, that begins with its headline and its place.
+ * As `explainTest`, but says so on standard error if it takes a while. Unless the failure
+ * `isReported` already, that begins with its headline and its place.
  */
 export function announceAndExplain(
   engine: Engine,

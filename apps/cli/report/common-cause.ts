@@ -58,7 +58,10 @@ export function waivableRuleOf(finding?: Pick<Finding, 'rule'>): string | undefi
   return finding && waiverProblem(finding.rule) === undefined ? finding.rule : undefined;
 }
 
-/** For the summary of `run` and `suite`. `listed` names a shipped list, and replaces the advice to waive. */
+/**
+ * For the summary of `run` and `suite`. `listed` names a shipped list, and replaces the advice to
+ * waive.
+ */
 export function commonCauseLines(
   cause: CommonCause,
   style: Style,

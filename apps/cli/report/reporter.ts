@@ -178,7 +178,9 @@ export interface Reporter {
   diagnosed(parsed: Diagnosed, refusals: readonly string[]): void;
   /** Further events of the running test, of which there may be none; the same object for all of one test. */
   traced(test: TraceStart, events: readonly TraceEvent[]): void;
-  /** A failure whose cause is yet to be searched for. `tested` follows, perhaps after other tests. */
+  /**
+   * A failure whose cause is yet to be searched for. `tested` follows, perhaps after other tests.
+   */
   failing?(outcome: TestOutcome): void;
   tested(outcome: TestOutcome): void;
   end(summary: RunSummary): void;

@@ -28,7 +28,9 @@ export class LaterCauses {
   private readonly deferred = new WeakSet<TestResult>();
   private readonly held: (readonly [TestOutcome, TestCase])[] = [];
 
-  /** `isReported`: whether each failure gets its report at once, so that it needs no announcement. */
+  /**
+   * `isReported`: whether each failure gets its report at once, so that it needs no announcement.
+   */
   constructor(tools: RunTools, isReported: boolean) {
     this.tools = tools;
     this.isReported = isReported;

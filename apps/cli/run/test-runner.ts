@@ -157,7 +157,9 @@ export class TestRunner {
     return outcome;
   }
 
-  /** Reports a failure before the search for its cause, unless the report needs more than the run. */
+  /**
+   * Reports a failure before the search for its cause, unless the report needs more than the run.
+   */
   private reportFailure(outcome: TestOutcome, test: TestCase): void {
     const { engine, host, progress, reporter } = this.tools;
     if (outcome.result.failure === undefined || !reportsBeforeSearch(this.options)) return;

@@ -96,7 +96,9 @@ export class RandomTally {
     };
   }
 
-  /** A remark on each line whose faults and requests ended early, as they may before edition 1.2. */
+  /**
+   * A remark on each line whose faults and requests ended early, as they may before edition 1.2.
+   */
   idleRemarks(): readonly StatementRemark[] {
     return this.idle;
   }

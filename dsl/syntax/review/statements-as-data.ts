@@ -15,7 +15,8 @@ export type ParseStandardLine = (text: string) => ParsedLine | undefined;
 
 /**
  * For each file, the commands that were found to be data, with `#` for their numbers. Matching
- * takes a millisecond, and a generated file can have thousands of lines that differ only in numbers.
+ * takes a millisecond, and a generated file can have thousands of lines that differ only in
+ * numbers.
  */
 const dataShapes = new WeakMap<WordingContext, Set<string>>();
 

@@ -223,7 +223,9 @@ export function briefFactsOf(failure: ShownFailure, headline: string): readonly 
   ];
 }
 
-/** A few reasons about the cluster, the requests that are still open, and the last that has ended. */
+/**
+ * A few reasons about the cluster, the requests that are still open, and the last that has ended.
+ */
 function briefReasonsOf(failure: ShownFailure): readonly (readonly RenderedClause[])[] {
   const all = reasonsOf(failure);
   const isOfRequest = ([{ code }]: readonly RenderedClause[]) =>
@@ -306,7 +308,10 @@ export function reasonsOf({
   return mainReasons(untold, { refusal }, REASONS_MAX);
 }
 
-/** The first `most` reasons that differ in more than their nodes and numbers, and those that are never cut. */
+/**
+ * The first `most` reasons that differ in more than their nodes and numbers, and those that are
+ * never cut.
+ */
 function mainReasons(
   reasons: readonly (readonly RenderedClause[])[],
   { refusal }: { readonly refusal?: string | undefined },

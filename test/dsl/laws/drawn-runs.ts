@@ -15,8 +15,8 @@ import { reaches } from '../../setup/sweep.ts';
 import { parse, tree } from '../helpers.ts';
 
 export interface Dice {
-  below(limit: number): number;
-  pick<Item>(items: readonly Item[]): Item;
+  readonly below: (limit: number) => number;
+  readonly pick: <Item>(items: readonly Item[]) => Item;
 }
 
 export function diceOf(seed: string): Dice {

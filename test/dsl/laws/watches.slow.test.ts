@@ -32,7 +32,9 @@ const nodesIn = (group: string, scope: Scope): number[] =>
 const ON_DISK = /^(?:state|term|votedFor|log|logLength|(?:last|first|snapshot)Index|lastTerm)$/;
 const OF_SOME_ROLES = /^(?:matchIndex|nextIndex|leaderTimeout)$/;
 
-/** What the guide lets a watch skip. This asks `check` only which nodes are down, or have a role. */
+/**
+ * What the guide lets a watch skip. This asks `check` only which nodes are down, or have a role.
+ */
 function maySkip(text: string, scope: Scope): boolean {
   const predicate = conditionOf(text) as Predicate;
   const isDenial = /\b(?:not|no)\b/.test(text);

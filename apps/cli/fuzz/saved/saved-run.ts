@@ -20,7 +20,10 @@ interface FailedRun {
   readonly file: string | undefined;
 }
 
-/** The run as a test in a file, with steps and cause. Undefined if that file would not fail in the same way. `explain` also gets the result to report before its search. */
+/**
+ * The run as a test in a file, with steps and cause. Undefined if that file would not fail in the
+ * same way. `explain` also gets the result to report before its search.
+ */
 export async function savedRun(
   { plan, result, file: chosen }: FailedRun,
   engine: Engine,
