@@ -155,9 +155,9 @@ export function exemptionLines({ rules = [] }: Account): string[] {
 
 /**
  * `accountLines` with one line for all that was waived, skipped or not checked. Missed aims stay.
- * The built-in Raft has that line only with a waiver or a stage, because its other gaps are usual.
+ * If the gaps `areUsual`, as in random runs of the built-in Raft, only a waiver or a stage gets it.
  */
-export function briefAccountLines(account: Account, isBuiltIn: boolean): string[] {
+export function briefAccountLines(account: Account, areUsual = false): string[] {
   const { waivers = [] } = account;
   const gaps = lastingGaps(account.gaps).filter((gap) => !isMissedAim(gap) && !isWholeTest(gap));
   const subjects = new Set([
@@ -165,7 +165,7 @@ export function briefAccountLines(account: Account, isBuiltIn: boolean): string[
     ...waivers.map(({ rule }) => `${rule} (waived)`),
     ...gaps.filter((gap) => !isOfStage(gap)).map(({ text }) => text.split(':', 1)[0]),
   ]);
-  const isUsual = isBuiltIn && waivers.length === 0 && !gaps.some(isOfStage);
+  const isUsual = areUsual && waivers.length === 0 && !gaps.some(isOfStage);
   const named = [...subjects].slice(0, NAMED_MAX).join('; ');
   const more = subjects.size > NAMED_MAX ? `; ${subjects.size - NAMED_MAX} more` : '';
   return [

@@ -288,7 +288,7 @@ export class TextReporter implements Reporter {
     const told = { ...summary, gaps, optionNotes, nextStep: undefined };
     const account = verbose
       ? [...exemptionLines(summary), ...accountLines(told)]
-      : briefAccountLines(told, this.implementation === undefined);
+      : briefAccountLines(told);
     if (account.length > 0)
       lines.push(...account.flatMap((line) => wrappedLine(line, this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
