@@ -1,4 +1,4 @@
-// `suite --jobs` reports and saves the same as with one job.
+// With `--jobs`, `suite` and `run` report and save the same as with one job.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -62,6 +62,22 @@ slow.test('a list is written, and verified by the threads', async () => {
   expect(ends[1]).toEqual(ends[0]);
   expect([ends[1].list === before, ends[1].checked.status]).toEqual([false, 0]);
   expect(tasks).toContain('listedScenario');
+});
+
+test('`run` takes --jobs too, and uses no thread without it', async () => {
+  const tasks = spyOnWorkers();
+  const folder = folderWith({
+    'a.raft': 'use "lib/go.raft"\ncluster of 3\ngo\n',
+    // The suite would call this test inconclusive.
+    'b.raft': 'cluster of 2\ncrash 1\ntick until one leader within 5\n',
+    'c.raft': 'cluster of\n',
+    'lib/go.raft': 'define go\n  tick 3\nend\n',
+  });
+  const words = ['run', 'a.raft', 'b.raft', 'c.raft', '--json'];
+  const one = await whitewater(folder, words);
+  expect(tasks).toEqual([]);
+  expect(await whitewater(folder, [...words, '--jobs', '2'])).toEqual(one);
+  expect(tasks).toEqual(['suiteTest', 'suiteTest']);
 });
 
 test('a thread that is lost costs no result', async () => {

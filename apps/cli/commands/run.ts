@@ -50,6 +50,7 @@ export function addRun({ program, host, onStatus }: Setting): void {
     .summary('run the tests in .raft files')
     .argument('[path...]', '', ['.']);
   withRunOptions(run, RULE_COVERAGE_HELP)
+    .option('-j, --jobs <count>', 'threads (default: 1)', wholeNumber(1, 256))
     .addHelpText('after', RUN_HELP)
     .action(async (paths, options, command) => {
       const { runCommand } = await import('../run/command.ts');
@@ -59,7 +60,7 @@ export function addRun({ program, host, onStatus }: Setting): void {
 
 const SUITE_HELP = `
 Without --adapter or whitewater.config.json, it tests the built-in Raft.
-With --bail and --watch, cheap tests run first.
+With --bail and --watch, the last failures run first, and then the cheap tests.
 
 Examples:
   whitewater suite --adapter ./my-adapter

@@ -21,6 +21,7 @@ import { explain } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import { cheapFirst } from '../suite/cheap-first.ts';
 import { explainsOnlyFirst } from '../suite/first-failure.ts';
+import { remembersFailures, withRememberedFailures } from '../suite/remembered-failures.ts';
 import { LastFailures } from './last-failures.ts';
 import type { RunOptions } from './options.ts';
 import { type RunEnd, runFiles } from './run.ts';
@@ -70,7 +71,9 @@ export async function runCommand(
     const reread = command && rereaderOf(command, host);
     return watchFiles({ paths: isSuite ? [] : paths, options, reread, run }, host);
   }
-  const { status, failed } = await runOnce(paths, options, host);
+  const { status, failed } = remembersFailures(options)
+    ? await withRememberedFailures(host.folder, (last) => runOnce(paths, options, host, last))
+    : await runOnce(paths, options, host);
   if (!replOnFailure || failed === undefined) return status;
   const { openPrompt } = await import('../repl/repl.ts');
   const opened = await openPrompt(

@@ -1,17 +1,26 @@
-// `--watch`: the tests that failed when they last ran. They run first.
+// `--watch` and `suite --bail`: the tests that failed when they last ran. They run first.
 
 import type { TestCase } from '../../../dsl/index.ts';
 import { isFailure, type TestOutcome } from '../report/reporter.ts';
+
+export type TestName = Pick<TestCase, 'file' | 'name'>;
 
 export class LastFailures {
   /** Names by file. An edit moves the lines of tests more often than it renames them. */
   private readonly names = new Map<string, Set<string>>();
 
+  constructor(earlier: readonly TestName[] = []) {
+    for (const test of earlier) this.add(test);
+  }
+
+  get all(): TestName[] {
+    return [...this.names].flatMap(([file, names]) => [...names].map((name) => ({ file, name })));
+  }
+
   note({ file, name }: TestCase, outcome: TestOutcome): void {
     if (outcome.result.verdict === 'interrupted') return;
-    const names = this.names.get(file) ?? new Set();
-    if (isFailure(outcome)) this.names.set(file, names.add(name));
-    else names.delete(name);
+    if (isFailure(outcome)) this.add({ file, name });
+    else this.names.get(file)?.delete(name);
   }
 
   hasFile(file: string): boolean {
@@ -20,5 +29,9 @@ export class LastFailures {
 
   has({ file, name }: TestCase): boolean {
     return this.names.get(file)?.has(name) === true;
+  }
+
+  private add({ file, name }: TestName): void {
+    this.names.set(file, (this.names.get(file) ?? new Set<string>()).add(name));
   }
 }

@@ -41,7 +41,7 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly isSuite?: true | undefined;
   /** The topics of the suite that were typed. */
   readonly topics?: readonly string[];
-  /** Threads for the suite. Default: one for each core. */
+  /** Threads. Default: one for each core in the suite, and otherwise 1. */
   readonly jobs?: number | undefined;
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;

@@ -194,8 +194,11 @@ class Run {
       const loaded = this.load(file);
       this.begun.set(file, loaded);
       if (loaded === undefined) continue;
-      const tests = this.testsOf(loaded).filter((test) => lastFailures.has(test));
-      for (const test of tests) this.early.add(test);
+      for (const test of this.testsOf(loaded)) if (lastFailures.has(test)) this.early.add(test);
+    }
+    for (const loaded of this.begun.values()) {
+      if (loaded === undefined) continue;
+      const tests = loaded.parsed.tests.filter((test) => this.early.has(test));
       await this.runTests(loaded, tests, (outcome, test) => this.take(outcome, test));
     }
     // `suite` prints nothing for a test that passes, so say how the last failures have ended.
@@ -266,15 +269,24 @@ class Run {
     return this.interrupted || ((bail ?? replOnFailure ?? false) && this.tally.failures > 0);
   }
 
-  /** The tests of the suite from the current file on. A file with a mistake is reported when it is its turn. */
+  /**
+   * The tests from the current file on, except those that run ahead of their turn. A file with a
+   * mistake is reported when it is its turn.
+   */
   private async *allTests(): AsyncGenerator<TestCase[]> {
     const { engine, host } = this.tools;
+    const isDue = (test: TestCase): boolean =>
+      !this.early.has(test) && (!this.options.isSuite || isInSuite(test));
     for (const file of this.files.slice(this.runner.filesDone)) {
       if (this.interrupted) break;
-      const read = loadFile(engine, file, host.folder);
+      const begun = this.begun.get(file);
+      const read = begun
+        ? { ok: true as const, loaded: begun }
+        : loadFile(engine, file, host.folder);
       this.readAhead.set(file, read);
       try {
-        if (read.ok) yield pickTests(read.loaded, this.options.grep).filter(isInSuite);
+        if (read.ok && !hasErrors(read.loaded.parsed))
+          yield pickTests(read.loaded, this.options.grep).filter(isDue);
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
       }

@@ -28,7 +28,7 @@ export interface RunTools {
   readonly known?: KnownFindings | undefined;
   /** With `--html`. */
   readonly keepPage?: KeepPage | undefined;
-  /** With `--watch`. */
+  /** With `--watch`, and with `suite --bail`. */
   readonly lastFailures?: LastFailures | undefined;
   /** Where `--trace-out` goes. */
   readonly traceFile?: Output | undefined;

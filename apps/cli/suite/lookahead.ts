@@ -1,6 +1,7 @@
-// `suite --jobs`. The command goes through its tests one by one, with any number of jobs. Threads only run the coming tests
-// in advance. The command takes a result if it was made with the known bugs that count by then, and otherwise runs the test
-// itself. So the report and the list do not depend on the number of jobs, or on what becomes of a thread.
+// `--jobs` of `suite` and `run`. The command goes through its tests one by one, with any number of
+// jobs. Threads only run the coming tests in advance. The command takes a result if it was made
+// with the known bugs that count by then, and otherwise runs the test itself. So the report and the
+// list do not depend on the number of jobs, or on what becomes of a thread.
 
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
@@ -119,7 +120,9 @@ export class Lookahead {
       this.tests.push(...tests);
       this.reach(test, seed);
     }
-    this.list = known && new ListAhead(known, this.workers, host.interrupted);
+    // Only the suite verifies the whole list.
+    if (known !== undefined && this.options.isSuite)
+      this.list = new ListAhead(known, this.workers, host.interrupted);
   }
 
   /** Each thread has a second order waiting, because the command may be busy when it answers the first. */
@@ -166,10 +169,10 @@ export class Lookahead {
 
   private orderOf(test: TestCase, round: number): Omit<SuiteOrder, 'test'> {
     const { known, host } = this.tools;
-    const { seed, seeds, strict = false, updateKnown = false } = this.options;
+    const { seed, seeds, isSuite, strict = false, updateKnown = false } = this.options;
     return {
       seed: seeds === undefined ? seed : String(seeds.first + round),
-      suite: known?.inSuite(test).suite ?? { knownLines: [] },
+      suite: isSuite && (known?.inSuite(test).suite ?? { knownLines: [] }),
       // Verifying a case only adds the name of its test, which must not outdate a run.
       known:
         known && knownIn(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
@@ -180,7 +183,7 @@ export class Lookahead {
         !hasLaterCauses(this.options) &&
         known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
-      coverage: this.options.coverage === true,
+      coverage: isSuite === true && this.options.coverage === true,
     };
   }
 }
@@ -191,7 +194,8 @@ function jobsFor(options: RunOptions): number {
   const needsOrder = [trace, traceForm, traceOut, request, stderrOut, update].some(
     (option) => option !== undefined,
   );
-  return options.isSuite !== true || needsOrder ? 1 : (options.jobs ?? availableParallelism());
+  if (needsOrder) return 1;
+  return options.jobs ?? (options.isSuite ? availableParallelism() : 1);
 }
 
 function compare(one: Place, other: Place): number {

@@ -38,7 +38,7 @@ export async function suiteTest(
   const test = { ...fromPlain(order.test), suite: order.suite };
   const engine = engineOf(known === undefined ? modules : withOptions(modules, () => ({ known })));
   const { signal, progress } = listenTo(heartbeat);
-  const settings = { seed, trace: false, staysInModel: true, coverage };
+  const settings = { seed, trace: false, staysInModel: order.suite !== undefined, coverage };
   const result = await executeTest(engine, test, settings, signal, { progress });
   let examined: TestResult | undefined;
   if (explains && isNewFailure(result, known))
