@@ -12,7 +12,7 @@ import {
   shellQuoted,
   type TestTargetOptions,
 } from '../../sim/view/index.ts';
-import { refuseOtherVersion } from './stored-version.ts';
+import { behaviourChangesSince, refuseOtherVersion } from './stored-version.ts';
 
 /** Whether a text looks like a replay id, sound or damaged, and not like the name of a file. */
 export function looksLikeReplayId(text: string): boolean {
@@ -73,6 +73,14 @@ export function openReplayId(
     );
   }
   for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
+  const changes = behaviourChangesSince(version);
+  // Few runs meet a corrected bug, so this is no warning.
+  if (changes.length > 0 && used === undefined && warnings.length === 0) {
+    err.write(
+      `note: this replay id is from ${version}, and the built-in Raft has changed since, in ` +
+        `${changes.join(', ')}: the run and its hash may differ; see docs/reference/upgrading.md\n`,
+    );
+  }
   const { failOn = 'convention', waive } = mergeStrictness(tested, spec);
   return { spec: { ...spec, failOn, waive }, warnings };
 }

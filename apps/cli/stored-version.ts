@@ -8,6 +8,17 @@ import { commandName } from '../../sim/view/index.ts';
 /** Earlier versions drew their runs with another generator. */
 const OLDEST = '0.5.0';
 
+/**
+ * The releases that have corrected the built-in Raft, its client or its host, so that some earlier
+ * runs have another hash. docs/reference/upgrading.md says which.
+ */
+const CHANGED_IN = ['0.6.0', '0.7.0', '0.9.0', '1.1.0'];
+
+/** The releases after `version` in which the built-in Raft's behaviour has changed. */
+export function behaviourChangesSince(version: string): string[] {
+  return CHANGED_IN.filter((release) => isNewerVersion(release, version));
+}
+
 /** Errors: a `UsageError` unless this version makes the same random runs as the one that made `what`. */
 export function refuseOtherVersion(what: string, version: string, ...hints: string[]): void {
   const ours = packageVersion();
