@@ -66,7 +66,7 @@ export async function runProgram(
     await breathe();
     if (error instanceof UsageError && host.interrupted.aborted) return EXIT.interrupted;
     const mistake =
-      error instanceof CommanderError ? mistakeOf(error, program, name, words) : error;
+      error instanceof CommanderError ? await mistakeOf(error, program, name, words) : error;
     return await explain(mistake, (text) => host.err.write(text));
   }
 }
@@ -83,20 +83,45 @@ export async function nameAsStarted({ folder, script }: Host): Promise<string | 
 }
 
 /** An error of the library, as one of ours. */
-function mistakeOf(
-  { message }: CommanderError,
+async function mistakeOf(
+  error: CommanderError,
   program: Command,
   name: string,
-  [typed = '']: readonly string[],
-): UsageError {
+  words: readonly string[],
+): Promise<UsageError> {
+  const { message } = error;
+  const [typed = ''] = words;
   const [, sentence = '', proposal] =
     /^(?:error: )?([^]*?)(?:\n\(([^\n]*)\))?$/.exec(message) ?? [];
   const isCommand = program.commands.some((command) => command.name() === typed);
   if (!isCommand && /\.raft(:\d+)?$/.test(typed)) {
     return new UsageError(`${typed} is not a command`, `to run it: ${name} run ${typed}`);
   }
+  const meant = await meantWords(error, program, words);
+  if (meant !== undefined) {
+    const { shellQuoted } = await import('../../sim/view/index.ts');
+    return new UsageError(sentence, `type ${name} ${meant.map(shellQuoted).join(' ')}`);
+  }
   const help = `type ${name} ${isCommand ? `${typed} ` : ''}--help`;
   return new UsageError(sentence, proposal?.replace('Did', 'did') ?? help);
+}
+
+/** What to type instead, if the mistake is a habit from another tool. */
+async function meantWords(
+  { code, message }: CommanderError,
+  program: Command,
+  words: readonly string[],
+): Promise<string[] | undefined> {
+  const { withOurCommand, withOurFlag } = await import('./habits.ts');
+  if (code === 'commander.unknownCommand') return withOurCommand(words);
+  const command = program.commands.find((one) => one.name() === words[0]);
+  if (command === undefined) return undefined;
+  // The library names the flag only in its message. A time with a unit is an invalid argument.
+  const [, flag] =
+    /^error: unknown option '([^']*)'/.exec(message) ??
+    /^error: option '(--seconds|--minutes) [^']*' argument '\d+[a-z]+'/.exec(message) ??
+    [];
+  return flag === undefined ? undefined : withOurFlag(words, flag, command);
 }
 
 /** For options that take a whole number. Both bounds are allowed. */

@@ -7,6 +7,8 @@ const MAIN_COMMANDS = ['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-
 
 /** Flags that no group names are common, and come first. */
 const COMMON = 'Common options:';
+/** Those that are typed most often lead, in this order. */
+const LEADING = 'adapter part grep runs minutes seed seeds bail watch verbose'.split(' ');
 const GROUPS: Readonly<Record<string, string>> = {
   'Shape of a run:': 'profile nodes learners clients keys ticks gap pace unrestricted',
   'What is drawn:': 'from to around margin heartbeats title width',
@@ -14,7 +16,8 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Reports and saved files:': 'json reporter output no-cause no-shrink shrink-runs',
   'Debugging:': 'trace-form trace-out request repl-on-failure debugger',
   'Long fuzz sessions:': 'jobs seconds fresh shard queue queue-timeout',
-  'Rarely needed:': 'edition anyway adapter-timeout stderr-out calls-out memory worlds bug',
+  'Rarely needed:':
+    'built-in edition anyway hint download-go adapter-timeout stderr-out calls-out memory worlds bug',
 };
 /** A list of at most so many flags is read at a glance. */
 const UNGROUPED_MAX = 8;
@@ -42,5 +45,6 @@ export function groupedFlags<Flag extends Command | Option>(
     })
     .filter(([, members]) => members.length > 1);
   const common = flags.filter((flag) => !groups.some(([, members]) => members.includes(flag)));
-  return new Map([[COMMON, common], ...groups]);
+  const leading = LEADING.flatMap((name) => common.filter((flag) => flag.name() === name));
+  return new Map([[COMMON, [...new Set([...leading, ...common])]], ...groups]);
 }

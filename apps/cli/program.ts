@@ -18,6 +18,7 @@ import { addExplore, addReplay, addShrink } from './commands/search.ts';
 import { addDiagram, addPlay, addView } from './commands/show.ts';
 import { addCheck, addFmt, addRepl } from './commands/write.ts';
 import { currentWords } from './deprecated.ts';
+import { exitHelp } from './exit-help.ts';
 
 /** In the order of the help. */
 const COMMANDS = [
@@ -81,11 +82,6 @@ async function refuseUnknownTopic(
   );
 }
 
-export const EXIT_HELP = `
-Exit status: 0 everything passed, 1 a test failed, 2 an invalid command or file,
-3 an error in Whitewater or a nondeterministic run, 130 interrupted or the
-output was closed.`;
-
 const COMPLETE_HELP = `
 Add the line for your shell to its start-up file:
   bash        source <(whitewater complete bash)
@@ -119,7 +115,7 @@ export function createProgram(host: Host, onStatus: (status: ExitStatus) => void
     })
     .hook('postAction', () => built?.warnIfChanged())
     .showSuggestionAfterError(true)
-    .addHelpText('afterAll', EXIT_HELP);
+    .addHelpText('afterAll', ({ command }) => exitHelp(command.name()));
   const following: Host = { ...host, codeChanged: () => built?.codeChanged() };
   for (const add of COMMANDS) add({ program, host: following, onStatus });
   program

@@ -70,6 +70,15 @@ export function secondsText(milliseconds: number): string {
   return `${(milliseconds / 1_000).toFixed(milliseconds < 10_000 ? 1 : 0)} s`;
 }
 
+/** What remains of a time limit, rounded up: `42 s left`, `9 min 5 s left`, `2 h 10 min left`. */
+export function timeLeftText(milliseconds: number): string {
+  const seconds = Math.max(0, Math.ceil(milliseconds / 1_000));
+  if (seconds < 60) return `${seconds} s left`;
+  if (seconds < 3_600) return `${Math.floor(seconds / 60)} min ${seconds % 60} s left`;
+  const minutes = Math.ceil(seconds / 60);
+  return `${Math.floor(minutes / 60)} h ${minutes % 60} min left`;
+}
+
 /** A speed in words, rounded down: `1,204 runs/min`. */
 export function speedText(runs: number, milliseconds: number): string {
   const rate = milliseconds <= 0 ? 0 : Math.trunc((runs * 60_000) / milliseconds);

@@ -1,8 +1,9 @@
 // The generated part of docs/reference/commands.md, from the definitions that `--help` prints.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+import { exitHelp } from '../../apps/cli/exit-help.ts';
 import { groupedFlags } from '../../apps/cli/help-groups.ts';
-import { createProgram, EXIT_HELP } from '../../apps/cli/program.ts';
+import { createProgram } from '../../apps/cli/program.ts';
 import { recordingHost } from './recording-host.ts';
 import { type Cells, code, table } from './table.ts';
 
@@ -46,7 +47,7 @@ function notesOf(command: CommandUnknownOpts): string {
   command.configureOutput({ writeOut: (text) => (printed += text) }).outputHelp();
   return printed
     .slice(command.helpInformation().length)
-    .replace(EXIT_HELP, '')
+    .replace(exitHelp(command.name()), '')
     .replace(/^\S.*/gm, asProse)
     .replace(/(^ {2}.*\n)+/gm, (lines) => `\n\`\`\`text\n${lines.replace(/^ {2}/gm, '')}\`\`\`\n`);
 }

@@ -118,9 +118,9 @@ export function addFuzz({ program, host, onStatus }: Setting): void {
 
 const MERGE_HELP = `
 The totals, hash, bugs and exit status are those of the same fuzz session on one
-machine. If the shards had --adapter, --bug or --known, pass the same flags to
-see what happened in each bug. whitewater.config.json counts as those flags;
-to merge where its adapter is not built, add --built-in.
+machine. To see what happened in each bug, pass the flags that told the shards
+what to test, such as --adapter and --known. whitewater.config.json counts as
+those flags; to merge where its adapter is not built, add --built-in.
 
 Examples:
   whitewater merge shard-1 shard-2 --out merged

@@ -4,7 +4,12 @@ import { SILENCE } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
 import type { Host } from '../../system/host.ts';
-import { createProgress, type Progress as Bar, speedText } from '../../system/progress.ts';
+import {
+  createProgress,
+  type Progress as Bar,
+  speedText,
+  timeLeftText,
+} from '../../system/progress.ts';
 import {
   checkAdapterLine,
   counted,
@@ -196,6 +201,7 @@ async function search(
         wanted === Infinity
           ? counted(totals.runs, 'run')
           : `${grouped(totals.runs)} of ${counted(wanted, 'run')}`,
+        ...(timeMs === Infinity ? [] : [timeLeftText(timeMs - elapsed())]),
         speedText(totals.runs - before.totals.runs, host.now() - started),
         ...(runner.state === undefined ? [] : [runner.state]),
         ...(totals.failed === 0 ? [] : [`${grouped(totals.failed)} failed`]),

@@ -1,0 +1,85 @@
+// Commands and flags that people bring from other tools, and the line to type instead. They get a
+// hint and no alias, because each word that works is a promise.
+
+import type { CommandUnknownOpts } from '@commander-js/extra-typings';
+
+/** Our words, and what other tools call them. */
+const COMMANDS: Readonly<Record<string, string>> = {
+  run: 'test tests t exec sim simulate',
+  'run --watch': 'watch dev',
+  replay: 'repro reproduce rerun',
+  shrink: 'minimize minimise reduce tmin',
+  view: 'show open trace show-trace report',
+  check: 'lint validate vet',
+  fmt: 'format',
+  init: 'new create setup',
+  play: 'playground serve ui',
+  repl: 'shell console',
+  complete: 'completion completions',
+  '--version': 'version',
+};
+
+/** The same for flags, without their dashes. Of several matches, the first of the command counts. */
+const FLAGS: Readonly<Record<string, string>> = {
+  grep: 't k run filter match name only pattern test testNamePattern test-name-pattern',
+  seconds: 't time timeout duration time-limit max-time fuzztime max_total_time seconds minutes',
+  minutes: 't time timeout duration time-limit max-time seconds minutes',
+  bail: 'x fail-fast failfast exitfirst maxfail',
+  jobs: 'workers threads parallel concurrency maxWorkers max-workers',
+  runs: 'count iterations num-runs numRuns test-count max-examples',
+  nodes: 'node-count servers',
+  reporter: 'format',
+  update: 'update-snapshots updateSnapshot bless',
+  out: 'o output out-dir output-dir',
+  output: 'out outputFile',
+  save: 'o out output',
+};
+
+const SECONDS_IN: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
+const DURATION = /^(\d{1,6})(?:([smh])(?:ec|in|r)?s?)?$/;
+
+/** The command line with our command in place of the first word, if that is a known habit. */
+export function withOurCommand([typed, ...rest]: readonly string[]): string[] | undefined {
+  const ours = Object.keys(COMMANDS).find((name) => COMMANDS[name].split(' ').includes(typed));
+  return ours === undefined ? undefined : [...ours.split(' '), ...rest];
+}
+
+/** The command line with our flag in place of `flag`, if that is a known habit. */
+export function withOurFlag(
+  words: readonly string[],
+  flag: string,
+  command: CommandUnknownOpts,
+): string[] | undefined {
+  const [name] = flag.split('=');
+  const at = words.findIndex((word) => word.split('=')[0] === name);
+  const optionOf = (ours: string) => command.options.find(({ long }) => long === `--${ours}`);
+  const ours = Object.keys(FLAGS).find(
+    (one) => optionOf(one) && FLAGS[one].split(' ').includes(name.replace(/^--?/, '')),
+  );
+  if (at < 0 || ours === undefined) return undefined;
+  const isJoined = words[at] !== name;
+  if (optionOf(ours)?.required !== true) {
+    // As in `--maxfail 1`.
+    const hasCount = !isJoined && /^\d+$/.test(words[at + 1] ?? '');
+    return words.toSpliced(at, hasCount ? 2 : 1, `--${ours}`);
+  }
+  const value = isJoined ? words[at].slice(name.length + 1) : words.at(at + 1);
+  if (value === undefined) return words.with(at, `--${ours}`);
+  const isTime = ours === 'seconds' || ours === 'minutes';
+  const meant = isTime ? timeLimit(value, name, command) : [`--${ours}`, value];
+  return meant && words.toSpliced(at, isJoined ? 1 : 2, ...meant);
+}
+
+/** `30s` or `5m` as a flag with a number. Without a unit, it is seconds, except for `--minutes`. */
+function timeLimit(
+  value: string,
+  flag: string,
+  { options }: CommandUnknownOpts,
+): string[] | undefined {
+  const [, count, unit = flag === '--minutes' ? 'm' : 's'] = DURATION.exec(value) ?? [];
+  const seconds = Number(count) * SECONDS_IN[unit];
+  if (!(seconds > 0)) return undefined;
+  const hasSeconds = options.some(({ long }) => long === '--seconds');
+  if (hasSeconds && unit === 's') return ['--seconds', String(seconds)];
+  return ['--minutes', String(Number((seconds / 60).toFixed(3)))];
+}
