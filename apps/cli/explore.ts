@@ -13,11 +13,12 @@ import { executeTest, explainTest } from '../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
 import { fingerprinted } from '../system/files/fingerprint.ts';
 import { freeName } from '../system/files/free-name.ts';
+import { plantedBugComments } from '../system/failures/remarks.ts';
 import { makeFolder } from '../system/files/make-folder.ts';
 import { replaceFile } from '../system/files/replace.ts';
 import { behindLinks, targetPath } from '../system/files/target.ts';
 import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
-import { createProgress, type Progress } from '../system/progress.ts';
+import { createProgress, type Progress, timeLeftText } from '../system/progress.ts';
 import { inSlices } from '../system/time-slices.ts';
 import {
   commandName,
@@ -168,16 +169,16 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
     explore,
   });
   const slice = inSlices((ticks) => run.advance(ticks));
-  const isLate = (): boolean =>
-    now.search?.status === 'running' &&
-    host.now() - now.since >= (typed.minutes ?? Infinity) * 60_000;
+  const leftMs = (): number => (typed.minutes ?? Infinity) * 60_000 - (host.now() - now.since);
+  const isLate = (): boolean => now.search?.status === 'running' && leftMs() <= 0;
+  const left = (): string => (typed.minutes === undefined ? '' : `${timeLeftText(leftMs())}, `);
   while (!host.interrupted.aborted && !isLate() && !slice()) {
     const { search, since } = now;
     if (search !== undefined) {
       progress.update(
         search.progress,
         () =>
-          `${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${costOf(search, host.now() - since)})`,
+          `${left()}${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${costOf(search, host.now() - since)})`,
       );
     }
     await breathe();
@@ -259,7 +260,9 @@ async function reportFinding(
 ): Promise<ExitStatus> {
   const { modules, typed, host, progress } = job;
   while (!run.advance(1)) continue;
-  const text = modules.recordingText(test, run.recording);
+  const text = modules.recordingText(test, run.recording, {
+    comments: plantedBugComments(modules),
+  });
   const file =
     typed.out ??
     freeName(`${OUT_FOLDER}/explore-${run.hash.slice(0, 8)}.raft`, host.folder, 'scenario');

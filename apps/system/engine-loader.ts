@@ -2,7 +2,7 @@
 // keeps `--help` fast, and tests bring their own.
 
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import type {
   Diagnostic,
@@ -108,6 +108,8 @@ export type Modules = typeof Language &
   typeof Storms & {
     /** Another implementation than the built-in Raft. */
     readonly raft?: RaftFactory;
+    /** The name of the planted bug, which is that of its folder. */
+    readonly plantedBug?: string;
     /** With a planted bug: starts a test without it. */
     readonly twin?: Language.CauseOptions['twin'];
     /** Whether the search for causes is left out. */
@@ -252,6 +254,7 @@ async function modulesOf(
     const { TestRun } = await import('../../dsl/index.ts');
     return {
       ...(await plantBug(loadBug(bug))),
+      plantedBug: basename(bug),
       twin: (test, options) => new TestRun(test, options),
     };
   } catch (error) {

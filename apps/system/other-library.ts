@@ -29,8 +29,13 @@ export function withOtherLibraryNote(
   return note === undefined ? result : { ...result, notes: [note, ...result.notes] };
 }
 
+/** The replay id that a recorded run names. */
+export function replayIdInComments(text: string): string | undefined {
+  return REPLAY_ID.exec(text)?.[1];
+}
+
 function libraryIn(text: string): string | undefined {
-  const replayId = REPLAY_ID.exec(text)?.[1];
+  const replayId = replayIdInComments(text);
   if (replayId === undefined) return libraryNamedInHeader(text);
   return /:on=([^:]+)/.exec(replayId)?.[1] ?? BUILT_IN;
 }

@@ -25,6 +25,9 @@ const WEIGHTED_RUN_LENGTH_MAX = 60;
 const COSTLY_PROPERTIES = ['assertion', 'convergence'];
 const COSTLY_FACTOR = 2;
 
+/** A scenario with more lines is too long to read. */
+export const READABLE_LINES_MAX = 22;
+
 /** The work that a fuzz session allows for finding the cause of one bug in a library. */
 export const CAUSE_SEARCH_BUDGET = 120_000;
 
@@ -55,6 +58,20 @@ export function allotShrinkBudgets(
   return bugs.map((_, at) =>
     at < weights.length ? WORK_PER_BUG_MIN + Math.floor((rest * weights[at]) / sum) : 0,
   );
+}
+
+/** The estimated work of one random run. */
+export function workOfRandomRun(ticks: number): number {
+  return WORK_PER_PASSED_RUN + ticks * WORK_PER_FUZZED_TICK;
+}
+
+/**
+ * For a bug that `work` has shrunk to so many statements: the work for shrinking a shorter run
+ * instead. 0 if the scenario is readable, or if many bugs share the budget.
+ */
+export function secondTryBudget(statements: number, work: number): number {
+  if (statements <= READABLE_LINES_MAX || 2 * work < GUARANTEED_WORK_PER_BUG) return 0;
+  return Math.min(work, GUARANTEED_WORK_PER_BUG);
 }
 
 /** A bug's relative share of the budget. A longer run needs more candidates, and each takes longer. */

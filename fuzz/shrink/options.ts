@@ -27,6 +27,8 @@ export interface ShrinkOptions extends Strictness {
   readonly raft?: RaftFactory | undefined;
   /** Known bugs to accept, so that a run continues past them. */
   readonly known?: readonly FindingPattern[] | undefined;
+  /** The name of the bug that is planted in the engine, for the result's comment. */
+  readonly plantedBug?: string | undefined;
   /** An engine without the planted bug. A candidate counts only if it passes there. */
   readonly clean?: Engine;
   /** How many runs to spend at most. If they do not suffice, the result may not be minimal. */

@@ -20,6 +20,7 @@ export interface Header {
   readonly strictness: Strictness;
   /** Undefined for the built-in Raft. */
   readonly library: Pick<Implementation, 'name' | 'version'> | undefined;
+  readonly plantedBug?: string | undefined;
   /** Whether the test should expect its violation. */
   readonly expect: boolean;
 }
@@ -30,6 +31,7 @@ const SENTENCE_MAX = 600;
 const PHRASE_MAX = 200;
 const FAILED_ON = '# Failed on ';
 const BUILT_IN = 'the built-in Raft';
+const WITH_BUG = `${BUILT_IN} with the planted bug `;
 const NEEDS_SEED_COMMENT = '# It needs this seed: with some others, the bug did not show.';
 const MAY_NEED_SEED_COMMENT =
   '# It may need this seed: shrinking ended before it had tried others.';
@@ -52,7 +54,7 @@ export function renderShrunkFile(
   const after = violated === undefined ? [] : [`expect violation of ${violated}`];
   const lines = [
     ...comment(oneLine(failureSentenceOf(ending), SENTENCE_MAX)),
-    `${FAILED_ON}${libraryName(header.library)}`,
+    `${FAILED_ON}${libraryName(header)}`,
     `edition ${header.edition}`,
     `test ${quoted(oneLine(titleOf(failure, ending.failedLine?.text), PHRASE_MAX) || 'Failure')}`,
     ...strictnessLines(header.strictness),
@@ -80,11 +82,14 @@ export function libraryNamedInHeader(text: string): string | undefined {
   const line = lines
     .slice(0, end < 0 ? undefined : end)
     .findLast((each) => each.startsWith(FAILED_ON));
-  return line?.slice(FAILED_ON.length).trim();
+  const named = line?.slice(FAILED_ON.length).trim();
+  // Leaving out a planted bug is like fixing it, so that is no other library.
+  return named?.startsWith(WITH_BUG) === true ? BUILT_IN : named;
 }
 
-function libraryName(library: Header['library']): string {
-  return library === undefined ? BUILT_IN : oneLine(nameOf(library), PHRASE_MAX);
+function libraryName({ library, plantedBug }: Header): string {
+  if (library !== undefined) return oneLine(nameOf(library), PHRASE_MAX);
+  return plantedBug === undefined ? BUILT_IN : oneLine(WITH_BUG + plantedBug, PHRASE_MAX);
 }
 
 function titleOf(failure: Failure | undefined, failedLine = ''): string {

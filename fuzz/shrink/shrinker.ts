@@ -82,7 +82,8 @@ export class Shrinker {
     const edition = test.edition ?? DEFAULT_EDITION;
     const library = options.raft?.about;
     const strictness = recordedStrictness(mergeStrictness(options, test), library);
-    this.header = { edition, strictness, library, expect: options.expect ?? false };
+    const { plantedBug, expect = false } = options;
+    this.header = { edition, strictness, library, plantedBug, expect };
     const { failOn = options.failOn ?? test.failOn, waive, stage } = strictness;
     this.test = { ...test, failOn, waive, stage };
     this.reproducer = new Reproducer(engine, this.test, options);

@@ -4,6 +4,7 @@
 // 2. Make the test independent of its seed, before its waits are cut to what that one seed needs.
 // 3. Refine: minimize the test with the rest of the budget.
 
+import { READABLE_LINES_MAX } from './budget.ts';
 import { isSmaller } from './draft.ts';
 import { makeDeterministic } from './passes/make-deterministic.ts';
 import { makeElectionsExplicit } from './passes/make-elections-explicit.ts';
@@ -46,7 +47,6 @@ const REFINEMENT_BUDGET_PERCENT = 80;
  * seeds.
  */
 const LONG_DRAFT_BUDGET_PERCENT = 95;
-const READABLE_LINES_MAX = 22;
 /** Budget is reserved for this many runs with other seeds. */
 const RESERVED_SEED_RUNS = 16;
 /** Caps the random mutations. The budget alone would not, because many mutations need no run. */

@@ -79,7 +79,7 @@ export function targetFailureOf(
  * Whether a run has no detail and no earlier finding that the original lacks. Otherwise a new bug could shrink into a known
  * one, and a list that is made from the scenario would not accept the original run.
  */
-function addsNothingToSignature({ failure }: TestResult, original: Finding): boolean {
+export function addsNothingToSignature({ failure }: TestResult, original: Finding): boolean {
   const { details = [], after = [] } = failure?.finding ?? {};
   return (
     details.every((detail) => original.details?.includes(detail)) &&

@@ -16,7 +16,7 @@ import {
 } from '../report/reporter.ts';
 import type { RunOptions } from '../run/options.ts';
 import type { Bug, Count, Labelled, Line, Overview, Test } from './model.ts';
-import { bugOf, isComment, linesOf, rowOf, statementsOf } from './outcome.ts';
+import { bugOf, isComment, linesOf, rowOf, shrunkCaption, statementsOf } from './outcome.ts';
 import { writeOverview } from './page.ts';
 import { countsOf, groupedBy } from './tests.ts';
 
@@ -146,7 +146,7 @@ export class OverviewReporter implements Reporter {
     const run: Labelled[] = shrunk.command ? [['Run the shrunk test', shrunk.command]] : [];
     return {
       ...card,
-      shrunk: { caption: 'Shrunk', scenario: statementsOf(shrunk.text) },
+      shrunk: { caption: shrunkCaption(shrunk.text), scenario: statementsOf(shrunk.text) },
       commands: [...bug.commands, ...run],
     };
   }

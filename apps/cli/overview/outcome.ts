@@ -1,5 +1,6 @@
 // A finished test as the overview shows it: as a row, and if it failed, as a bug.
 
+import { partlyShrunk } from '../../system/failures/remarks.ts';
 import type { Failure } from '../../../dsl/index.ts';
 import {
   reportFactsOf,
@@ -107,4 +108,9 @@ export function statementsOf(text: string): Line[] {
 
 export function isComment({ text }: Line): boolean {
   return text.trimStart().startsWith('#');
+}
+
+/** The caption of a shrunk scenario, which says if shrinking ended early. */
+export function shrunkCaption(text: string): string {
+  return (partlyShrunk(text) ?? 'shrunk').replace(/^./, (letter) => letter.toUpperCase());
 }

@@ -7,6 +7,7 @@ import {
   printable,
   withoutControlCharacters,
 } from '../../../sim/view/index.ts';
+import { partlyShrunk } from '../../system/failures/remarks.ts';
 import type { TestOutcome } from './reporter.ts';
 
 /** Lines of a scenario that are printed at most. */
@@ -18,7 +19,9 @@ export function sweepLines({ result, seeds, shrunk }: TestOutcome, width: number
   const passed = `seed ${result.seed} failed${seeds.passed === 0 ? '' : ` after ${counted(seeds.passed, 'seed')} had passed`}`;
   if (shrunk === undefined) return [...wrappedWithHangingIndent(passed, width), ''];
   const { before, after, text, command, problem = '' } = shrunk;
-  const size = after < before ? `shrunk from ${grouped(before)} to` : 'the smallest test found has';
+  const verb = partlyShrunk(text) ?? 'shrunk';
+  const size =
+    after < before ? `${verb} from ${grouped(before)} to` : 'the smallest test found has';
   return [
     ...wrappedWithHangingIndent(`${passed}; ${size} ${counted(after, 'statement')}:`, width),
     '',

@@ -6,6 +6,7 @@ import type { TestCase } from '../../../dsl/index.ts';
 import type { Modules } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
+import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkTest } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { Host } from '../../system/host.ts';
@@ -37,7 +38,8 @@ export async function shrinkFailure(
   const shrunk = await shrinkTest(modules, test, { seed }, shrinkWatcher(host, progress));
   progress.hide();
   if (shrunk === undefined) return undefined;
-  const { text, before } = shrunk;
+  const { before } = shrunk;
+  const text = withRemarks(shrunk.text, shrunk);
   const found = { before, after: statementsIn(text), text };
   // Different tests never overwrite each other.
   const mark = createHash('sha256').update(text).digest('hex').slice(0, 8);

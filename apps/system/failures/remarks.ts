@@ -62,6 +62,19 @@ function partsOf(text: string): readonly [string, string] {
   return [lines.slice(0, end).join(''), lines.slice(end).join('')];
 }
 
+/** For the top of a recorded run that has no replay id, which would name the planted bug. */
+export function plantedBugComments({ plantedBug }: { readonly plantedBug?: string }): string[] {
+  if (plantedBug === undefined) return [];
+  return [`Failed on the built-in Raft with the planted bug ${printable(plantedBug)}`];
+}
+
+/** What reports call a scenario in place of "shrunk". Undefined if shrinking came to its end. */
+export function partlyShrunk(text: string): string | undefined {
+  const { unfinished } = remarksIn(text);
+  const why = unfinished === 'cut' ? 'the budget ran out' : 'interrupted';
+  return unfinished && `partly shrunk (${why})`;
+}
+
 /** The rule that a key begins with. */
 export function ruleIn(key: string): RuleId {
   const [, property = '', rule = ''] = /^([\w-]+)(?:\/([\w-]+))?/.exec(key) ?? [];

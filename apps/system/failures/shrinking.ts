@@ -28,12 +28,16 @@ export interface Shrunk {
 
 /** Shrinks a text that needs no other file. Undefined if the text does not fail. */
 export async function shrinkText(
-  modules: Pick<Modules, 'Shrinker' | 'parseFile' | 'printStatements' | 'TestRun' | 'raft'>,
+  modules: Pick<
+    Modules,
+    'Shrinker' | 'parseFile' | 'printStatements' | 'TestRun' | 'raft' | 'plantedBug'
+  >,
   text: string,
   options: ShrinkOptions,
   watcher: Watcher,
 ): Promise<Shrunk | undefined> {
-  const shrinker = new modules.Shrinker(modules, text, { raft: modules.raft, ...options });
+  const { raft, plantedBug } = modules;
+  const shrinker = new modules.Shrinker(modules, text, { raft, plantedBug, ...options });
   if (!shrinker.fails) return undefined;
   let isDone = false;
   while (!isDone && !watcher.isStopped()) {

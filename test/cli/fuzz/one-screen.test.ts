@@ -60,14 +60,15 @@ describe('a fuzz session that passes', () => {
   const waivers = [{ rule: 'vote-cleared', reason: 'it stores that it leads' }];
 
   slow.test.each(['', ' --seed random', ' --shard 1/1'])(
-    'with%s has three lines',
+    'with%s has three lines, and one for its saved scenarios',
     async (options) => {
       useOddLibrary('hides-vote', { protocol: 3, waivers });
       withoutThreads();
       const words = `fuzz --runs 1 ${SMALL}${options}`.split(' ');
       const { out, err, status } = await whitewater(folderWith(FIXED), words);
       expect([status, err]).toEqual([0, '']);
-      expect(linesOf(out).length).toBeLessThanOrEqual(3);
+      expect(out).toMatch(options.includes('shard') ? /^✓ 1 run/ : /saved scenarios: .*\n✓ 1 run/);
+      expect(linesOf(out).length).toBeLessThanOrEqual(4);
     },
   );
 
@@ -76,7 +77,8 @@ describe('a fuzz session that passes', () => {
     withoutThreads();
     const words = `fuzz --runs 1 --edition 0.8 ${SMALL}`.split(' ');
     expect((await whitewater(folderWith(FIXED), words)).out).toMatchInlineSnapshot(`
-      "✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash 79b2d348e43208ce, <time>)
+      "- saved scenarios: 2 passing only by a waiver
+      ✓ 1 run on the core 1: 1 passed, 2 saved scenarios passing only by a waiver  (seed 1, hash 79b2d348e43208ce, <time>)
       Not checked: vote-cleared (waived); learner catch-up (--verbose says why).
       "
     `);

@@ -69,15 +69,15 @@ describe('a campaign that finds bugs', () => {
       const saved = filesIn(join(folder, 'found'));
       const again = await campaign(hostIn(folder), { ...FINDS, seed: 'other' });
       expect(linesWith(again.out, /^✗/)).toMatchInlineSnapshot(`
-      "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
-      ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
-      ✗ saved before: found/no-disruption-1.11-<sum>.raft still fails
-      ✗ Leader elected without a quorum · 4 runs · may need its seed
-      ✗ Commit without a quorum · 1 run · may need its seed
-      ✗ Election without a quorum of pre-votes · 1 run · may need its seed
-      ✗ Commit before a quorum has acknowledged · saved before · may need its seed
-      ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash b7fa96020e4a9fff, <time>)"
-    `);
+        "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
+        ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
+        ✗ saved before: found/no-disruption-1.11-<sum>.raft still fails
+        ✗ Leader elected without a quorum · 4 runs · partly shrunk (the budget ran out) · may need its seed
+        ✗ Commit without a quorum · 1 run · partly shrunk (the budget ran out) · may need its seed
+        ✗ Election without a quorum of pre-votes · 1 run · partly shrunk (the budget ran out) · may need its seed
+        ✗ Commit before a quorum has acknowledged · saved before · partly shrunk (the budget ran out) · may need its seed
+        ✗ 12 runs on the planted bug quorum-too-small: 6 passed, 6 failed, 3 bugs, 3 saved scenarios still failing  (seed other, hash b7fa96020e4a9fff, <time>)"
+      `);
       expect(filesIn(join(folder, 'found'))).toMatchObject(saved);
       const { bug: _bug, ...healthy } = FINDS;
       const healed = await campaign(hostIn(folder), { ...healthy, runs: 2 });
@@ -96,9 +96,9 @@ describe('a campaign that finds bugs', () => {
       "✗ saved before: found/commit-durability-1.0-<sum>.raft still fails
       ✗ saved before: found/commit-durability-1.7-<sum>.raft still fails
       ✗ saved before: found/no-disruption-1.11-<sum>.raft still fails
-      ✗ Commit without a quorum · 2 runs · may need its seed
-      ✗ Commit before a quorum has acknowledged · 6 runs · may need its seed
-      ✗ Election without a quorum of pre-votes · 1 run · may need its seed
+      ✗ Commit without a quorum · 2 runs · partly shrunk (the budget ran out) · may need its seed
+      ✗ Commit before a quorum has acknowledged · 6 runs · partly shrunk (the budget ran out) · may need its seed
+      ✗ Election without a quorum of pre-votes · 1 run · partly shrunk (the budget ran out) · may need its seed
       ✗ 12 runs on the planted bug quorum-too-small: 3 passed, 9 failed, 3 bugs, 3 saved scenarios still failing  (seed 1, hash 4b6ed67fad461ef9, <time>)"
     `);
     expect(filesIn(join(folder, 'found'))).toEqual(saved);

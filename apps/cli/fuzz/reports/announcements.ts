@@ -2,6 +2,7 @@
 // shrunk scenario that the report cannot show yet.
 
 import { counted, wrappedWithHangingIndent, printable } from '../../../../sim/view/index.ts';
+import { partlyShrunk } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
 import { type Host, sentenceWidth } from '../../../system/host.ts';
 import { paintFor } from '../../paint.ts';
@@ -42,7 +43,7 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
     const all = statementLines(text);
     const shown = all.length > STATEMENTS_MAX ? [...all.slice(0, STATEMENTS_MAX), '…'] : all;
     write(
-      `shrunk to ${counted(all.length, 'statement')} in ${printable(file)}: ${labelOf(smallest)}`,
+      `${partlyShrunk(text) ?? 'shrunk'} to ${counted(all.length, 'statement')} in ${printable(file)}: ${labelOf(smallest)}`,
       ...wrappedWithHangingIndent(printable(shown.join('; ')), sentenceWidth(err) - 2).map(
         (line) => `  ${line.trim()}`,
       ),

@@ -13,7 +13,7 @@ import { heldIn } from '../totals.ts';
 import { shardText } from '../shard.ts';
 import { momentsText } from '../variants/moments.ts';
 import type { Bug, Count, Overview } from '../../overview/model.ts';
-import { bugOf, rowOf, statementsOf } from '../../overview/outcome.ts';
+import { bugOf, rowOf, shrunkCaption, statementsOf } from '../../overview/outcome.ts';
 import { writeOverview } from '../../overview/page.ts';
 
 interface Findings {
@@ -124,7 +124,8 @@ function foundBug(
   { options, folder, examiner }: Tools,
 ): Bug {
   const file = shrunk ?? plan ?? known;
-  const lines = statementsOf(folder.textOf(file) ?? '');
+  const text = folder.textOf(file) ?? '';
+  const lines = statementsOf(text);
   const replay = { file: file ?? '', seed: null, line: null, name: null, tested: options };
   const rule = smallest.finding?.rule;
   // Shrinking changes the numbers of nodes, so the message is not about the scenario beside it.
@@ -142,7 +143,8 @@ function foundBug(
         commands:
           file === null ? [] : [['Run this scenario', reproduceCommandLine(replay)] as const],
       };
-  const state = shrunk === null ? (known === null ? 'Not shrunk' : 'Saved earlier') : 'Shrunk';
+  const state =
+    shrunk === null ? (known === null ? 'Not shrunk' : 'Saved earlier') : shrunkCaption(text);
   const recorded =
     smallest.origin === undefined ? { ticket: smallest.ticket } : { file: plan ?? replay.file };
   const whole = reproduceCommandLine({ ...replay, ...recorded });

@@ -81,6 +81,8 @@ export interface FuzzReporter {
   readonly streams?: true;
   begin(head: FuzzSessionHead): void;
   saved(file: string, run: SavedRun): void;
+  /** Before the search, when all saved files have run. */
+  savedDone?(): void;
   /** After the search, for a saved failure that no longer fails on its own seed. */
   rechecked?(saved: SavedOutcome, answer: SavedRecheck): void;
   /** The first run of a bug. */

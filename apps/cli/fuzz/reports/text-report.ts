@@ -22,7 +22,7 @@ import {
 } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import { isRecordedRun } from '../../../system/failures/folder.ts';
-import { needsSeed, remarksIn } from '../../../system/failures/remarks.ts';
+import { needsSeed, partlyShrunk } from '../../../system/failures/remarks.ts';
 import { checkedText } from '../../../system/failures/verdict-words.ts';
 import { type Host, lineWidth } from '../../../system/host.ts';
 import { paintFor } from '../../paint.ts';
@@ -51,6 +51,7 @@ export function textReporter(engine: Engine, host: Host): FuzzReporter {
     streams: true,
     begin: (head) => void (report = new TextReport(head, engine, host)),
     saved: (file, run) => report.saved(file, run),
+    savedDone: () => report.savedDone(),
     rechecked: (saved, answer) => report.rechecked(saved, answer),
     differed: (replayId, run) => report.differed(replayId, run),
     commonCause: (cause) => report.commonCause(cause),
@@ -113,6 +114,21 @@ class TextReport {
     if (state === 'notable') return this.print(line);
     this.others[state] += 1;
     this.detail(line);
+  }
+
+  /** One line for the files that got none of their own. Only the search can call a bug fixed. */
+  savedDone(): void {
+    const { passing, waived, skipped } = this.others;
+    if (this.head.verbose === true || passing + waived + skipped === 0) return;
+    const parts = [
+      passing > 0 && `${grouped(passing)} passing now`,
+      waived > 0 && `${grouped(waived)} passing only by a waiver`,
+      skipped > 0 && `${grouped(skipped)} skipped`,
+    ].filter((part) => part !== false);
+    const { good, remark } = this.look.style;
+    const mark = waived + skipped === 0 ? good('✓') : remark('-');
+    // It does not count as printed, so a clean session keeps its brief summary.
+    this.host.out.write(`${mark} saved scenarios: ${parts.join(', ')}\n`);
   }
 
   rechecked(saved: SavedOutcome, recheck: SavedRecheck): void {
@@ -178,7 +194,8 @@ class TextReport {
     const file = known ?? shrunk ?? plan;
     const scenario = known === null ? report.text : outcome && scenarioOf(outcome);
     const isShrunk = file !== null && !isRecordedRun(file);
-    const isUnfinished = !isShrunk || remarksIn(scenario ?? '').unfinished !== undefined;
+    const partly = partlyShrunk(scenario ?? '');
+    const isUnfinished = !isShrunk || partly !== undefined;
     const onFile = (name: string) => {
       if (outcome !== null) return [[name, commandOn(outcome, name)] as const];
       return file === null
@@ -199,6 +216,7 @@ class TextReport {
       tags: [
         others.length === 0 ? runs : `${counted(reports.length, 'bug')} in ${runs}`,
         ...(isShrunk || file === null ? [] : ['not shrunk']),
+        ...(partly === undefined ? [] : [partly]),
       ],
       scenario,
       facts: [
@@ -276,7 +294,9 @@ class TextReport {
       const { failure } = outcome.result;
       if (failure === undefined || this.shown.has(outcome)) continue;
       const commands = ['view', 'run'].map((name) => [name, commandOn(outcome, name)] as const);
-      const bug = { failure, tags: ['saved before'], scenario: scenarioOf(outcome), commands };
+      const scenario = scenarioOf(outcome);
+      const tags = ['saved before', partlyShrunk(scenario ?? '') ?? []].flat();
+      const bug = { failure, tags, scenario, commands };
       this.section(bugLines(bug, this.look));
       this.longForm(outcome);
     }

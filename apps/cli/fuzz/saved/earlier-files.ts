@@ -62,6 +62,7 @@ export class EarlierFiles {
         if (!this.byGroup.has(group)) this.byGroup.set(group, outcome);
       }
     }
+    this.tools.reporter.savedDone?.();
   }
 
   /** Says of each failure that Whitewater has saved, and that no longer fails, whether its bug is fixed. */

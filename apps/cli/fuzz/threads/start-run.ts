@@ -3,6 +3,7 @@
 import type { RandomFault, RunOptions, TestResult } from '../../../../dsl/index.ts';
 import { NOT_REACHED, type Variant } from '../../../../fuzz/index.ts';
 import type { Modules } from '../../../system/engine-loader.ts';
+import { plantedBugComments } from '../../../system/failures/remarks.ts';
 import type { FuzzSession } from '../schemas.ts';
 import { replayIdIn, specOf } from '../session.ts';
 
@@ -50,7 +51,7 @@ function startVariant(modules: Modules, variant: Variant, options: RunOptions): 
       // That a fault keeps a test from its goal is expected, and turns no rule off.
       return { ...result, gaps: result.gaps?.filter((gap) => gap.text !== NOT_REACHED) ?? [] };
     },
-    planText: () => text,
+    planText: () => [...plantedBugComments(modules).map((line) => `# ${line}`), text].join('\n'),
     faults: new Set(),
   };
 }

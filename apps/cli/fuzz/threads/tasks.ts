@@ -30,6 +30,7 @@ import { replayIdIn } from '../session.ts';
 import { bugOf, digestOf, NOTHING, sumOf } from '../totals.ts';
 import { survey } from '../variants/survey-task.ts';
 import { finish } from './finish.ts';
+import { withSecondTry } from './second-try.ts';
 import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
 
 /** If the fuzz session repeats tests, it has a variant for each run of the range. */
@@ -159,15 +160,18 @@ async function test(
 /** The smallest scenario that shows the same bug. If it is stopped, the smallest so far. */
 async function shrink(
   modules: Modules,
-  { text, runs, work }: ShrinkOrder,
+  order: ShrinkOrder,
   heartbeat: Heartbeat,
 ): Promise<ShrinkAnswer> {
+  const { text, runs, work } = order;
   if (work === 0 || heartbeat.isStopped) return { text: null };
   const budget = { budgetRuns: runs, ...(work !== undefined && { budgetWork: work }) };
   const watcher = { isStopped: () => heartbeat.isStopped, advanced: () => heartbeat.beat() };
-  const shrunk = await shrinkText(modules, text, budget, watcher);
-  if (shrunk !== undefined)
+  const first = await shrinkText(modules, text, budget, watcher);
+  if (first !== undefined) {
+    const shrunk = await withSecondTry(first, order, modules, watcher);
     return { text: withRemarks(shrunk.text, shrunk), problem: shrunk.problem };
+  }
   const problem = 'it was not shrunk, because its recorded run did not fail when it was repeated';
   return { text: null, ...(!watcher.isStopped() && { problem }) };
 }
