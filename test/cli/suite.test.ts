@@ -48,7 +48,7 @@ test('it takes the options of run', async () => {
   const optionsOf = async (name: string) =>
     (await whitewater(folderWith({}), ['help', name])).out.match(/^ {2}(-\w, )?--[\w-]+/gm);
   const own = await optionsOf('suite');
-  expect(own?.filter((option) => !option.endsWith('--jobs'))).toEqual(await optionsOf('run'));
+  expect(own).toEqual(await optionsOf('run'));
 });
 
 slow.test('it leaves out the tests of the core', async () => {

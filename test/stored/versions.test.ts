@@ -79,12 +79,12 @@ describe('a ticket', () => {
     expect(readFileSync(join(folder, 'a.raft'), 'utf8')).toContain(`\nedition ${edition}\n`);
   });
 
-  test('of 0.5.0 needs no warning', async () => {
+  test('of 0.5.0 needs no warning, only the note on later corrections', async () => {
     const ticket = ticketOf('0.5.0', SPEC);
     expect(readTicket(ticket)).toEqual({ ok: true, version: '0.5.0', spec: SPEC });
     expect(await whitewater(folderWith({}), ['replay', ticket])).toMatchObject({
       status: 0,
-      err: '',
+      err: expect.stringMatching(/^note: .*\n$/) as unknown,
     });
   });
 
