@@ -19,7 +19,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   '--version': 'version',
 };
 
-/** The same for flags, without their dashes. Of several matches, the first of the command counts. */
+/** The same for flags, without their dashes. The first match that the command has counts. */
 const FLAGS: Readonly<Record<string, string>> = {
   grep: 't k run filter match name only pattern test testNamePattern test-name-pattern',
   seconds: 't time timeout duration time-limit max-time fuzztime max_total_time seconds minutes',

@@ -1,4 +1,4 @@
-// Habits from other tools get the line to type, and each help says only what is true of its command.
+// Habits from other tools get the line to type, and each help is true of its command.
 
 import { describe, expect, test } from 'vitest';
 import { timeLeftText } from '../../apps/system/progress.ts';
