@@ -145,6 +145,11 @@ export default defineConfig(
     },
   },
   {
+    // The reader fills in its methods.
+    files: ['adapters/javascript/guides/skeleton/raft.ts'],
+    rules: { '@typescript-eslint/no-unused-vars': 'off' },
+  },
+  {
     files: [PURE],
     rules: {
       'no-restricted-globals': ['error', ...bannedGlobals],

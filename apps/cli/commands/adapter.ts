@@ -9,11 +9,15 @@ of your own, no file is changed: \`init\` prints what to add to them. With --con
 or if your code is in its way, the kit goes into a subfolder there. The exit status
 is 1 if a tool that the project needs is missing or too old.
 
+In place of a language, \`tutorial\` and \`skeleton\` write the TypeScript projects of
+the first two guides: a small Raft to break, and an empty one to fill in.
+
 --update finds the kit in the current folder's project, unless you name a folder. It
 changes none of your files, and stops if a file of the kit was edited.
 
 Examples:
   whitewater init
+  whitewater init skeleton my-raft
   whitewater init go --config
   whitewater init rust . --config
   whitewater init python test/raft-adapter --config
@@ -44,7 +48,9 @@ export function addInit({ program, host, onStatus }: Setting): void {
         return;
       }
       const { firstTestCommand, initCommand } = await import('../init/command.ts');
+      const { guideCommand, isGuide } = await import('../init/guides.ts');
       if (language === undefined) onStatus(firstTestCommand(typed, host));
+      else if (isGuide(language)) onStatus(guideCommand(language, folder, typed, host));
       else onStatus(initCommand(language, folder, typed, host));
     });
 }

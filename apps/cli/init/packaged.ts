@@ -7,9 +7,9 @@ import { isKitPath } from './kit.ts';
 import type { Language } from './languages.ts';
 import { kitPages } from './pages.ts';
 
-/** What builds leave behind, the kits' own tests and linters, and a name from 0.5.0. */
+/** What builds leave behind, the kits' tests and linters, the guides, and a name from 0.5.0. */
 const LEFT_OUT =
-  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
+  /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
 /** The kit alone, with its pages. */
 export function packagedKit(language: Language): Map<string, string> {
