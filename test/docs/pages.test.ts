@@ -87,7 +87,9 @@ describe.each(PAGES)('%s', (page) => {
       }
       const [, file = '', name] = /^([a-z-]+\/[a-z/-]+\.ts)(?:#(\w+))?$/.exec(code) ?? [];
       if (file === '') continue;
-      expect(existsSync(file), code).toBe(true);
+      // `src` is in the reader's project.
+      const inRepository = file.replace(/^src\//, 'adapters/javascript/$&');
+      expect(existsSync(inRepository), code).toBe(true);
       if (name === undefined) continue;
       const definition = new RegExp(`\\b(function\\*?|const|class|interface) ${name}\\b`);
       expect(definition.test(readFileSync(file, 'utf8')), code).toBe(true);

@@ -15,7 +15,7 @@ import { checkReadme } from './readme.ts';
 import { checkTap } from './reports.ts';
 import { HOME, programsOf, projectWith, Shell } from './shell.ts';
 import { partsForSystems } from './systems/parts.ts';
-import { checkTutorial, checkWritingARaft } from './tutorial.ts';
+import { checkTutorial, checkWritingARaft, checkWritingInPython } from './tutorial.ts';
 import { checkVitest } from './vitest.ts';
 
 const home = new Shell(HOME);
@@ -71,6 +71,8 @@ const ADAPTERS: Parts = {
   action: async () => checkAction(await withCommand('action')),
   guide: async () => checkGuide(await withCommand('guide')),
   writing: async () => checkWritingARaft(await withCommand('writing'), packed.file),
+  'writing-python': async () =>
+    checkWritingInPython(await withCommand('writing-python'), packed.file),
   lab: async () => checkLab(await withCommand('lab'), packed.paths),
   recipe: async () => checkRecipe(await withCommand('recipe'), packed.file),
   ...Object.fromEntries(
@@ -111,8 +113,8 @@ const DEAREST = [
   'tap',
   // These templates take longest to build. The step `kits` tests their kits.
   ...['rust', 'java'],
-  // `writing` starts from the template for Python, and the step `long` builds the kit for C.
-  ...['python', 'c'],
+  // The step `kits` tests the kit for Python, and the step `long` builds the kit for C.
+  ...['python', 'writing-python', 'c'],
   // These compile Go under Wine, or emulate a processor.
   ...['windows-lab', 'arm64'],
 ];

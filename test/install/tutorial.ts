@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { blocksOf } from '../../tools/docs/pages.ts';
 import { assertShown, commandsOf } from '../docs/transcripts.ts';
+import { sweep } from '../setup/sweep.ts';
 import { runIn } from '../web/carried.ts';
 import type { Shell } from './shell.ts';
 import { patched } from '../../tools/kits/steps.ts';
@@ -23,7 +24,20 @@ export async function checkTutorial(empty: Shell, packed: string): Promise<void>
 
 /** `empty` has `whitewater` on its PATH. */
 export async function checkWritingARaft(empty: Shell, packed: string): Promise<void> {
-  await follow('docs/writing-a-raft.md', empty, packed);
+  const page = 'docs/writing-a-raft.md';
+  const shell = await follow(page, empty, packed);
+  // What the page leaves to the reader, written with the page's own methods.
+  const raft = readFileSync(shell.path('src/raft.ts'), 'utf8');
+  const solution = readFileSync('test/install/writing-a-raft.diff', 'utf8');
+  shell.write('src/raft.ts', patched(raft, solution, `the solution for ${page}`));
+  await shell.run('npx tsc --noCheck false --noEmit --incremental false --tsBuildInfoFile null');
+  for (const command of sweep(['check-adapter', 'suite', 'fuzz --runs 30'], ['fuzz --runs 2']))
+    await shell.run(`whitewater ${command} --stage persistence`);
+}
+
+/** Like `checkWritingARaft`, for the listings in Python. */
+export async function checkWritingInPython(empty: Shell, packed: string): Promise<void> {
+  await follow('docs/kits/python-stages.md', empty, packed);
 }
 
 /**
@@ -36,6 +50,8 @@ async function follow(page: string, empty: Shell, packed: string): Promise<Shell
     if (language === 'sh') continue;
     if (language === 'raft' || language === 'python') {
       shell.write(word, text);
+    } else if (language === 'ts') {
+      assert.equal(readFileSync(shell.path(word), 'utf8'), text, `${page} lists another ${word}`);
     } else if (language === 'diff') {
       shell.write(word, patched(readFileSync(shell.path(word), 'utf8'), text, page));
     } else {
