@@ -95,7 +95,7 @@ slow.test.each(
   },
 );
 
-describe('a built project', () => {
+slow.describe('a built project', () => {
   const built = (files: Files, below = '', outDir = 'dist'): string => {
     const folder = folderWith(files);
     const tsc = join(packageRoot(), 'node_modules/typescript-7/bin/tsc');
