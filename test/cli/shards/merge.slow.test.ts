@@ -159,6 +159,9 @@ test('a merge runs the scenarios that its folder had before', async () => {
     ✗ Unexpected: the only leader is n0 in term 1 · saved before
       \`check no leader\` fails
       n0 won the first election, of term 1, in tick 18; no other node has campaigned since
+      tick 18   n0 campaigns for term 1
+                n0 becomes leader in term 1
+                n0 commits up to 1, from 0
 
         1  cluster of 1
         2  tick 100          ← cause

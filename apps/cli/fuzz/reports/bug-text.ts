@@ -7,6 +7,8 @@ import {
   wrappedWithHangingIndent,
   indented,
   printable,
+  renderFacts,
+  reportTimelineOf,
   type ShortFailureSummary,
   shortFormOf,
   crashOutputSummary,
@@ -54,18 +56,28 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
     .flatMap((sentence) => wrapped(sentence, columns - 2))
     .flatMap((line) => wrappedWithHangingIndent(line, width));
   const hints = 'span' in failure ? failure.why.filter(isAdapterHint) : [];
+  const room = PROSE_MAX - title.length - facts.length;
   const label = (text: string): string => style.faint(text.padEnd(8));
   return [
     ...title.map(style.bad),
     ...indented([
-      ...firstLines(story, PROSE_MAX - title.length - facts.length),
+      ...firstLines(story, room),
       ...hints.flatMap((hint) => wrapped(hint, columns - 2)),
+      ...('span' in failure ? stepLines(failure, room - story.length, look) : []),
       ...(scenario === null ? [] : ['', ...statementLines(scenario, bug, short, look)]),
       '',
       ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
       ...commands.map(([name, command]) => `${label(name)}${style.strong(command)}`),
     ]),
   ];
+}
+
+/** The last steps of a failure's timeline that fit whole into `room` lines. */
+function stepLines(failure: Failure, room: number, look: ReportLook): string[] {
+  const { style, columns, width } = look;
+  const steps = reportTimelineOf(failure).map(({ tick, text }) => [`tick ${tick}`, text] as const);
+  const endings = steps.map((_, from) => renderFacts(steps.slice(from), columns, style, width));
+  return endings.find((lines) => lines.length <= room) ?? [];
 }
 
 /** The headline of a run, with what tells its bug from others of that rule. */
