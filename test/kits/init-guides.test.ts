@@ -1,4 +1,5 @@
-// `init tutorial` and `init skeleton`. test/install/tutorial.ts builds them, and follows the guides.
+// `init tutorial` and `init skeleton`. test/install/tutorial.ts builds them, and follows the
+// guides.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
