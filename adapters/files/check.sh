@@ -23,17 +23,17 @@ check() {
   expect 0 '^3 passed' "${run[@]}" "$adapter nothing" adapters/files
   expect 0 ' passed' fuzz --runs 10 --seed 1 --edition 0.8 --jobs 1 --fresh --out "$scratch/out" --adapter "$adapter nothing"
   expect 1 'not synced yet: the data of log' "${run[@]}" "$adapter log-sync" adapters/files/entry.raft
-  expect 1 'violates +election safety' "${run[@]}" "$adapter folder-sync" adapters/files/vote.raft
+  expect 1 '^✗ Two leaders in one term' "${run[@]}" "$adapter folder-sync" adapters/files/vote.raft
   expect 1 ' 1 violated' "${run[@]}" "$adapter file-sync" adapters/files/vote.raft
   expect 1 ' 1 violated' "${run[@]}" "$adapter tail-check" adapters/files/tail.raft
-  expect 0 'not checked in 3 runs: durability' "${run[@]}" "$adapter log-sync unseen" adapters/files
+  expect 0 '^not checked: durability' "${run[@]}" "$adapter log-sync unseen" adapters/files
 }
 
 # A kit that cannot see syncs must ask the adapter to declare `unseenSyncs`, and must then accept
 # it.
 check_without_hooks() {
   expect 2 '[uU]nseenSyncs' run --no-cause adapters/files/entry.raft --adapter "$1 nothing"
-  expect 0 'not checked in 1 run: durability' run adapters/files/entry.raft --adapter "$1 nothing unseen"
+  expect 0 '^not checked: durability' run adapters/files/entry.raft --adapter "$1 nothing unseen"
 }
 
 (($# > 0)) || set -- go java

@@ -25,7 +25,7 @@ node bin/whitewater.js check-adapter "$original"
 # Other defects fail some of them too.
 for run in 1.{12..19} 1.{0..11}; do
   status=0
-  node bin/whitewater.js replay "$run" --no-cause --adapter "$original" >"$scratch/report" || status=$?
+  node bin/whitewater.js replay "$run" --no-cause --verbose --adapter "$original" >"$scratch/report" || status=$?
   if ((status == 1)) && grep -qi 'state.machine.safety' "$scratch/report" &&
     node bin/whitewater.js replay "$run" --no-cause --adapter "$repaired" >/dev/null; then
     printf 'The black box finds the snapshot defect in run %s:\n' "$run"

@@ -35,6 +35,7 @@ import {
 } from '../../sim/view/index.ts';
 import { typedLine } from './command-line.ts';
 import { paintFor } from './paint.ts';
+import { causeLines } from './report/cause-lines.ts';
 import { renderFailure, reportLook } from './report/failure.ts';
 import { scenarioLines } from './report/shrunk.ts';
 import { chosenTests } from './run/load.ts';
@@ -282,7 +283,7 @@ async function reportFinding(
     seed,
     hash,
     file,
-    text,
+    text: fingerprinted(text),
   });
   if (typed.json !== true) host.out.write(['', ...scenarioLines(text), '', ''].join('\n'));
   try {
@@ -298,9 +299,9 @@ async function reportFinding(
   const result = await explainTest(engine, saved, replayed, host.interrupted, progress);
   progress.hide();
   const outcome = { result, replay: replayOf(result, saved, [saved], typed) };
-  host.out.write(
-    `${renderFailure(outcome, reportLook(host.out, paintFor(host.out))).join('\n')}\n`,
-  );
+  const look = { ...reportLook(host.out, paintFor(host.out)), detail: 'brief' } as const;
+  const causes = result.failure ? causeLines(result.failure, outcome.replay, look) : [];
+  host.out.write(`${[...renderFailure(outcome, look), ...causes].join('\n')}\n`);
   return EXIT.failed;
 }
 

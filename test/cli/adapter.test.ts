@@ -172,7 +172,10 @@ slow.test.each([
     host.interrupt();
   };
   const adapter = ['--adapter', `"${process.execPath}" "${host.folder}/adapter.mjs" 1.2`];
-  await runCommandLine([...words, '--verbose', ...adapter], { ...host, err: { ...host.err, write } });
+  await runCommandLine([...words, '--verbose', ...adapter], {
+    ...host,
+    err: { ...host.err, write },
+  });
   const [notice, reportSoFar] = early;
   expect([notice.startsWith('✗ '), reportSoFar.includes('✗')]).toEqual([true, false]);
   expect(notice).toContain(place);

@@ -35,7 +35,9 @@ async function ran(folder: string, line: string): Promise<Record<string, unknown
 /** The Raft that the end of a report names. */
 async function raftOf(folder: string, line: string): Promise<string | undefined> {
   const { out } = await whitewater(folder, wordsOf(line));
-  return [...out.matchAll(/\b(?:on|tests)\s(odd\s1|the\sbuilt-in\sRaft)/g)].at(-1)?.[1].replaceAll('\n', ' ');
+  return [...out.matchAll(/\b(?:on|tests)\s(odd\s1|the\sbuilt-in\sRaft)/g)]
+    .at(-1)?.[1]
+    .replaceAll('\n', ' ');
 }
 
 /** The words after `whitewater` in the line that repeats a failure. */

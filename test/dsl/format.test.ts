@@ -16,7 +16,8 @@ function formatted(text: string): string {
 /** The meaning of tests: the tree without positions, and keywords in one case. */
 function meaning(text: string): unknown {
   const { tests, diagnostics } = parse(text);
-  expect(diagnostics).toEqual([]);
+  // Drawn commands may happen to read as a statement, which older editions only warn of.
+  expect(diagnostics.filter(({ message }) => !message.startsWith('this reads as'))).toEqual([]);
   const shaped = tests.map(({ cluster, statements, seed, convergence, variables }) => [
     ...[cluster, statements, seed, convergence, [...variables]],
   ]);

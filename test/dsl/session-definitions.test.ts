@@ -40,7 +40,7 @@ test('a forked session has its own definitions, and undo removes a definition', 
   session.undo(2);
   while (!session.advance(Infinity));
   expect(type(session, 'nap')).toMatchInlineSnapshot(
-    `"see \`docs/reference/language.md\` for all commands"`,
+    `"see "Statements" in \`docs/reference/language.md\`"`,
   );
 });
 

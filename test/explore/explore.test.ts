@@ -165,7 +165,7 @@ describe('`whitewater explore`', () => {
       exhausted: false,
       text: readFileSync(join(folder, found.file), 'utf8'),
     });
-    expect((await whitewater(folder, ['run', found.file])).out).toContain(found.hash);
+    expect((await whitewater(folder, ['run', found.file, '--verbose'])).out).toContain(found.hash);
   });
 
   it('lets --scope override the scope in the file', async () => {

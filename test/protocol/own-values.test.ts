@@ -55,7 +55,7 @@ test.each([
 test('`own` values do not change the hash, and a failure report shows the latest ones', () => {
   const { failure, hash } = run('check no leader', USUAL);
   expect(hash).toBe(run('check no leader', () => ({})).hash);
-  expect(failureSections(failure!, { columns: 100, detail: 'brief' }).at(-1)).toEqual([
+  expect(failureSections(failure!, { columns: 100, detail: 'brief' })[1]).toEqual([
     'own       n0: id is 0, phase is Idle, Commit is -1.5, termStart is 1',
     '          n1: id is 1, phase is Idle, Commit is -1.5',
     '          n2: id is 2, phase is Idle, Commit is -1.5',

@@ -39,7 +39,7 @@ function check(name: string, variant: Variant): void {
   const hashes = () => whitewater(folder, 'run scenarios').match(/\b[\da-f]{16}\b/g);
   assert.deepEqual(hashes() ?? assert.fail('the report has no hash'), hashes());
   for (const { name: bug, test, finds } of BUGS) {
-    assert.match(whitewater(folder, `suite ${test} --no-cause`, bug), finds);
+    assert.match(whitewater(folder, `suite ${test} --no-cause --verbose`, bug), finds);
   }
   const sample = BUGS.map(({ test }) => test).join(' ');
   const lines = [values.whole ? 'suite' : `suite ${sample}`];

@@ -61,16 +61,15 @@ function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('stage/');
 }
 
-/**
- * The gaps that hold for a whole session, those of a server first, because its adapter can close
- * them.
- */
+/** The gaps of a whole session. Those that a change of the adapter can close come first. */
 export function lastingGaps(gaps: readonly CountedGap[]): readonly CountedGap[] {
-  if (!gaps.some(isOfServer)) return gaps;
+  const isOfSyncs = ({ code }: CountedGap): boolean => code === 'durability/unseen-syncs';
+  if (!gaps.some(isOfServer))
+    return [...gaps.filter(isOfSyncs), ...gaps.filter((gap) => !isOfSyncs(gap))];
   // Some gap is in every run, because no server can do all that the built-in Raft can.
   const total = Math.max(...gaps.filter((gap) => !isWholeTest(gap)).map(({ runs }) => runs));
-  const isLasting = ({ code, runs }: CountedGap): boolean =>
-    code !== 'durability/unseen-syncs' && (code !== 'server/no-snapshot' || runs === total);
+  const isLasting = (gap: CountedGap): boolean =>
+    !isOfSyncs(gap) && (gap.code !== 'server/no-snapshot' || gap.runs === total);
   return [...gaps.filter(isOfServer), ...gaps.filter((gap) => !isOfServer(gap))].filter(isLasting);
 }
 

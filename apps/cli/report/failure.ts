@@ -119,7 +119,11 @@ export function renderFailure(
       ];
   // The name says what the test is about. A test without one is called after its line.
   const isNamed = isBrief && !/^test at line \d+$/.test(test);
-  const opened = (opening?.facts ?? []).toSpliced(1, 0, ...(isNamed ? [['test', test] as const] : []));
+  const opened = (opening?.facts ?? []).toSpliced(
+    1,
+    0,
+    ...(isNamed ? [['test', test] as const] : []),
+  );
   const sections = [
     runs?.flatMap((line) => wrappedWithHangingIndent(line, width)) ?? [],
     ...(failure === undefined ? [] : failureSections(failure, look, opened)),
