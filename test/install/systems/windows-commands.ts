@@ -23,8 +23,8 @@ export async function checkCommands(wine: Wine): Promise<void> {
   await wine.same('whitewater replay 1.3');
 
   wine.linux.write('my folder/it fails.raft', FAILS.join('\r\n'));
-  const said = await wine.run('whitewater run "my folder\\it fails.raft"', 1);
-  assertSameHashes(await wine.run(printedCommand(said, 'reproduce'), 1), said);
+  const said = await wine.run('whitewater run "my folder\\it fails.raft" --verbose', 1);
+  assertSameHashes(await wine.run(`${printedCommand(said, 'reproduce')} --verbose`, 1), said);
 }
 
 /** The command that a report prints after a label. It must begin as the user's did. */
