@@ -16,7 +16,15 @@ const SECTIONS = ['## Membership changes', '## Snapshots'];
 const ABOVE = [`edition ${NEWEST_EDITION}`, 'cluster of 5', 'elect 0', 'tick until all follow 0'];
 
 /** The only reasons for which a library may skip an example. */
-const FEATURES = ['changes', 'learners', 'joint-consensus', 'transfer', 'snapshots'];
+const FEATURES = [
+  'changes',
+  'learners',
+  'automatic-promotion',
+  'read-only-peers',
+  'joint-consensus',
+  'transfer',
+  'snapshots',
+];
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 
