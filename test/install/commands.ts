@@ -61,6 +61,7 @@ const USES: Readonly<Record<string, (user: User) => Promise<unknown>>> = {
   },
   async run(user) {
     await user.type('run fails.raft', /^ +reproduce /m, 1);
+    await user.type('run fails.raft --verbose', /^ +debug /m, 1);
     await user.type('run "my golden.raft"', /^ +accept /m, 1);
     await user.type('run fails.raft --seeds 1..3', /whitewater-out/, 1);
     user.keep(await user.type(`run scenarios --adapter ${ADAPTER}`, /^1 passed/m));
