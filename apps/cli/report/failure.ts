@@ -188,8 +188,10 @@ export function renderRepeats(
     failure === undefined
       ? `? ${count} ${sameCause.length === 1 ? 'was' : 'were'} inconclusive like ${placeOf(first)}`
       : `✗ ${count} failed like ${placeOf(first)}: ${shortFormOf(failure).headline}`;
-  const places = sameCause.slice(0, PLACES).map(placeOf);
-  const rest = sameCause.length - places.length;
+  // The tests that a `for` line makes have one place.
+  const all = [...new Set(sameCause.map(placeOf))];
+  const places = all.slice(0, PLACES);
+  const rest = all.length - places.length;
   const more = rest === 0 ? '' : ` and ${grouped(rest)} more, which --reporter tap lists`;
   return [
     ...wrappedWithHangingIndent(title, width + 2).map(failure ? style.bad : style.remark),
