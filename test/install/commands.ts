@@ -34,7 +34,7 @@ class User {
     const said = await this.shell.run(`${program} ${words}`, status);
     assert.match(said, says, `${program} ${words}:\n${said}`);
     for (const [, line, start] of said.matchAll(
-      /(?:^|: | {2}|type )((?:cd .* && )?((?:npx |\S*\/)?whitewater) [a-z-]+(?: .*)?)$/gm,
+      /(?:^|: | {2}|type |reproduce )((?:cd .* && )?((?:npx |\S*\/)?whitewater) [a-z-]+(?: .*)?)$/gm,
     )) {
       if (!line.startsWith('cd ')) assert.equal(start, program, line);
       // A word in capitals stands for something that only the user knows.
