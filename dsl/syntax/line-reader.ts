@@ -10,7 +10,13 @@
 // `$`.
 
 import type { IToken } from 'chevrotain';
-import { DEFAULT_EDITION, type EditionName, EDITIONS, isEdition } from '../../sim/index.ts';
+import {
+  DEFAULT_EDITION,
+  type EditionName,
+  EDITIONS,
+  isEdition,
+  isNewerVersion,
+} from '../../sim/index.ts';
 import { statementKinds } from '../statements/kinds.ts';
 import type { Ambiguity } from './ambiguity.ts';
 import type { Action, Statement } from './ast.ts';
@@ -178,6 +184,8 @@ export class LineReader {
   }
 
   private interpret(tokens: IToken[], accept: ReportDiagnostic): LineReadResult {
+    const ofKey = this.readingOfOperatorKey(tokens);
+    if (ofKey !== undefined) return this.acceptReading(ofKey, tokens);
     const [meant, other] = this.readingsWithVariables(tokens);
     if (meant !== undefined && meant.doubt === undefined && other === undefined)
       return this.acceptReading(meant, tokens);
@@ -224,6 +232,19 @@ export class LineReader {
     return {
       parts: parts.map((part) => ({ ...part, parsed: withoutDefinitionName(part.parsed) })),
     };
+  }
+
+  /** Before edition 1.2, `operator is done` is about the key `operator`, if the file has one. */
+  private readingOfOperatorKey(tokens: readonly IToken[]): LineReading | undefined {
+    if (!tokens.some(({ image }) => image === 'operator')) return undefined;
+    if (!isNewerVersion('1.2', this.edition) || !this.context.isKey('operator')) return undefined;
+    const text = lineText(tokens);
+    const spelt = text.replace(
+      /(?<= )(?:the )?operator(?= is (?:not )?done\b)/g,
+      'stateMachine.operator',
+    );
+    const [only, other] = spelt === text ? [] : this.readings(spelt);
+    return other === undefined && only?.doubt === undefined ? only : undefined;
   }
 
   private acceptReading(reading: LineReading, tokens: readonly IToken[]): LineReadResult {

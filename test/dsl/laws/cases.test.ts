@@ -182,3 +182,14 @@ it.each([
 ])('`%s` fails, and says what to write', (lines, hint) => {
   expect(runIn('1.2', lines).failure?.why).toContainEqual(expect.stringContaining(hint));
 });
+
+it.each([
+  'eventually operator is done',
+  'tick until the operator is done',
+  'check operator is not done',
+])('`%s` keeps its meaning in edition 1.1 if the test has the key `operator`', (line) => {
+  const [plain, spelt] = [line, line.replace(/(?:the )?operator/, 'stateMachine.operator')].map(
+    (one) => runIn('1.1', `client 1 writes operator = done; ${one}; crash 0`),
+  );
+  expect(plain).toMatchObject({ verdict: 'passed', hash: spelt.hash, notes: [] });
+});
