@@ -123,6 +123,11 @@ function acknowledge(node: Node, request: AppendRequest, matched: LogIndex, out:
   });
 }
 
+/** Whether a refusal need not wait for a snapshot that is being written. It promises nothing. */
+function keepsContact({ options, stableTerm, currentTerm }: Node): boolean {
+  return options.steadyTransfers === true && stableTerm === currentTerm;
+}
+
 function refuseAppend(
   node: Node,
   request: AppendRequest,
@@ -132,7 +137,7 @@ function refuseAppend(
 ): void {
   out.events.push({ kind: 'append-refused', leader: request.from, reason: refusal, index });
   const hintIndex = node.log.lastIndexWithTermAtMost(request.prevLogIndex, request.prevLogTerm);
-  out.messagesAfterWrite.push({
+  (keepsContact(node) ? out.messages : out.messagesAfterWrite).push({
     kind: 'append-response',
     from: node.id,
     to: request.from,

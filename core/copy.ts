@@ -39,6 +39,7 @@ export function copyNode(node: Node): Node {
     owesInstall: node.owesInstall ?? false,
     formerSource: node.formerSource,
     loans: node.loans,
+    fetchers: node.fetchers,
     awaitedReport: node.awaitedReport,
   };
 }
@@ -55,6 +56,7 @@ function copyRole(role: Role): Role {
         askedTicks: role.askedTicks,
         upstream: role.upstream,
         members: role.members,
+        ...(role.unfedTicks !== undefined && { unfedTicks: role.unfedTicks }),
       };
     case 'pre-candidate':
       return { kind: 'pre-candidate', ballots: role.ballots.slice(), round: role.round };
@@ -87,6 +89,8 @@ function copyLeader(role: Leader): Leader {
     transfer: role.transfer === null ? null : { ...role.transfer },
     hasOrderedCampaign: role.hasOrderedCampaign,
     settledIndex: role.settledIndex,
+    rejoins: role.rejoins?.slice(),
+    gaps: role.gaps?.slice(),
   };
 }
 

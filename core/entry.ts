@@ -21,7 +21,7 @@ export interface Entry {
   /** Term of the leader that made it; never 0. */
   readonly term: Term;
   readonly kind: EntryKind;
-  /** Opaque to the core. Empty unless `kind` is `command`. Its size counts UTF-16 code units. */
+  /** Opaque to the core. Empty in other kinds, except for a `Host`'s note in a no-op. */
   readonly command: string;
   /** The members from this entry on. Null unless `kind` is `configuration`. */
   readonly configuration: Configuration | null;
@@ -79,7 +79,7 @@ function checksumOf(
   return configuration === null ? sum : mixConfiguration(sum, configuration);
 }
 
-/** The size for `batchSizeMax`: the length of the command, plus one for the entry itself. */
+/** The size for `batchSizeMax`: the command's UTF-16 code units, plus one for the entry. */
 export function entrySize(entry: Entry): number {
   return entry.command.length + 1;
 }

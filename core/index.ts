@@ -49,7 +49,14 @@ export {
 } from './entry.ts';
 export { campaign, type CampaignManner, forgetLeader, setElectionTimeout } from './election.ts';
 export { acknowledgeApply, acknowledgeWrite, step, tick } from './inputs.ts';
-export { propose, type ProposalOutcome, recordRequest, stepDown } from './leadership.ts';
+export {
+  appendNote,
+  excuseDisk,
+  propose,
+  type ProposalOutcome,
+  recordRequest,
+  stepDown,
+} from './leadership.ts';
 export { Log, LOG_START, type LogBase } from './log.ts';
 export {
   awaitsAddition,
@@ -87,6 +94,7 @@ export {
   type VoteRequest,
   type VoteResponse,
 } from './messages.ts';
+export { TextSum } from './mix.ts';
 export {
   type Candidate,
   type CatchUp,
@@ -136,10 +144,11 @@ export {
   type SyncedChecksums,
   termAndVoteChecksum,
 } from './recovery.ts';
+export { compactionLimit } from './rejoining.ts';
 export { reportUnreachable } from './replication.ts';
 export { type SessionCheck, SessionTable } from './sessions.ts';
 export { dataChecksumOf, isIntact, type PartialSnapshot, type Snapshot } from './snapshot.ts';
-export { compactLog, recordSnapshot, takeSnapshot } from './snapshot-taking.ts';
+export { compactLog, recordSnapshot, takeSnapshot, takeSnapshotAt } from './snapshot-taking.ts';
 export { transferLeadership, type TransferOutcome } from './transfer.ts';
 export {
   type LogIndex,

@@ -2,17 +2,25 @@
 // clients and operators are in the files of their subjects; index.ts lists them.
 
 import { assert } from './assert.ts';
+import { tickFetchers } from './fetchers.ts';
 import { endCall } from './end-call.ts';
 import { advanceCommitIndex } from './commit.ts';
 import { countOwnVote, tickElectionTimer } from './election.ts';
 import { hasLostQuorum, isStalledByDisk, stopLeading, tickHeartbeats } from './leadership.ts';
-import { isForPredecessor, mustSettle, settleConfiguration, tickLearners } from './membership.ts';
+import {
+  feedLearners,
+  isForPredecessor,
+  mustSettle,
+  settleConfiguration,
+  tickLearners,
+} from './membership.ts';
 import type { Message } from './messages.ts';
 import { type Leader, type Node, UNDRAWN } from './node.ts';
 import type { Output, WritePosition } from './output.ts';
 import { tickFormerPeer, tickLoans, tickReadOnly } from './read-only.ts';
 import { awaitsRounds, beginLeaseRound, confirmReads } from './reads.ts';
 import { receive } from './receive.ts';
+import { tickRejoins } from './rejoining.ts';
 import { maybeOrderCampaign, tickTransfer } from './transfer.ts';
 import type { LogIndex } from './types.ts';
 
@@ -30,11 +38,12 @@ export function step(node: Node, message: Message, out: Output): void {
 
 /**
  * What a leader does when it may have learned something: it confirms reads, continues a transfer,
- * and finishes a configuration change.
+ * feeds its learners, and finishes a configuration change.
  */
 function followUp(node: Node, leader: Leader, out: Output): void {
   if (awaitsRounds(leader)) confirmReads(node, leader, out);
   if (leader.transfer !== null) maybeOrderCampaign(node, leader, out);
+  if (node.configuration.learners.length > 0) feedLearners(node, leader, out);
   if (mustSettle(node, leader)) settleConfiguration(node, leader, out);
 }
 
@@ -50,6 +59,7 @@ export function tick(node: Node, electionTimeout: number, out: Output): void {
     countOwnVote(node, out);
   }
   if (node.loans !== undefined) tickLoans(node, node.loans);
+  if (node.fetchers !== undefined) tickFetchers(node, node.fetchers);
   if (node.formerSource !== undefined) tickFormerPeer(node, node.formerSource, out);
   if (node.role.kind !== 'leader') node.unheardTicks += 1;
   if (node.role.kind === 'leader') {
@@ -76,6 +86,7 @@ function tickLeader(node: Node, leader: Leader, out: Output): void {
   }
   tickTransfer(node, leader, out);
   tickLearners(node, leader, out);
+  if (leader.rejoins !== undefined) tickRejoins(node, leader, leader.rejoins);
   beginLeaseRound(node, leader);
   tickHeartbeats(node, leader, out);
   followUp(node, leader, out);

@@ -5,10 +5,10 @@ import { assert } from './assert.ts';
 import { endCall } from './end-call.ts';
 import { adoptConfiguration } from './configuration-history.ts';
 import { type EntryContent, makeEntry } from './entry.ts';
-import type { Leader, Node } from './node.ts';
+import type { Leader, Node, PeerProgress } from './node.ts';
 import type { Output, StepDownReason } from './output.ts';
 import { isQuorum } from './quorum.ts';
-import { feedPeer, sendHeartbeat } from './replication.ts';
+import { feedPeer, sendEmptyRequest, sendHeartbeat } from './replication.ts';
 import { becomeFollower } from './transitions.ts';
 import {
   isRequestId,
@@ -20,7 +20,7 @@ import {
   type Term,
 } from './types.ts';
 
-const NO_OP: EntryContent = {
+export const NO_OP: EntryContent = {
   kind: 'no-op',
   command: '',
   configuration: null,
@@ -81,9 +81,19 @@ export function propose(
 
 /** Appends an entry without an effect, which only puts a request into the sessions. */
 export function recordRequest(node: Node, request: RequestId, out: Output): ProposalOutcome {
+  return appendNote(node, request, '', out);
+}
+
+/** Appends a no-op with a text, which is for the servers and not for their state machines. */
+export function appendNote(
+  node: Node,
+  request: RequestId,
+  note: string,
+  out: Output,
+): ProposalOutcome {
   const { role, leaderId } = node;
   if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
-  const record = { kind: 'no-op', request, command: '', configuration: null } as const;
+  const record = { kind: 'no-op', request, command: note, configuration: null } as const;
   const index = appendOwn(node, role, record, out);
   endCall(node, out);
   return { ok: true, term: node.currentTerm, index };
@@ -98,7 +108,26 @@ export function tickHeartbeats(node: Node, leader: Leader, out: Output): void {
     if (progress === undefined) continue;
     progress.silentTicks += 1;
     if (progress.silentTicks >= heartbeatTicks) sendHeartbeat(node, leader, peer, out);
+    if (leader.contacted[peer] !== true && isOverdue(node, leader, peer, progress))
+      sendEmptyRequest(node, leader, peer, out);
   }
+}
+
+/**
+ * Responses to entries wait for the peer's disk, which may be writing a snapshot. A steady flow of
+ * entries, or a repeated probe, leaves no room for the heartbeat that the quorum check needs.
+ */
+function isOverdue(
+  { options }: Node,
+  leader: Leader,
+  peer: NodeId,
+  progress: PeerProgress,
+): boolean {
+  if (options.steadyTransfers !== true || progress.flow === 'snapshot') return false;
+  const isHalfTime = leader.quorumCheckTicks === options.electionTimeoutTicksMin >> 1;
+  if (!isHalfTime) return false;
+  const hasAnswered = (leader.answeredRound[peer] ?? 0) > 0;
+  return progress.flow === 'probe' ? hasAnswered : progress.inflight.length > 0;
 }
 
 /** Sends a message to every peer at once. */
@@ -132,6 +161,11 @@ export function hasLostQuorum(node: Node, leader: Leader): boolean {
   const reached = isQuorum(node.configuration, leader.contacted);
   for (let id = 0; id < leader.contacted.length; id++) leader.contacted[id] = false;
   return !reached;
+}
+
+/** The server knows why its disk takes long, so the time until now does not count as a stall. */
+export function excuseDisk({ role }: Node): void {
+  if (role.kind === 'leader') role.progressTick = role.ticks;
 }
 
 /**

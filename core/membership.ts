@@ -17,12 +17,13 @@ import {
   configurationOf,
 } from './configuration.ts';
 import { configurationContent } from './entry.ts';
-import { appendOwn, broadcastHeartbeat, stopLeading } from './leadership.ts';
+import { appendOwn, broadcastHeartbeat, NO_OP, stopLeading } from './leadership.ts';
 import type { Message } from './messages.ts';
 import type { Leader, Node } from './node.ts';
+import { isBarrierUp, lastIndexFor } from './non-voter-barrier.ts';
 import type { Output } from './output.ts';
 import { dropRemovedPeers } from './peers.ts';
-import { sendHeartbeat } from './replication.ts';
+import { feedPeer, sendHeartbeat } from './replication.ts';
 import { type LogIndex, NO_REQUEST, type NodeId, type RequestId, type Term } from './types.ts';
 
 /** Whether a change of the members started. It is complete when C-new is committed. */
@@ -54,7 +55,10 @@ export type ChangeRefusal =
     }
   /** Without joint consensus: the change affects `count` voters, and only one is allowed. */
   | { readonly ok: false; readonly reason: 'more-than-one'; readonly count: number }
-  /** Without joint consensus: the leader has not committed an entry of its own term yet. */
+  /**
+   * The leader has not committed an entry of its own term yet. It must before any change without
+   * joint consensus, and with `nonVoterBarrier` before it adds a voter.
+   */
   | { readonly ok: false; readonly reason: 'no-commit-in-term' };
 
 /**
@@ -77,6 +81,12 @@ export function changeConfiguration(
     checkChange(node, leader, target) ?? (stays ? null : checkSingleChange(node, target));
   if (refusal !== null) return refusal;
   const from = node.configuration;
+  // The leader would send a new voter uncommitted entries that come before its addition.
+  if (isBarrierUp(node) && target.voters.some((id) => !from.voters.includes(id))) {
+    liftBarrierSoon(node, leader, out);
+    endCall(node, out);
+    return { ok: false, reason: 'no-commit-in-term' };
+  }
   const isDirect = !node.options.jointConsensus || sameVoters(from, target);
   const configuration = isDirect && !stays ? target : jointOf(from, members);
   const content = configurationContent(configuration, request);
@@ -176,9 +186,33 @@ export function settleConfiguration(node: Node, leader: Leader, out: Output): vo
     return;
   }
   for (const peer of leader.targets) {
-    if (!isMember(configuration, peer)) sendHeartbeat(node, leader, peer, out);
+    if (isMember(configuration, peer)) continue;
+    // The barrier may have held back the entry that removes this peer.
+    if (node.options.nonVoterBarrier === true) feedPeer(node, leader, peer, out);
+    sendHeartbeat(node, leader, peer, out);
   }
   dropRemovedPeers(node, leader);
+}
+
+/** Sends the learners what `nonVoterBarrier` has held back, as soon as they may have it. */
+export function feedLearners(node: Node, leader: Leader, out: Output): void {
+  if (node.options.nonVoterBarrier !== true) return;
+  for (const learner of node.configuration.learners) {
+    if (leader.peers[learner]?.flow !== 'replicate') continue;
+    feedPeer(node, leader, learner, out);
+    const next = leader.nextIndex[learner] ?? 1;
+    if (next > lastIndexFor(node, learner) && next <= node.log.lastIndex)
+      liftBarrierSoon(node, leader, out);
+  }
+}
+
+/**
+ * Only an entry of its own term lets a leader commit earlier ones. Without the option `noOp`, it
+ * has none until a client writes, so it appends a no-op after all once someone waits for that.
+ */
+function liftBarrierSoon(node: Node, leader: Leader, out: Output): void {
+  if (node.log.lastTerm !== node.currentTerm && leader.transfer === null)
+    appendOwn(node, leader, NO_OP, out);
 }
 
 /** One tick of the learners. Staged learners that keep up become voters. */

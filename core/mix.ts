@@ -10,10 +10,34 @@ export function mix(sum: number, value: number): number {
 
 /** Folds a string into a running sum: its length, then its UTF-16 code units. */
 export function mixText(sum: number, text: string): number {
-  let h = mix(sum, text.length);
-  for (let offset = 0; offset < text.length; offset++) {
+  return mix(mixUnits(mix(sum, text.length), text, 0, text.length), 0);
+}
+
+function mixUnits(sum: number, text: string, start: number, end: number): number {
+  let h = sum;
+  for (let offset = start; offset < end; offset++) {
     h = Math.imul(h ^ text.charCodeAt(offset), 0x01000193);
     h ^= h >>> 15;
   }
-  return mix(h, 0);
+  return h;
+}
+
+/** Computes `mixText(0, text)` a part at a time. */
+export class TextSum {
+  private readonly text: string;
+  private sum: number;
+  private offset = 0;
+
+  constructor(text: string) {
+    this.text = text;
+    this.sum = mix(0, text.length);
+  }
+
+  /** Folds in `count` more code units. Returns the result once there are no more. */
+  advance(count: number): number | undefined {
+    const end = Math.min(this.offset + count, this.text.length);
+    this.sum = mixUnits(this.sum, this.text, this.offset, end);
+    this.offset = end;
+    return end === this.text.length ? mix(this.sum, 0) : undefined;
+  }
 }

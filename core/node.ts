@@ -75,9 +75,9 @@ export interface Replicate extends Peer {
  */
 export interface SendSnapshot extends Peer {
   readonly flow: 'snapshot';
-  /** Whether a piece is on its way. It is repeated with the next heartbeat. */
+  /** Whether a piece is on its way. The next heartbeat repeats it, or asks about it. */
   paused: boolean;
-  /** Stays the same until the peer has installed it, even if the leader takes a newer one. */
+  /** A transfer that advances goes on with it, even if the leader takes a newer one. */
   readonly snapshot: Snapshot;
   /** Where the next piece begins, in UTF-16 code units. */
   offset: number;
@@ -87,6 +87,28 @@ export interface SendSnapshot extends Peer {
  * What a leader knows about one peer, besides nextIndex and matchIndex. A new flow is a new object.
  */
 export type PeerProgress = Probe | Replicate | SendSnapshot;
+
+/** Data that a peer reports as missing, although it may still be on its way. */
+export interface Gap {
+  /** Where the data begins, in the log or in a snapshot. */
+  readonly place: string;
+  /**
+   * The leader's `ticks` at the first report or the last copy, and the time until the next copy.
+   */
+  readonly sinceTick: number;
+  readonly waitTicks: number;
+}
+
+/** A peer for which the leader keeps its log, because it gets a snapshot, or has just got one. */
+export interface Rejoin {
+  /** The round ends when the peer has this index. The first round is the transfer. */
+  readonly target: LogIndex;
+  /** The most of the snapshot that the peer has had. -1 in later rounds. */
+  readonly offset: number;
+  /** The leader's `ticks` when the round began, and when the leader gives up. */
+  readonly sinceTick: number;
+  readonly untilTick: number;
+}
 
 /**
  * A read that waits until the leader has confirmed that it still leads. Source: thesis section 6.4.
@@ -167,6 +189,10 @@ export interface Leader {
    * The index of the newest committed configuration that the leader has acted on. -1 before any.
    */
   settledIndex: LogIndex;
+  /** By id. Undefined until a peer answers a snapshot-request, and without `steadyTransfers`. */
+  rejoins?: (Rejoin | undefined)[] | undefined;
+  /** By id. Undefined until a peer misses a large message, and without `steadyTransfers`. */
+  gaps?: (Gap | undefined)[] | undefined;
 }
 
 /** The state of a leader that knows nothing about its peers yet. */
@@ -190,6 +216,8 @@ export function newLeader(): Leader {
     transfer: null,
     hasOrderedCampaign: false,
     settledIndex: -1,
+    rejoins: undefined,
+    gaps: undefined,
   };
 }
 
@@ -205,6 +233,11 @@ export interface ReadOnly {
   upstream: readonly NodeId[];
   /** The members as last reported, ascending. They can replace the source if it fails. */
   members: readonly NodeId[];
+  /**
+   * With `leaveStaleSources`: ticks since the source last sent something new, or showed that
+   * nothing is missing. Undefined until a source that the operator has chosen answers.
+   */
+  unfedTicks?: number;
 }
 
 export type Role = Follower | PreCandidate | Candidate | Leader | ReadOnly;
@@ -308,6 +341,8 @@ export interface Node {
   formerSource?: NodeId | undefined;
   /** @internal Never empty. Replaced, never changed. */
   loans?: readonly Loan[] | undefined;
+  /** @internal Never empty. Replaced, never changed. */
+  fetchers?: readonly Fetcher[] | undefined;
   /** @internal Once the node has committed so much, `unheardTicks` falls by `gain`. */
   awaitedReport?: { readonly commitIndex: LogIndex; readonly gain: number } | undefined;
 }
@@ -317,6 +352,19 @@ export interface Loan {
   readonly to: NodeId;
   readonly snapshot: Snapshot;
   /** Ticks since the peer last asked for a piece. */
+  readonly idleTicks: number;
+}
+
+/** A read-only peer for which its source keeps the log, since it began to fetch a snapshot. */
+export interface Fetcher {
+  readonly peer: NodeId;
+  /** The peer needs the entries after this index: its snapshot's, and later its commitIndex. */
+  readonly index: LogIndex;
+  /** The furthest piece that the peer has asked for; -1 once it fetches entries. */
+  readonly offset: number;
+  /** The fewest committed entries that the peer has lacked since the transfer. */
+  readonly lagMin: number;
+  /** Ticks since the peer last made progress. */
   readonly idleTicks: number;
 }
 
@@ -410,6 +458,7 @@ export function restoreNode(
     owesInstall: durable.applied !== undefined && durable.applied < covered,
     formerSource: undefined,
     loans: undefined,
+    fetchers: undefined,
     awaitedReport: undefined,
   };
 }

@@ -59,6 +59,24 @@ export interface Options {
   memberAfterTerm?: number;
   /** The most unanswered requests with entries per peer. At least 1. Source: thesis 10.2.1. */
   inflightMax: number;
+  /**
+   * Until an entry of its last term is committed, a leader sends non-voters only committed entries,
+   * and adds no voter. Without this, a promotion that is lost with its leader can leave a running
+   * majority unable to elect another. Off by default.
+   */
+  nonVoterBarrier?: boolean;
+  /**
+   * A read-only peer also replaces a source that answers but cannot feed it, such as a removed
+   * node. Without this, it replaces only a silent source. Off by default.
+   */
+  leaveStaleSources?: boolean;
+  /**
+   * Let a snapshot transfer finish under load and on a slow link. Large messages are repeated only
+   * when they stay missing, a peer that was away gets the newest snapshot, and `compactionLimit`
+   * says what the log must keep. A peer whose disk is busy stays in contact. No piece ends inside a
+   * character. Off by default.
+   */
+  steadyTransfers?: boolean;
 }
 
 /** The default settings. */
@@ -103,6 +121,9 @@ export function completeOptions(given: Partial<Options>): Options {
     maxLeaderTicks: given.maxLeaderTicks ?? rest.maxLeaderTicks,
     memberAfterIndex: given.memberAfterIndex ?? rest.memberAfterIndex,
     ...(given.memberAfterTerm !== undefined && { memberAfterTerm: given.memberAfterTerm }),
+    ...(given.nonVoterBarrier !== undefined && { nonVoterBarrier: given.nonVoterBarrier }),
+    ...(given.leaveStaleSources !== undefined && { leaveStaleSources: given.leaveStaleSources }),
+    ...(given.steadyTransfers !== undefined && { steadyTransfers: given.steadyTransfers }),
   };
 }
 

@@ -147,7 +147,12 @@ export type CoreEvent =
   | { readonly kind: 'snapshot-refused'; readonly leader: NodeId; readonly index: LogIndex }
   | { readonly kind: 'log-compacted'; readonly index: LogIndex }
   | { readonly kind: 'transfer-started' | 'transfer-aborted'; readonly target: NodeId }
-  | { readonly kind: 'attached' | 'source-lost' | 'attach-refused'; readonly source: NodeId };
+  | {
+      readonly kind: 'attached' | 'source-lost' | 'attach-refused';
+      readonly source: NodeId;
+      /** With `source-lost`: the source was not silent, but did not feed the peer. */
+      readonly hasAnswered?: true;
+    };
 
 /** The kinds of all core events. */
 export const CORE_EVENT_KINDS: readonly CoreEvent['kind'][] = [

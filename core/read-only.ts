@@ -7,6 +7,7 @@ import { endCall } from './end-call.ts';
 import { commitTo } from './commit.ts';
 import { isMember, membersOf } from './configuration.ts';
 import { configurationAt } from './configuration-history.ts';
+import { noteFetch } from './fetchers.ts';
 import { awaitsAddition } from './membership.ts';
 import type { FetchRequest, FetchResponse } from './messages.ts';
 import type { Loan, Node, ReadOnly } from './node.ts';
@@ -29,7 +30,9 @@ export type AttachOutcome =
 export function attach(node: Node, source: NodeId, out: Output): AttachOutcome {
   if (source === node.id) return { ok: false, reason: 'itself' };
   if (mayBeMember(node)) return { ok: false, reason: 'is-a-member' };
-  follow(node, source, membersOf(node.configuration), out);
+  const { role, options, configuration } = node;
+  const known = role.kind === 'read-only' && options.leaveStaleSources === true ? role.members : [];
+  follow(node, source, unionOf(known, membersOf(configuration)), out);
   endCall(node, out);
   return { ok: true };
 }
@@ -43,20 +46,28 @@ function mayBeMember(node: Node): boolean {
   );
 }
 
-function follow(node: Node, source: NodeId, members: readonly NodeId[], out: Output): void {
+function follow(node: Node, source: NodeId, members: readonly NodeId[], out: Output): ReadOnly {
   const role = becomeReadOnly(node, source, members);
   out.events.push({ kind: 'attached', source });
   ask(node, role, out);
+  return role;
 }
 
-/** One tick of a read-only peer. It asks for more entries, or replaces a source that is silent. */
+/** One tick of a read-only peer. It asks for more entries, or replaces its source. */
 export function tickReadOnly(node: Node, role: ReadOnly, out: Output): void {
   role.silentTicks += 1;
   role.askedTicks += 1;
+  if (role.unfedTicks !== undefined) role.unfedTicks += 1;
   const { electionTimeoutTicksMax, heartbeatTicks } = node.options;
-  if (role.silentTicks >= electionTimeoutTicksMax) {
-    out.events.push({ kind: 'source-lost', source: role.source });
-    follow(node, nextSource(node, role), role.members, out);
+  if (Math.max(role.silentTicks, role.unfedTicks ?? 0) >= electionTimeoutTicksMax) {
+    const hasAnswered = role.silentTicks < electionTimeoutTicksMax;
+    out.events.push({
+      kind: 'source-lost',
+      source: role.source,
+      ...(hasAnswered && { hasAnswered }),
+    });
+    const next = follow(node, nextSource(node, role), role.members, out);
+    if (node.options.leaveStaleSources === true) next.unfedTicks = 0;
   } else if (role.askedTicks >= heartbeatTicks) {
     ask(node, role, out);
   }
@@ -97,6 +108,8 @@ function ask(node: Node, role: ReadOnly, out: Output): void {
 export function handleFetchRequest(node: Node, request: FetchRequest, out: Output): void {
   const { role } = node;
   const isFedByLeader = role.kind !== 'read-only';
+  const snapshot = pieceFor(node, request);
+  noteFetch(node, request, snapshot);
   out.messages.push({
     kind: 'fetch-response',
     from: node.id,
@@ -105,7 +118,7 @@ export function handleFetchRequest(node: Node, request: FetchRequest, out: Outpu
     upstream: isFedByLeader ? [] : [role.source, ...role.upstream],
     entries: committedAfter(node, request.commitIndex),
     commitIndex: node.commitIndex,
-    snapshot: pieceFor(node, request),
+    snapshot,
     members: isFedByLeader ? membersOf(node.configuration) : role.members,
     staleTicks: staleTicks(node),
   });
@@ -123,7 +136,7 @@ function pieceFor(node: Node, request: FetchRequest): FetchResponse['snapshot'] 
   const snapshot = lend(node, node.snapshot, request);
   const { snapshotIndex, snapshotOffset } = request;
   const resumes = snapshotIndex === snapshot.index && snapshotOffset < snapshot.data.length;
-  return pieceOf(snapshot, resumes ? snapshotOffset : 0, node.options.snapshotChunkSize);
+  return pieceOf(snapshot, resumes ? snapshotOffset : 0, node.options);
 }
 
 /**
@@ -162,12 +175,13 @@ export function handleFetchResponse(node: Node, response: FetchResponse, out: Ou
   if (response.upstream.includes(node.id)) {
     // The source copies from us, so both would wait for each other for ever.
     out.events.push({ kind: 'attach-refused', source: response.from });
-    becomeDetached(node);
+    // A loop that the operator has not just made ends in the next tick, with another source.
+    if (role.unfedTicks === undefined) becomeDetached(node);
+    else role.unfedTicks = node.options.electionTimeoutTicksMax;
     return;
   }
   role.silentTicks = 0;
   role.upstream = response.upstream;
-  role.members = response.members;
   const { commitIndex: before, receiving } = node;
   const piecesBefore = receiving?.received.length ?? 0;
   if (response.snapshot !== null) {
@@ -186,7 +200,27 @@ export function handleFetchResponse(node: Node, response: FetchResponse, out: Ou
     node.commitIndex > before ||
     node.receiving !== receiving ||
     (node.receiving?.received.length ?? 0) !== piecesBefore;
+  if (node.options.leaveStaleSources === true) judgeSource(node, role, response, isNew);
+  else role.members = response.members;
   if (isMore && isNew) ask(node, role, out);
+}
+
+/**
+ * An answer feeds the peer if it brings something new, or shows that nothing is missing. So the
+ * peer leaves a source that hears no leader, such as a removed node, or has a damaged entry.
+ */
+function judgeSource(node: Node, role: ReadOnly, response: FetchResponse, isNew: boolean): void {
+  const { commitIndex, members, staleTicks: age } = response;
+  const hearsLeader = members.length > 0 && age < node.options.electionTimeoutTicksMax;
+  const isCurrent = hearsLeader && commitIndex === node.commitIndex;
+  role.unfedTicks = isNew || isCurrent ? 0 : (role.unfedTicks ?? 0);
+  // A source that is not current may know fewer of today's members than we do.
+  const kept = isCurrent ? membersOf(node.configuration) : role.members;
+  role.members = unionOf(kept, members);
+}
+
+function unionOf(one: readonly NodeId[], other: readonly NodeId[]): readonly NodeId[] {
+  return [...new Set([...one, ...other])].sort((a, b) => a - b);
 }
 
 function takeCommitted(node: Node, { entries, commitIndex }: FetchResponse, out: Output): void {

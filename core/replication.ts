@@ -8,9 +8,12 @@ import { assert } from './assert.ts';
 import { advanceCommitIndex } from './commit.ts';
 import type { Entry } from './entry.ts';
 import type { AppendResponse, SnapshotResponse } from './messages.ts';
-import type { CatchUp, Leader, Node, PeerProgress } from './node.ts';
+import type { CatchUp, Leader, Node, PeerProgress, SendSnapshot } from './node.ts';
+import { lastIndexFor } from './non-voter-barrier.ts';
 import type { Output } from './output.ts';
-import { beginSnapshot, isBehindLog, sendPiece } from './snapshot-sending.ts';
+import { noteTransfer } from './rejoining.ts';
+import { isCostly, isLost } from './resending.ts';
+import { beginSnapshot, isBehindLog, isOutdated, sendPiece } from './snapshot-sending.ts';
 import type { LogIndex, NodeId } from './types.ts';
 
 const NOTHING: readonly Entry[] = [];
@@ -22,8 +25,9 @@ export function feedPeer(node: Node, leader: Leader, peer: NodeId, out: Output):
   const progress = progressOf(node, leader, peer);
   if (progress === undefined) return;
   if (progress.flow === 'replicate') {
+    const last = lastIndexFor(node, peer);
     while (
-      (leader.nextIndex[peer] ?? 1) <= node.log.lastIndex &&
+      (leader.nextIndex[peer] ?? 1) <= last &&
       progress.inflight.length < node.options.inflightMax
     ) {
       sendEntries(node, leader, peer, progress, out);
@@ -55,12 +59,26 @@ export function sendHeartbeat(node: Node, leader: Leader, peer: NodeId, out: Out
   }
 }
 
+/**
+ * Sends an append-request without entries, whose response does not wait for the peer's disk. Like
+ * any heartbeat, it is refused if the peer lacks entries that it should have by now.
+ */
+export function sendEmptyRequest(node: Node, leader: Leader, peer: NodeId, out: Output): void {
+  const progress = progressOf(node, leader, peer);
+  if (progress === undefined || progress.flow === 'snapshot') return;
+  const after = progress.flow === 'probe' ? node.log.lastIndex : undefined;
+  sendAppendRequest(node, leader, peer, progress, NOTHING, out, after);
+}
+
 /** The progress of a peer. If the log no longer has what the peer needs next, a snapshot begins. */
 function progressOf(node: Node, leader: Leader, peer: NodeId): PeerProgress | undefined {
   const progress = leader.peers[peer];
-  if (progress === undefined || progress.flow === 'snapshot') return progress;
-  const next = leader.nextIndex[peer] ?? 1;
-  return isBehindLog(node, next) ? beginSnapshot(node, leader, peer, progress) : progress;
+  if (progress === undefined) return undefined;
+  const begins =
+    progress.flow === 'snapshot'
+      ? isOutdated(node, leader, peer, progress)
+      : isBehindLog(node, leader.nextIndex[peer] ?? 1);
+  return begins ? beginSnapshot(node, leader, peer, progress) : progress;
 }
 
 /** Sends one batch that starts at nextIndex. It may be empty. */
@@ -73,8 +91,13 @@ function sendEntries(
 ): void {
   const { batchEntriesMax, batchSizeMax } = node.options;
   const next = leader.nextIndex[peer] ?? 1;
-  const entries =
-    next > node.log.lastIndex ? NOTHING : node.log.batchFrom(next, batchEntriesMax, batchSizeMax);
+  const count = Math.min(batchEntriesMax, lastIndexFor(node, peer) - next + 1);
+  const entries = count <= 0 ? NOTHING : node.log.batchFrom(next, count, batchSizeMax);
+  // A probe is repeated with each heartbeat, and each read causes one.
+  if (progress.flow === 'probe' && isCostly(node, entries)) {
+    sendAppendRequest(node, leader, peer, progress, NOTHING, out);
+    return;
+  }
   sendAppendRequest(node, leader, peer, progress, entries, out);
   if (progress.flow === 'replicate' && entries.length > 0) {
     const lastSent = next + entries.length - 1;
@@ -90,8 +113,9 @@ function sendAppendRequest(
   progress: PeerProgress,
   entries: readonly Entry[],
   out: Output,
+  after?: LogIndex,
 ): void {
-  const prevLogIndex = (leader.nextIndex[peer] ?? 1) - 1;
+  const prevLogIndex = after ?? (leader.nextIndex[peer] ?? 1) - 1;
   const prevLogTerm = node.log.termAt(prevLogIndex);
   const prevLogChecksum = node.log.checksumAt(prevLogIndex);
   assert(
@@ -138,13 +162,31 @@ export function handleSnapshotResponse(node: Node, response: SnapshotResponse, o
   noteContact(leader, response.from, response.round);
   if (response.matchIndex > 0) {
     takeMatch(node, leader, progress, response, out);
-    return;
+  } else if (progress.flow === 'snapshot') {
+    takeOffset(node, leader, progress, response, out);
   }
+  if (node.options.steadyTransfers !== true) return;
+  // The peer is there, so the log is kept from now on, for a snapshot that it still continues.
+  const now = progressOf(node, leader, response.from);
+  if (now?.flow === 'snapshot') noteTransfer(node, leader, response.from, now);
+}
+
+function takeOffset(
+  node: Node,
+  leader: Leader,
+  progress: SendSnapshot,
+  response: SnapshotResponse,
+  out: Output,
+): void {
+  const { snapshot } = progress;
   const isAwaited =
-    progress.flow === 'snapshot' &&
-    response.index === progress.snapshot.index &&
-    response.answeredOffset === progress.offset;
-  if (!isAwaited) return;
+    response.index === snapshot.index && response.answeredOffset === progress.offset;
+  const isStillWriting = response.offset > 0 && response.offset === snapshot.data.length;
+  if (!isAwaited || isStillWriting) return;
+  const { offset } = progress;
+  const size = Math.min(snapshot.data.length - offset, node.options.snapshotChunkSize);
+  const mayBeOvertaken = response.offset === offset && isCostly(node, size);
+  if (mayBeOvertaken && !isLost(node, leader, response.from, `${snapshot.index} ${offset}`)) return;
   progress.offset = response.offset;
   progress.paused = false;
   feedPeer(node, leader, response.from, out);
@@ -252,10 +294,21 @@ function recordMismatch(
   const next = leader.nextIndex[from] ?? 1;
   const isLate = progress.flow === 'probe' ? rejectedIndex !== next - 1 : rejectedIndex <= match;
   if (isLate) return false;
+  if (progress.flow === 'replicate' && mayStillArrive(node, leader, response)) return false;
   leader.nextIndex[from] = Math.max(match, lastPossibleMatch(node, response)) + 1;
   const { silentTicks, catchUp } = progress;
   leader.peers[from] = { flow: 'probe', silentTicks, catchUp, paused: false };
   return true;
+}
+
+/** Whether the refused request may only have overtaken a large one. */
+function mayStillArrive(node: Node, leader: Leader, response: AppendResponse): boolean {
+  const { log, options } = node;
+  const { from, hintIndex, rejectedIndex } = response;
+  if (options.steadyTransfers !== true || hintIndex < log.baseIndex) return false;
+  const count = Math.min(rejectedIndex, log.lastIndex) - hintIndex;
+  const missing = count > 0 ? log.batchFrom(hintIndex + 1, count, Infinity) : NOTHING;
+  return isCostly(node, missing) && !isLost(node, leader, from, `${hintIndex}`);
 }
 
 /** The highest index at which our log can agree with that of a peer that refused a request. */

@@ -29,6 +29,12 @@ export function handleSnapshotRequest(node: Node, request: SnapshotRequest, out:
   // is durable up to the snapshot's end.
   const leavesAtOnce =
     node.stableTerm === node.currentTerm && (!hasAll || node.stableIndex >= request.index);
+  // A heartbeat claims nothing instead, or a node with a slow disk would seem to have failed.
+  const isHeartbeat = request.piece === '' && request.size > 0;
+  if (!leavesAtOnce && isHeartbeat && node.stableTerm === node.currentTerm) {
+    out.messages.push(responseTo(node, request, offset, 0));
+    return;
+  }
   const queue = leavesAtOnce ? out.messages : out.messagesAfterWrite;
   queue.push(responseTo(node, request, offset, hasAll ? request.index : 0));
 }

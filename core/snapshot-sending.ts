@@ -1,11 +1,14 @@
 // How a leader sends a snapshot to a peer that needs entries which the leader's log no longer has.
-// It sends one piece at a time, and repeats the piece as a heartbeat until it is answered. Source:
-// paper section 7, Figure 13.
+// It sends one piece at a time, and repeats the piece as a heartbeat until it is answered. With
+// `steadyTransfers`, a heartbeat is an empty piece, whose response shows whether the data was lost.
+// Copies of the data would fill a slow link. Source: paper section 7, Figure 13.
 
 import { assert } from './assert.ts';
 import type { SnapshotPiece } from './messages.ts';
 import type { Leader, Node, PeerProgress, SendSnapshot } from './node.ts';
+import type { Options } from './options.ts';
 import type { Output } from './output.ts';
+import { isRejoining } from './rejoining.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { NodeId } from './types.ts';
 
@@ -40,6 +43,17 @@ export function beginSnapshot(
   return begun;
 }
 
+/** Whether to begin again, because the peer has been away, and would need a second snapshot. */
+export function isOutdated(
+  node: Node,
+  leader: Leader,
+  peer: NodeId,
+  { snapshot }: SendSnapshot,
+): boolean {
+  if (node.options.steadyTransfers !== true || isRejoining(leader, peer)) return false;
+  return isBehindLog(node, snapshot.index + 1);
+}
+
 /** Sends the piece at the peer's offset. */
 export function sendPiece(
   node: Node,
@@ -48,6 +62,8 @@ export function sendPiece(
   progress: SendSnapshot,
   out: Output,
 ): void {
+  const piece = pieceOf(progress.snapshot, progress.offset, node.options);
+  const onlyAsks = progress.paused && node.options.steadyTransfers === true;
   progress.paused = true;
   progress.silentTicks = 0;
   out.messages.push({
@@ -56,13 +72,13 @@ export function sendPiece(
     to: peer,
     id: 0,
     term: node.currentTerm,
-    ...pieceOf(progress.snapshot, progress.offset, node.options.snapshotChunkSize),
+    ...(onlyAsks ? { ...piece, piece: '' } : piece),
     round: leader.round,
   });
 }
 
-/** The piece of a snapshot that begins at `offset`, at most `sizeMax` long. */
-export function pieceOf(snapshot: Snapshot, offset: number, sizeMax: number): SnapshotPiece {
+/** The piece of a snapshot that begins at `offset`. */
+export function pieceOf(snapshot: Snapshot, offset: number, options: Options): SnapshotPiece {
   const { index, term, checksum, configuration, configurationIndex, data, dataChecksum } = snapshot;
   return {
     index,
@@ -73,7 +89,15 @@ export function pieceOf(snapshot: Snapshot, offset: number, sizeMax: number): Sn
     dataChecksum,
     size: data.length,
     offset,
-    piece: data.slice(offset, offset + sizeMax),
+    piece: data.slice(offset, endOfPiece(data, offset, options)),
     ...(snapshot.headerChecksum !== undefined && { headerChecksum: snapshot.headerChecksum }),
   };
+}
+
+/** A bus that encodes text as UTF-8 would change each half of a surrogate pair. */
+function endOfPiece(data: string, offset: number, options: Options): number {
+  const end = offset + options.snapshotChunkSize;
+  const splitsPair = options.steadyTransfers === true && (data.codePointAt(end - 1) ?? 0) > 0xffff;
+  if (!splitsPair) return end;
+  return end - 1 > offset ? end - 1 : end + 1;
 }

@@ -23,12 +23,23 @@ export function takeSnapshot(node: Node, data: string, out: Output): Snapshot | 
   return snapshot;
 }
 
+/** The state as it was after the entry at `index`. */
+type State = Pick<Snapshot, 'index' | 'data'> & { readonly dataChecksum?: number };
+
+/** Like `takeSnapshot`, for a server that has gone on applying since it copied its state. */
+export function takeSnapshotAt(node: Node, state: State, out: Output): void {
+  if (state.index <= node.commitIndex && record(node, state, out) !== null) endCall(node, out);
+}
+
 /**
  * The bookkeeping of `takeSnapshot`, without this Raft's invariants. The simulator also
  * uses it on a `Node` that describes another library, which need not keep those invariants.
  */
 export function recordSnapshot(node: Node, data: string, out: Output): Snapshot | null {
-  const index = node.lastApplied;
+  return record(node, { index: node.lastApplied, data }, out);
+}
+
+function record(node: Node, { index, data, dataChecksum }: State, out: Output): Snapshot | null {
   if (index <= (node.snapshot?.index ?? 0)) return null;
   const term = node.log.termAt(index);
   const checksum = node.log.checksumAt(index);
@@ -43,7 +54,7 @@ export function recordSnapshot(node: Node, data: string, out: Output): Snapshot 
     configuration,
     configurationIndex,
     data,
-    dataChecksum: dataChecksumOf(data),
+    dataChecksum: dataChecksum ?? dataChecksumOf(data),
   });
   node.snapshot = snapshot;
   forgetConfigurations(node, index);
