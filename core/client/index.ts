@@ -22,4 +22,7 @@ export type {
   ReadManner,
   Refusal,
   Request,
+  SessionAsk,
 } from './protocol.ts';
+export { SessionClient, type SessionOutbox } from './session-client.ts';
+export type { Position, StateMachine } from './state-machine.ts';

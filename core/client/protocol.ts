@@ -37,6 +37,15 @@ export type Ask =
   | { readonly kind: 'transfer'; readonly target: NodeId };
 
 /**
+ * Asks a `Host` for a session. The answer is `applied`, and its value is the client number to use:
+ * `previous` if that session is still open, and otherwise a new one.
+ */
+export interface SessionAsk {
+  readonly kind: 'session';
+  readonly previous?: number;
+}
+
+/**
  * The result of applying a command. `mismatch`: its condition did not hold, and `value` is the
  * actual value.
  */

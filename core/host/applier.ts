@@ -11,39 +11,40 @@ import {
   membersOf,
   type NodeId,
   type RequestId,
-  SessionTable,
   type Snapshot,
 } from '../index.ts';
+import { noteIn } from './notes.ts';
+import { Sessions, type StoredSessions } from './sessions.ts';
 import type { Position, StateMachine } from './settings.ts';
-
-/** Not a setting, because nodes with different values would apply different commands. */
-const SESSIONS_MAX = 1000;
+import { checkSynchronous, settled } from './synchronous.ts';
 
 /** `unknown`: the sessions no longer have the result of this request. */
 export type Result = Applied | 'unknown';
 
 const DONE: Applied = { outcome: 'done', value: '' };
-/** The result of a membership change that had nothing to do. */
-const UNCHANGED: Applied = { outcome: 'mismatch', value: '' };
 
 export class Applier {
   /** The last entry that the state contains. */
   position: Position = { index: 0, term: 0 };
+  sessions = new Sessions();
   private readonly isDurable: boolean;
   /** What is committed but not applied, in order, each with the tick in which it arrived. */
   private queue: { readonly item: Entry | Snapshot; readonly since: number }[] = [];
   private ticks = 0;
   private readonly machine: StateMachine;
-  private sessions = new SessionTable(SESSIONS_MAX);
   private readonly usedIds: Set<NodeId>;
 
-  /** Errors: throws if a durable state machine does not fit the log, and leaves it unchanged. */
+  /**
+   * Errors: throws if the state machine is asynchronous, or is durable and does not fit the log. It
+   * is then unchanged.
+   */
   constructor(machine: StateMachine, founders: readonly NodeId[], state: DurableState) {
     const { applied } = machine;
     const { snapshot, entries } = state;
     this.machine = machine;
     this.usedIds = new Set(founders);
     this.isDurable = applied !== undefined;
+    checkSynchronous(machine);
     if (applied !== undefined) checkApplied(applied, state);
     const kept = applied?.index ?? 0;
     if (snapshot !== null && kept < snapshot.index) this.install(snapshot);
@@ -81,18 +82,21 @@ export class Applier {
   }
 
   apply(entry: Entry): Result {
-    return this.advance(entry, () => checked(this.machine.apply(entry), entry.index));
+    return this.advance(entry, () =>
+      checked(settled('apply', this.machine.apply(entry)), entry.index),
+    );
   }
 
   install(snapshot: Snapshot): void {
     const data = this.readHeader(snapshot);
-    this.machine.restore(data, this.position);
+    const machine: { restore(data: string, position: Position): unknown } = this.machine;
+    settled('restore', machine.restore(data, this.position));
   }
 
   snapshot(): string {
-    const data: unknown = this.machine.snapshot();
+    const data: unknown = settled('snapshot', this.machine.snapshot());
     if (typeof data !== 'string') throw new TypeError('machine.snapshot must return a string');
-    const header = { sessions: this.sessions.entries(), usedIds: [...this.usedIds] };
+    const header = { ...this.sessions.stored(), usedIds: [...this.usedIds] };
     return `${JSON.stringify(header)}\n${data}`;
   }
 
@@ -113,10 +117,14 @@ export class Applier {
     const { index, term, kind, configuration, request } = entry;
     this.position = { index, term };
     if (configuration !== null) for (const id of membersOf(configuration)) this.usedIds.add(id);
+    const { sessionsMax, refused = '' } = noteIn(entry);
+    if (sessionsMax !== undefined)
+      return { outcome: 'done', value: `${this.sessions.open(index, sessionsMax)}` };
     // A change enters its session with its first entry, because C-new may not name the request.
     const known = this.resultOf(request);
     if (known !== undefined) return known;
-    const result = kind === 'command' ? execute() : kind === 'no-op' ? UNCHANGED : DONE;
+    const unchanged: Applied = { outcome: 'mismatch', value: refused };
+    const result = kind === 'command' ? execute() : kind === 'no-op' ? unchanged : DONE;
     this.sessions.record(request, responseOf(result));
     return result;
   }
@@ -128,10 +136,10 @@ export class Applier {
   private readHeader({ index, term, data, configuration }: Snapshot): string {
     const end = data.indexOf('\n');
     try {
-      const { sessions, usedIds = membersOf(configuration) } = JSON.parse(
+      const { usedIds = membersOf(configuration), ...sessions } = JSON.parse(
         end < 0 ? data : data.slice(0, end),
-      ) as { sessions: ReturnType<SessionTable['entries']>; usedIds?: NodeId[] };
-      this.sessions = SessionTable.of(SESSIONS_MAX, sessions);
+      ) as StoredSessions & { usedIds?: NodeId[] };
+      this.sessions = new Sessions(sessions);
       for (const id of usedIds) this.usedIds.add(id);
     } catch (cause) {
       const problem = `the snapshot at index ${index} was not taken by a Host`;

@@ -1,18 +1,18 @@
 // Checks a client's request before the core sees it. An entry that followers cannot read would stop
 // all replication.
 
-import type { Ask, MemberChange } from '../client/index.ts';
+import type { Ask, MemberChange, SessionAsk } from '../client/index.ts';
 import { isNodeId } from './settings.ts';
 
 /** A copy that the caller can no longer change. Errors: throws a `TypeError` if it is invalid. */
-export function checkedAsk(ask: Ask): Ask {
+export function checkedAsk(ask: Ask | SessionAsk): Ask | SessionAsk {
   const copy = ask.kind === 'change' ? (JSON.parse(JSON.stringify(ask)) as Ask) : { ...ask };
   const problem = problemOf(copy);
   if (problem !== undefined) throw new TypeError(problem);
   return copy;
 }
 
-function problemOf(ask: Ask): string | undefined {
+function problemOf(ask: Ask | SessionAsk): string | undefined {
   switch (ask.kind) {
     case 'command':
       return typeof ask.command === 'string' ? undefined : 'a command must be a string';
@@ -24,8 +24,10 @@ function problemOf(ask: Ask): string | undefined {
       return problemOfIds([ask.target]);
     case 'change':
       return problemOfChange(ask.change);
+    case 'session':
+      return Number.isSafeInteger(ask.previous ?? 0) ? undefined : 'a session is a whole number';
     default:
-      return 'the kind of a request must be command, read, change or transfer';
+      return 'the kind of a request must be command, read, change, transfer or session';
   }
 }
 

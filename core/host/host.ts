@@ -1,14 +1,14 @@
 // Passes each input to the core, and carries out the output in the order of core/output.ts.
 
-import type { Ask } from '../client/index.ts';
+import type { Ask, SessionAsk } from '../client/index.ts';
 import {
   acknowledgeApply,
   acknowledgeWrite,
   checksumAfter,
-  compactLog,
   type Configuration,
   configurationOf,
   type Entry,
+  excuseDisk,
   type LogIndex,
   membersOf,
   type Message,
@@ -22,21 +22,24 @@ import {
   type RoleKind,
   step,
   stepDown,
-  takeSnapshot,
   type Term,
   tick,
 } from '../index.ts';
 import { Applier } from './applier.ts';
 import { checkedAsk } from './asks.ts';
+import { Contacts } from './contacts.ts';
+import { Jobs } from './jobs.ts';
 import { Messenger, type Respond } from './messenger.ts';
 import { ownerOf, stateIn } from './records.ts';
-import { type Reply, Requests } from './requests.ts';
+import { Requests } from './requests.ts';
 import {
   type CompleteSettings,
   completeSettings,
   drawBelow,
   type HostSettings,
 } from './settings.ts';
+import { SnapshotPolicy } from './snapshot-policy.ts';
+import type { Reply } from './waiting.ts';
 import { type Batch, Writer } from './writer.ts';
 
 /** What one node knows. A node that is cut off from the others may be out of date. */
@@ -70,8 +73,9 @@ export class Host {
   private readonly messenger: Messenger;
   private readonly applier: Applier;
   private readonly requests: Requests;
-  /** The job that is running, and those that wait for it. */
-  private readonly jobs: (() => void)[] = [];
+  private readonly contacts: Contacts;
+  private readonly snapshots: SnapshotPolicy;
+  private readonly jobs: Jobs;
   private isStopped = false;
 
   /**
@@ -89,7 +93,13 @@ export class Host {
     const { index: applied, term: appliedTerm } = this.applier.position;
     this.node = restoreNode(id, options, founders, { ...state, applied, appliedTerm });
     this.writer = new Writer(this.node, owner, records.at(-1)?.checksum);
-    this.requests = new Requests(this.node, this.applier, this.settings);
+    this.jobs = new Jobs(this.settings.onError);
+    this.contacts = new Contacts(this.node);
+    const parts = [this.node, this.applier, this.contacts, this.settings] as const;
+    this.snapshots = new SnapshotPolicy(...parts);
+    this.requests = new Requests(...parts, (error) =>
+      this.jobs.add(() => this.settings.onError(error)),
+    );
     this.messenger = new Messenger(bus, (peer, error, response) => {
       if (response) this.receive(response, () => undefined);
       else if (error === 'unreachable') this.call((node) => reportUnreachable(node, peer));
@@ -116,12 +126,18 @@ export class Host {
   tick(): void {
     this.call((node, out) => {
       const { electionTimeoutTicksMin: min, electionTimeoutTicksMax: max } = node.options;
-      for (const part of [this.applier, this.requests, this.messenger]) part.tick();
+      const { applier, requests, messenger, contacts, writer } = this;
+      for (const part of [applier, requests, messenger, contacts, writer]) part.tick();
       this.expire(this.settings.requestTicks);
+      if (writer.ticksSinceCheckpoint === 0) excuseDisk(node);
       // The others commit without this node's disk, for which its durable state machine waits. So it
       // would lead for ever, and answer no client.
-      if (this.applier.lagTicks > 2 * max) stepDown(node, out);
+      if (Math.min(applier.lagTicks, writer.ticksSinceCheckpoint) > 2 * max) stepDown(node, out);
       tick(node, min + drawBelow(this.settings, max - min + 1), out);
+      this.takeOutput();
+      requests.reconsider(out);
+      this.takeOutput();
+      this.snapshots.tick(out);
     });
   }
 
@@ -131,24 +147,27 @@ export class Host {
    */
   receive(message: Message, respond: Respond): void {
     if (message.to !== this.node.id) return;
-    this.call((node, out) => step(node, this.messenger.admit(message, respond), out));
+    this.call((node, out) => {
+      this.contacts.hear(message.from);
+      step(node, this.messenger.admit(message, respond), out);
+    });
   }
 
   /**
-   * Handles a client's command, read, membership change or leadership transfer. Calls `reply` once,
-   * with null if the outcome is unknown after `requestTicks`, or when the host stops. The client can
-   * then repeat the request under the same id, on any node.
+   * Handles a client's command, read, membership change, leadership transfer or request for a
+   * session. Calls `reply` once, with null if the outcome is unknown after `requestTicks`, or when
+   * the host stops. The client can then repeat the request under the same id, on any node.
    * Errors: throws a `TypeError` for a malformed request, and goes on running.
    */
-  serve(request: RequestId, ask: Ask, reply: Reply): void {
+  serve(request: RequestId, ask: Ask | SessionAsk, reply: Reply): void {
     const id = readRequestId(request);
     if (id === undefined)
       throw new TypeError(
         'a request id needs a whole number as client, and one from 0 as sequence',
       );
     const checked = checkedAsk(ask);
-    const replyLater: Reply = (answer) => this.enqueue(() => reply(answer));
-    this.enqueue(() => {
+    const replyLater: Reply = (answer) => this.jobs.add(() => reply(answer));
+    this.jobs.add(() => {
       let isTaken = false as boolean;
       try {
         this.run((_, out) => {
@@ -169,7 +188,7 @@ export class Host {
   /** Ends all requests, and ignores later input. A write in progress is left to the store. */
   stop(): void {
     this.isStopped = true;
-    this.enqueue(() => this.expire(0));
+    this.jobs.add(() => this.expire(0));
   }
 
   private expire(ticks: number): void {
@@ -178,21 +197,7 @@ export class Host {
   }
 
   private call(input: (node: Node, out: Output) => void): void {
-    this.enqueue(() => this.run(input));
-  }
-
-  /** Runs jobs one after the other. An error waits for the rest, so that no reply is lost. */
-  private enqueue(job: () => void): void {
-    if (this.jobs.push(job) > 1) return;
-    const errors: unknown[] = [];
-    for (; this.jobs.length > 0; this.jobs.shift()) {
-      try {
-        this.jobs[0]();
-      } catch (error) {
-        errors.push(error);
-      }
-    }
-    if (errors.length > 0) throw errors[0];
+    this.jobs.add(() => this.run(input));
   }
 
   private run(input: (node: Node, out: Output) => void): void {
@@ -201,7 +206,8 @@ export class Host {
       input(this.node, this.out);
       this.takeOutput();
       this.applyDue();
-      this.snapshotIfDue();
+      this.snapshots.check(this.out);
+      this.takeOutput();
       this.startWrite();
     } catch (error) {
       this.stop();
@@ -220,8 +226,8 @@ export class Host {
     }
     if (out.install !== null) applier.add(out.install);
     for (const entry of out.committed) applier.add(entry);
-    for (const read of out.reads) this.requests.noteRead(read);
-    for (const event of out.events) this.enqueue(() => this.settings.onEvent(event));
+    for (const read of out.reads) this.requests.reads.note(read);
+    for (const event of out.events) this.jobs.add(() => this.settings.onEvent(event));
     out.clear();
   }
 
@@ -232,31 +238,27 @@ export class Host {
       if ('data' in item) {
         applier.install(item);
         requests.installed(item);
+        this.snapshots.restart();
       } else {
         checkEntry(node, item);
         requests.applied(item, applier.apply(item));
         acknowledgeApply(node, item.index);
+        this.snapshots.applied(item);
       }
     }
-    requests.answerReads();
-  }
-
-  private snapshotIfDue(): void {
-    const { node, out, applier } = this;
-    const { snapshotEvery, snapshotKeep } = this.settings;
-    const { index } = applier.position;
-    if (snapshotEvery === 0 || index - (node.snapshot?.index ?? 0) < snapshotEvery) return;
-    takeSnapshot(node, applier.snapshot(), out);
-    compactLog(node, index - snapshotKeep, out);
-    this.takeOutput();
+    requests.reads.answerDue();
   }
 
   private startWrite(): void {
     const write = this.isStopped ? null : this.writer.begin();
     if (write === null) return;
-    this.settings.store.write(write.record, (error) =>
-      this.call(() => this.endWrite(write.batch, error)),
-    );
+    let isDone = false;
+    this.settings.store.write(write.record, (error) => {
+      // A store that ends in `.then(() => done()).catch(done)` hands back what `done` has thrown.
+      if (isDone && error !== undefined && error !== null) throw error as Error;
+      isDone = true;
+      this.call(() => this.endWrite(write.batch, error));
+    });
   }
 
   private endWrite(batch: Batch, cause: unknown): void {

@@ -40,6 +40,9 @@ export const FIRST_RECORD: StoredRecord = {
   state: { term: 0, votedFor: NOBODY, snapshot: null, base: LOG_START, entries: [] },
 };
 
+/** Stored checksums depend on this number, so it can never change. */
+const COVERED_DATA_MAX = 100_000;
+
 const REPLACE = 'remove this node from the cluster, and add one with a new id and a new store';
 
 /** This text is stored, so it can never change. */
@@ -50,8 +53,27 @@ export function ownerOf(id: NodeId, { voters, learners }: Configuration): string
 
 /** Adds the owner and the checksum. `previous` is the checksum of the record before. */
 export function sealed(record: StoredRecord, owner: string, previous = 0): StoredRecord {
+  return { ...record, owner, checksum: checksumOf(withoutLargeData(record), owner, previous) };
+}
+
+function checksumOf(record: StoredRecord, owner: string, previous = 0): number {
   const content = { ...record, owner, checksum: record.kind === 'checkpoint' ? 0 : previous };
-  return { ...content, checksum: dataChecksumOf(JSON.stringify(content, withSortedKeys)) };
+  return dataChecksumOf(JSON.stringify(content, withSortedKeys));
+}
+
+/** A snapshot's data has a checksum already, and a second pass would hold up heartbeats. */
+function withoutLargeData(record: StoredRecord): StoredRecord {
+  if (record.kind !== 'checkpoint') return record;
+  const { snapshot } = record.state;
+  if (snapshot === null || snapshot.data.length <= COVERED_DATA_MAX) return record;
+  return { ...record, state: { ...record.state, snapshot: { ...snapshot, data: '' } } };
+}
+
+/** In a record of 1.1, the checksum covers a snapshot's data of any size. */
+function isIntact(record: StoredRecord, previous: number | undefined): boolean {
+  const { owner = '', checksum } = record;
+  const matches = (form: StoredRecord): boolean => checksum === checksumOf(form, owner, previous);
+  return matches(withoutLargeData(record)) || matches(record);
 }
 
 /** A database may return the fields of a record in another order. */
@@ -94,7 +116,7 @@ function replayed(records: readonly StoredRecord[]): DurableState {
   for (let offset = start; offset < records.length; offset++) {
     const record = records[offset];
     const isSealed = (record.owner ?? record.checksum ?? previous) !== undefined;
-    if (isSealed && record.checksum !== sealed(record, record.owner ?? '', previous).checksum)
+    if (isSealed && !isIntact(record, previous))
       throw new Damage(`record ${offset + 1} has changed, or the record before it is missing`);
     previous = record.checksum;
     if (record.kind === 'checkpoint') continue;

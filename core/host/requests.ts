@@ -1,231 +1,216 @@
 // The requests of clients, from their arrival to their one answer. Source: thesis chapter 6.
 
-import { type Answer, type Ask, isDone, type MemberChange, membersAfter } from '../client/index.ts';
+import type { Answer, Ask, SessionAsk } from '../client/index.ts';
 import {
-  changeConfiguration,
-  type Configuration,
   type Entry,
-  isMember,
-  type LogIndex,
+  NO_REQUEST,
   type Node,
   type Output,
   propose,
-  readIndex,
-  type ReadOutcome,
-  recordRequest,
   type RequestId,
   type Snapshot,
-  staleTicks,
   transferLeadership,
 } from '../index.ts';
 import type { Applier, Result } from './applier.ts';
-import { type CompleteSettings, drawBelow, type Position } from './settings.ts';
+import { changed, Changes, type ChangeWait } from './changes.ts';
+import type { Contacts } from './contacts.ts';
+import { proposeNote } from './notes.ts';
+import { Reads } from './reads.ts';
+import { isIssuedUpTo } from './sessions.ts';
+import type { CompleteSettings, Position } from './settings.ts';
+import { settled } from './synchronous.ts';
+import { failureOf, type OnError, rejected, type Reply, Waiting } from './waiting.ts';
 
-/** Gets null if the outcome is unknown. */
-export type Reply = (answer: Answer | null) => void;
+/** With three bytes for each character, such a command fits into gRPC's limit of 4 MB. */
+const COMMAND_SIZE_MAX = 1_000_000;
+/** The most characters in commands that are not yet committed and written. They share a record. */
+const BACKLOG_SIZE_MAX = 64_000_000;
 
-/** What a request waits for. The `index` of a read is infinite until the core grants it. */
-type Wait =
-  | ({ readonly kind: 'command' } & Position)
-  | ({ readonly kind: 'change'; readonly change: MemberChange } & Position)
-  | ({ readonly kind: 'no-change'; readonly refusal: Answer } & Position)
-  | {
-      readonly kind: 'read';
-      readonly query: string;
-      readonly sequence: number;
-      index: LogIndex;
-    };
-
-type Waiting = Wait & {
-  readonly request: RequestId;
-  readonly since: number;
-  readonly reply: Reply;
-};
+type Wait = Exclude<ChangeWait, Undecided> | ({ readonly kind: 'command' } & Position);
+type Undecided = Extract<ChangeWait, { kind: 'undecided' }>;
 
 export class Requests {
+  readonly reads: Reads;
   private readonly node: Node;
   private readonly applier: Applier;
   private readonly settings: CompleteSettings;
-  private readonly waiting = new Set<Waiting>();
-  /**
-   * Each start of a host gives its reads new ids. A client may repeat an id, and a late grant for the
-   * earlier read would then make the later one stale.
-   */
-  private readonly reader: number;
-  private lastRead = 0;
-  private ticks = 0;
+  private readonly onError: OnError;
+  private readonly changes: Changes;
+  /** Those that wait for an entry. */
+  private readonly logged = new Waiting<Wait & { readonly request: RequestId }>();
+  private readonly undecided = new Waiting<Undecided & { readonly request: RequestId }>();
 
-  constructor(node: Node, applier: Applier, settings: CompleteSettings) {
+  constructor(
+    node: Node,
+    applier: Applier,
+    contacts: Contacts,
+    settings: CompleteSettings,
+    onError: OnError,
+  ) {
     this.node = node;
     this.applier = applier;
     this.settings = settings;
-    this.reader = drawBelow(settings, Number.MAX_SAFE_INTEGER);
+    this.onError = onError;
+    this.reads = new Reads(node, applier, settings, onError);
+    this.changes = new Changes(node, applier, contacts, settings);
   }
 
-  serve(request: RequestId, ask: Ask, reply: Reply, out: Output): void {
-    const begun = this.begin(request, ask, out);
-    if ('ok' in begun) reply(begun);
-    else this.waiting.add({ ...begun, request, since: this.ticks, reply });
+  serve(request: RequestId, ask: Ask | SessionAsk, reply: Reply, out: Output): void {
+    const count = this.logged.size + this.undecided.size + this.reads.size;
+    if (ask.kind === 'transfer') {
+      const outcome = transferLeadership(this.node, ask.target, out);
+      reply(outcome.ok ? { ok: true, kind: 'transferring' } : outcome);
+    } else if (count >= this.settings.requestsMax) reply(refused('too many requests'));
+    else if (ask.kind === 'read') this.reads.serve(ask, reply, out);
+    // Many clients ask for a session under the same id.
+    else this.take(ask.kind === 'session' ? NO_REQUEST : request, ask, reply, out);
+  }
+
+  /** Looks again at the changes that the leader could not decide. */
+  reconsider(out: Output): void {
+    for (const { wait, reply } of this.undecided) {
+      const begun = this.begin(wait.request, { kind: 'change', change: wait.change }, out);
+      if (!('ok' in begun) && begun.kind === 'undecided') continue;
+      this.undecided.forget(wait);
+      if ('ok' in begun) reply(begun);
+      else this.logged.add({ ...begun, request: wait.request }, reply);
+    }
   }
 
   /** Answers the requests that an applied entry decides. */
   applied(entry: Entry, result: Result): void {
-    this.answer((waiting) => {
-      if (waiting.kind === 'read') return undefined;
-      // Another leader has filled its place, or an earlier place, after which its term cannot return.
-      const isReplaced =
-        entry.index === waiting.index
-          ? entry.term !== waiting.term
-          : entry.index < waiting.index && entry.term > waiting.term;
-      if (isReplaced) return { ok: false, reason: 'superseded' };
-      if (entry.index < waiting.index) return undefined;
-      if (waiting.kind === 'command') return this.answerOf(result);
-      if (waiting.kind === 'no-change') return waiting.refusal;
-      return changed(waiting.change, entry.configuration, entry.index);
-    });
+    // The current term's requests wait in the order of the log, after those of earlier terms.
+    const isPlain = entry.term === this.node.currentTerm && entry.configuration === null;
+    for (const { wait } of this.logged) {
+      if (isPlain && wait.term === entry.term && wait.index > entry.index) return;
+      this.logged.end(wait, this.decide(wait, entry, result));
+    }
   }
 
   /** Answers the requests whose places a snapshot covers. Only its sessions know their outcome. */
   installed({ index, configuration, configurationIndex }: Snapshot): void {
-    this.answer((waiting) => {
-      if (waiting.kind === 'read' || waiting.index > index) return undefined;
-      if (waiting.kind === 'no-change') return null;
-      if (waiting.kind === 'change')
-        return changed(waiting.change, configuration, configurationIndex) ?? null;
-      const result = this.applier.resultOf(waiting.request);
+    this.logged.answer((wait) => {
+      if (wait.index > index) return undefined;
+      if (wait.kind === 'no-change') return null;
+      if (wait.kind === 'change')
+        return changed(wait.change, configuration, configurationIndex) ?? null;
+      const result = this.applier.resultOf(wait.request);
       return result === undefined ? null : this.answerOf(result);
     });
   }
 
-  /** The core grants a read, or cannot confirm it. */
-  noteRead(outcome: ReadOutcome): void {
-    if (outcome.request.client !== this.reader) return;
-    this.answer((waiting) => {
-      if (waiting.kind !== 'read' || waiting.sequence !== outcome.request.sequence)
-        return undefined;
-      if (!outcome.ok) return this.redirect();
-      waiting.index = Math.min(waiting.index, outcome.readIndex);
-      return undefined;
-    });
-  }
-
-  /** Answers the granted reads whose index is applied. */
-  answerReads(): void {
-    const { index } = this.applier.position;
-    this.answer((waiting) =>
-      waiting.kind === 'read' && waiting.index <= index ? this.read(waiting.query, -1) : undefined,
-    );
-  }
-
   tick(): void {
-    this.ticks += 1;
+    for (const part of [this.logged, this.undecided, this.reads]) part.tick();
   }
 
   /** Gives up on the requests that are at least `ticks` old. */
   expire(ticks: number): void {
-    this.answer(({ since }) => (this.ticks - since >= ticks ? null : undefined));
+    for (const part of [this.logged, this.undecided, this.reads]) part.expire(ticks);
   }
 
-  /** Ends each request, unless `decide` returns undefined for it. */
-  private answer(decide: (waiting: Waiting) => Answer | null | undefined): void {
-    for (const waiting of this.waiting) {
-      const answer = decide(waiting);
-      if (answer === undefined) continue;
-      this.waiting.delete(waiting);
-      waiting.reply(answer);
+  private decide(wait: Wait, entry: Entry, result: Result): Answer | undefined {
+    // Another leader has filled its place, or an earlier place, after which its term cannot return.
+    const isReplaced =
+      entry.index === wait.index
+        ? entry.term !== wait.term
+        : entry.index < wait.index && entry.term > wait.term;
+    if (isReplaced) return { ok: false, reason: 'superseded' };
+    if (entry.index < wait.index) return undefined;
+    if (wait.kind === 'command') return this.answerOf(result);
+    if (wait.kind === 'no-change') return wait.refusal;
+    return changed(wait.change, entry.configuration, entry.index);
+  }
+
+  private take(request: RequestId, ask: Written, reply: Reply, out: Output): void {
+    if (ask.kind === 'command' && this.joins(request, reply)) return;
+    const begun = this.begin(request, ask, out);
+    if ('ok' in begun) reply(begun);
+    else if (begun.kind === 'undecided') this.undecided.add({ ...begun, request }, reply);
+    else this.logged.add({ ...begun, request }, reply);
+  }
+
+  /**
+   * Lets a retry wait for the entry of the first attempt. Copies would slow a busy cluster down.
+   */
+  private joins({ client, sequence }: RequestId, reply: Reply): boolean {
+    if (sequence === 0 || this.node.role.kind !== 'leader') return false;
+    for (const { wait } of this.logged) {
+      const isSame = wait.request.client === client && wait.request.sequence === sequence;
+      if (isSame && wait.kind === 'command' && wait.term === this.node.currentTerm) {
+        this.logged.join(wait, reply);
+        return true;
+      }
     }
+    return false;
   }
 
-  private begin(request: RequestId, ask: Ask, out: Output): Answer | Wait {
-    if (ask.kind === 'transfer') {
-      const outcome = transferLeadership(this.node, ask.target, out);
-      return outcome.ok ? { ok: true, kind: 'transferring' } : outcome;
-    }
-    if (this.waiting.size >= this.settings.requestsMax) return refused('too many requests');
-    if (ask.kind === 'read') return this.beginRead(ask, out);
-    if (this.node.role.kind !== 'leader') return this.redirect();
-    if (ask.kind === 'change') return this.beginChange(request, ask.change, out);
-    return this.beginCommand(request, ask.command, out);
-  }
-
-  private beginCommand(request: RequestId, command: string, out: Output): Answer | Wait {
-    const { log, commitIndex } = this.node;
+  private begin(request: RequestId, ask: Written, out: Output): Answer | Wait | Undecided {
+    const { role, leaderId, log, commitIndex } = this.node;
+    if (role.kind !== 'leader') return { ok: false, reason: 'not-leader', leader: leaderId };
+    if (ask.kind === 'change') return this.changes.begin(role, request, ask.change, out);
     if (log.lastIndex - commitIndex >= this.settings.requestsMax)
       return refused('too many uncommitted entries');
-    const value = this.settings.machine.rejects?.(command);
-    if (value !== undefined)
-      return this.answerOf(this.applier.resultOf(request) ?? { outcome: 'mismatch', value });
-    const outcome = propose(this.node, command, request, out);
+    if (ask.kind === 'session') return this.beginSession(ask, out);
+    const refusal = this.refusalOf(request, ask.command);
+    if (refusal !== undefined) {
+      // An earlier copy of the request may have been applied.
+      const earlier = this.applier.resultOf(request);
+      return earlier === undefined ? refusal : this.answerOf(earlier);
+    }
+    if (this.isBacklogFull(ask.command)) return refused('too much uncommitted data');
+    const outcome = propose(this.node, ask.command, request, out);
     return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
   }
 
-  private beginRead({ query, manner }: Ask & { kind: 'read' }, out: Output): Answer | Wait {
-    if (manner === 'stale') return this.read(query, staleTicks(this.node) + this.applier.lagTicks);
-    const sequence = ++this.lastRead;
-    const start = readIndex(this.node, { client: this.reader, sequence }, manner, out);
-    return start.ok ? { kind: 'read', query, sequence, index: Infinity } : start;
+  private beginSession({ previous }: SessionAsk, out: Output): Answer | Wait {
+    // If this leader is out of date, the next command ends as unknown, which is safe.
+    if (previous !== undefined && this.applier.sessions.isOpen(previous))
+      return this.answerOf({ outcome: 'done', value: `${previous}` });
+    const { role } = this.node;
+    if (role.kind === 'leader' && role.transfer !== null)
+      return { ok: false, reason: 'transfer-in-progress', target: role.transfer.target };
+    const { sessionsMax } = this.settings;
+    const outcome = proposeNote(this.node, NO_REQUEST, { sessionsMax }, out);
+    return outcome.ok ? { kind: 'command', index: outcome.index, term: outcome.term } : outcome;
   }
 
-  private beginChange(request: RequestId, change: MemberChange, out: Output): Answer | Wait {
-    const { node, applier } = this;
-    const { configuration, configurationIndex: index } = node;
-    // The sessions and the used ids know only the configurations that are applied.
-    if (index > applier.position.index) {
-      // A new leader cannot tell yet whether its last change is long complete.
-      const isInherited = node.log.termAt(index) !== node.currentTerm;
-      return isInherited
-        ? { ok: false, reason: 'no-commit-in-term' }
-        : { ok: false, reason: 'change-in-progress', index };
-    }
-    if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
-      return { kind: 'change', change, ...applier.position };
-    // A late copy of a request must not undo the changes that followed it.
-    const earlier = applier.resultOf(request);
-    if (earlier === 'unknown') return this.answerOf(earlier);
-    if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };
-    if (earlier !== undefined)
-      return changed(change, configuration, index) ?? this.answerOf('unknown');
-    const members = membersAfter(configuration, change);
-    const reused = [...members.voters, ...members.learners].find(
-      (id) => applier.hasBeenMember(id) && !isMember(configuration, id),
+  private isBacklogFull(command: string): boolean {
+    // The limit on their number is enough for small commands.
+    if (command.length * this.settings.requestsMax <= BACKLOG_SIZE_MAX) return false;
+    const { log, commitIndex, stableIndex } = this.node;
+    const backlog = log.entriesFrom(
+      Math.max(log.baseIndex, Math.min(commitIndex, stableIndex)) + 1,
     );
-    if (reused !== undefined) {
-      const why = `n${reused} was a member before, and ids are never reused: choose a new id`;
-      return { ok: false, reason: 'refused', why, isFinal: true };
-    }
-    const outcome = changeConfiguration(node, members, request, out);
-    if (outcome.ok) return { kind: 'change', change, index: outcome.index, term: outcome.term };
-    if (outcome.reason !== 'no-change') return outcome;
-    // This answer goes through the log. A deposed leader may never have seen the node to remove, and a
-    // late copy of the request must not remove that node once it has been added.
-    const recorded = recordRequest(node, request, out);
-    if (!recorded.ok) return recorded;
-    return { kind: 'no-change', refusal: outcome, index: recorded.index, term: recorded.term };
+    return backlog.reduce((size, entry) => size + entry.command.length, 0) > BACKLOG_SIZE_MAX;
   }
 
-  private read(query: string, age: number): Answer {
-    const value = this.settings.machine.read(query);
-    return { ok: true, kind: 'read', value, index: this.applier.position.index, staleTicks: age };
+  /** The answer to a command that must stay out of the log. */
+  private refusalOf({ client }: RequestId, command: string): Answer | undefined {
+    const { machine, commandSizeMax } = this.settings;
+    const { log } = this.node;
+    const most =
+      commandSizeMax ?? (isIssuedUpTo(client, log.lastIndex) ? COMMAND_SIZE_MAX : Infinity);
+    if (command.length > most) {
+      const problem = `the command has ${command.length} characters, and commandSizeMax is ${most}`;
+      return rejected(`${problem}: send the data in parts`);
+    }
+    try {
+      const value = settled('rejects', machine.rejects?.(command));
+      return value === undefined ? undefined : this.answerOf({ outcome: 'mismatch', value });
+    } catch (error) {
+      this.onError(error);
+      return rejected(failureOf('rejects', error));
+    }
   }
 
   private answerOf(result: Result): Answer {
     if (result === 'unknown') return { ok: false, reason: 'session-expired' };
     return { ok: true, kind: 'applied', result, ...this.applier.position };
   }
-
-  private redirect(): Answer {
-    return { ok: false, reason: 'not-leader', leader: this.node.leaderId };
-  }
 }
 
-function changed(
-  change: MemberChange,
-  committed: Configuration | null,
-  index: LogIndex,
-): Answer | undefined {
-  if (committed === null || !isDone(committed, change)) return undefined;
-  return { ok: true, kind: 'changed', index };
-}
+/** What goes through the log. */
+type Written = Extract<Ask, { kind: 'command' | 'change' }> | SessionAsk;
 
 function refused(why: string): Answer {
   return { ok: false, reason: 'refused', why };

@@ -1,11 +1,10 @@
 // What the user gives to a host, and the checks of it.
 
-import type { Applied } from '../client/index.ts';
+import type { Position, StateMachine } from '../client/index.ts';
 import {
   completeOptions,
   type CoreEvent,
   DEFAULT_OPTIONS,
-  type Entry,
   type MessageBus,
   type NodeId,
   optionProblems,
@@ -13,29 +12,7 @@ import {
 } from '../index.ts';
 import type { StoredRecord } from './records.ts';
 
-export type Position = Pick<Entry, 'index' | 'term'>;
-
-/** The replicated state. It must be deterministic. If a method throws, the host stops. */
-export interface StateMachine {
-  /** Carries out `entry.command`. Called in log order, and once for a request that was retried. */
-  apply(entry: Entry): Applied;
-  /** Answers a query, and changes nothing. */
-  read(query: string): string;
-  /** The whole state as text. */
-  snapshot(): string;
-  /** Replaces the whole state by a snapshot, which ends at `position`. */
-  restore(data: string, position: Position): void;
-  /**
-   * Why a command can take effect neither now nor in any later state. The client then gets a
-   * `mismatch` with this text, and the command stays out of the log and the sessions.
-   */
-  rejects?(command: string): string | undefined;
-  /**
-   * Only for a state that survives restarts: the position of the last `apply` or `restore`, stored
-   * atomically with its effect. Both numbers are 0 at first. Any other state must start empty.
-   */
-  readonly applied?: Position;
-}
+export type { Position, StateMachine };
 
 /** The disk of one node: a list of records, which are plain data that JSON can hold. */
 export interface Store {
@@ -65,23 +42,71 @@ export interface HostSettings {
   /** Like `Math.random`. It must give other numbers after a restart, because they name reads. */
   readonly random: () => number;
   readonly options?: Partial<Options>;
-  /** Applied entries between two snapshots, or 0 for no automatic snapshots. Default 1,000. */
+  /**
+   * The time in ticks, on a monotonic clock that also runs while the process is paused, such as
+   * `() => performance.now() / TICK_MS`. Without it, a lease read is served like an index read.
+   */
+  readonly clock?: () => number;
+  /**
+   * Applied entries between two snapshots, or 0 for no automatic snapshots. By default, a snapshot
+   * is due when the log has grown by between one and two times the size of the last one.
+   */
   readonly snapshotEvery?: number;
-  /** How many entries that such a snapshot covers stay in the log. Default 100. */
+  /** By that default, a smaller snapshot counts as this many characters. Default 1,000,000. */
+  readonly snapshotLogSizeMin?: number;
+  /**
+   * At least this many entries that a snapshot covers stay in the log. Default 100, and without
+   * `snapshotEvery` fewer if they are large.
+   */
   readonly snapshotKeep?: number;
+  /** The most sessions that the cluster keeps open. The leader's value counts. Default 10,000. */
+  readonly sessionsMax?: number;
+  /**
+   * The most characters in a command. The bus must carry a message with one. Default: 1,000,000 in
+   * a session that the cluster has issued, and no limit for a client that chose its own number.
+   */
+  readonly commandSizeMax?: number;
+  /** Refuse a change if its voters would have no quorum without the silent ones. Default true. */
+  readonly refusesUnsafeChanges?: boolean;
   /** The most requests in progress, and the most uncommitted entries. Default 1,000. */
   readonly requestsMax?: number;
   /** Ticks until the host gives up on a request. Default: ten of the longest election timeouts. */
   readonly requestTicks?: number;
   /** Called with each event of the core, such as a committed configuration. */
   readonly onEvent?: (event: CoreEvent) => void;
+  /**
+   * Called with each error, even if no caller can catch it: of a callback, of a failing query, or
+   * the one that has stopped the host. `status` shows which.
+   */
+  readonly onError?: (error: unknown) => void;
 }
 
-export type CompleteSettings = Required<HostSettings> & { readonly options: Options };
+/** The options in which a host differs from the core, unless its settings say otherwise. */
+const HOST_OPTIONS: Partial<Options> = {
+  steadyTransfers: true,
+  nonVoterBarrier: true,
+};
+
+type WithoutDefault = 'clock' | 'snapshotEvery' | 'snapshotKeep' | 'commandSizeMax';
+
+export type CompleteSettings = Required<Omit<HostSettings, WithoutDefault>> & {
+  readonly [Name in WithoutDefault]: HostSettings[Name];
+} & { readonly options: Options };
+
+/** The settings that are whole numbers, each with its least value. */
+const LEAST = {
+  snapshotEvery: 0,
+  snapshotLogSizeMin: 1,
+  snapshotKeep: 0,
+  sessionsMax: 1,
+  commandSizeMax: 0,
+  requestsMax: 1,
+  requestTicks: 1,
+} as const;
 
 /** Adds the defaults. Errors: throws a `RangeError` that lists every broken rule. */
 export function completeSettings(given: HostSettings): CompleteSettings {
-  const options = completeOptions(given.options ?? {});
+  const options = optionsOf(given.options ?? {});
   const settings = {
     id: given.id,
     founders: given.founders,
@@ -91,24 +116,40 @@ export function completeSettings(given: HostSettings): CompleteSettings {
     bus: given.bus,
     random: given.random,
     options,
-    snapshotEvery: given.snapshotEvery ?? 1000,
-    snapshotKeep: given.snapshotKeep ?? 100,
+    clock: given.clock ?? undefined,
+    snapshotEvery: given.snapshotEvery ?? undefined,
+    snapshotLogSizeMin: given.snapshotLogSizeMin ?? 1_000_000,
+    snapshotKeep: given.snapshotKeep ?? undefined,
+    sessionsMax: given.sessionsMax ?? 10_000,
+    commandSizeMax: given.commandSizeMax ?? undefined,
+    refusesUnsafeChanges: given.refusesUnsafeChanges ?? true,
     requestsMax: given.requestsMax ?? 1000,
     requestTicks: given.requestTicks ?? 10 * options.electionTimeoutTicksMax,
     onEvent: given.onEvent ?? (() => undefined),
+    onError: given.onError ?? (() => undefined),
   };
   const problems = [
     ...unknownNames('setting', given, settings),
     ...unknownNames('option', given.options ?? {}, options),
     ...optionProblems(options),
     ...valueProblems(settings),
-    ...missingFunctions('', settings, ['random', 'onEvent']),
+    ...missingFunctions('', settings, ['random', 'onEvent', 'onError']),
+    ...missingFunctions('', settings, settings.clock === undefined ? [] : ['clock']),
     ...missingFunctions('machine.', given.machine, ['apply', 'read', 'snapshot', 'restore']),
     ...missingFunctions('store.', given.store, ['read', 'write']),
     ...missingFunctions('bus.', given.bus, ['send', 'cancel']),
   ];
   if (problems.length > 0) throw new RangeError(`correct the settings: ${problems.join('; ')}`);
   return settings;
+}
+
+function optionsOf(given: Partial<Options>): Options {
+  const chosen = Object.entries<unknown>(given).filter(([, value]) => value !== undefined);
+  // The bus must carry a batch of entries, so it can carry a piece of that size.
+  const { batchSizeMax } = completeOptions(given);
+  const { snapshotChunkSize: least, batchSizeMax: most } = DEFAULT_OPTIONS;
+  const snapshotChunkSize = batchSizeMax >= most ? most : least;
+  return completeOptions({ ...HOST_OPTIONS, snapshotChunkSize, ...Object.fromEntries(chosen) });
 }
 
 /** Whether `readMessage` accepts this id. */
@@ -134,12 +175,14 @@ function* valueProblems(settings: CompleteSettings): Iterable<string> {
     learners.some((one) => !isNodeId(one) || founders.includes(one))
   )
     yield `learners must list ids that are not in founders (got ${JSON.stringify(learners)})`;
-  for (const name of ['snapshotEvery', 'snapshotKeep', 'requestsMax', 'requestTicks'] as const) {
-    const least = name.startsWith('snapshot') ? 0 : 1;
-    if (!Number.isSafeInteger(settings[name]) || settings[name] < least)
-      yield `${name} must be a whole number of at least ${least} (got ${settings[name]})`;
+  for (const [name, least] of Object.entries(LEAST)) {
+    const value = settings[name as keyof typeof LEAST] ?? least;
+    if (!Number.isSafeInteger(value) || value < least)
+      yield `${name} must be a whole number of at least ${least} (got ${value})`;
   }
-  for (const [name, usual] of Object.entries(DEFAULT_OPTIONS)) {
+  if (typeof settings.refusesUnsafeChanges !== 'boolean')
+    yield `refusesUnsafeChanges must be true or false (got ${JSON.stringify(settings.refusesUnsafeChanges)})`;
+  for (const [name, usual] of Object.entries({ ...DEFAULT_OPTIONS, ...HOST_OPTIONS })) {
     const value = options[name as keyof Options];
     if (typeof usual === 'boolean' && typeof value !== 'boolean')
       yield `${name} must be true or false (got ${JSON.stringify(value)})`;

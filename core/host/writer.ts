@@ -8,6 +8,9 @@ import { sealed, type StoredRecord } from './records.ts';
 /** A stalled disk must not fill the memory. Older messages are lost, which Raft tolerates. */
 const HELD_MAX = 1000;
 
+/** A checkpoint may take this many of the longest election timeouts. A longer one is a stall. */
+const CHECKPOINT_TIMEOUTS = 50;
+
 export interface Batch {
   position: WritePosition;
   /** The lowest index that has changed. Infinite if the log is the same. */
@@ -23,11 +26,26 @@ export class Writer {
   /** What the store is writing, and what has changed since it began. */
   private current: Batch | null = null;
   private next: Batch | null = null;
+  private ticks = 0;
+  private beganAt = 0;
+  private checkpointAt = -Infinity;
 
   constructor(node: Node, owner: string, lastChecksum: number | undefined) {
     this.node = node;
     this.owner = owner;
     this.lastChecksum = lastChecksum;
+  }
+
+  /** For how long the store has had no checkpoint as its reason to be slow. */
+  get ticksSinceCheckpoint(): number {
+    return this.ticks - this.checkpointAt;
+  }
+
+  tick(): void {
+    this.ticks += 1;
+    const most = CHECKPOINT_TIMEOUTS * this.node.options.electionTimeoutTicksMax;
+    if (this.current?.needsCheckpoint === true && this.ticks - this.beganAt <= most)
+      this.checkpointAt = this.ticks;
   }
 
   /** Notes a write that the core has just asked for. */
@@ -57,6 +75,7 @@ export class Writer {
     const batch = this.next;
     if (this.current !== null || batch === null) return null;
     this.current = batch;
+    this.beganAt = this.ticks;
     this.next = null;
     const record = sealed(recordOf(this.node, batch), this.owner, this.lastChecksum);
     this.lastChecksum = record.checksum;

@@ -1,0 +1,130 @@
+// A leader's decision on a request to change the members. Source: thesis chapter 4.
+
+import { type Answer, isDone, type MemberChange, membersAfter } from '../client/index.ts';
+import {
+  changeConfiguration,
+  type Configuration,
+  isMember,
+  type Leader,
+  type LogIndex,
+  type Members,
+  type Node,
+  type Output,
+  type ProposalOutcome,
+  recordRequest,
+  type RequestId,
+} from '../index.ts';
+import type { Applier } from './applier.ts';
+import type { Contacts } from './contacts.ts';
+import { proposeNote } from './notes.ts';
+import type { CompleteSettings, Position } from './settings.ts';
+import { rejected } from './waiting.ts';
+
+/** What a change waits for: its entry, the entry that records its refusal, or news of peers. */
+export type ChangeWait =
+  | ({ readonly kind: 'change'; readonly change: MemberChange } & Position)
+  | ({ readonly kind: 'no-change'; readonly refusal: Answer } & Position)
+  | { readonly kind: 'undecided'; readonly change: MemberChange };
+
+const EXPIRED: Answer = { ok: false, reason: 'session-expired' };
+
+export class Changes {
+  private readonly node: Node;
+  private readonly applier: Applier;
+  private readonly contacts: Contacts;
+  private readonly settings: CompleteSettings;
+
+  constructor(node: Node, applier: Applier, contacts: Contacts, settings: CompleteSettings) {
+    this.node = node;
+    this.applier = applier;
+    this.contacts = contacts;
+    this.settings = settings;
+  }
+
+  begin(
+    leader: Leader,
+    request: RequestId,
+    change: MemberChange,
+    out: Output,
+  ): Answer | ChangeWait {
+    const { node, applier } = this;
+    const { configuration, configurationIndex: index } = node;
+    // The sessions and the used ids know only the configurations that are applied.
+    if (index > applier.position.index) {
+      // A new leader cannot tell yet whether its last change is long complete.
+      const isInherited = node.log.termAt(index) !== node.currentTerm;
+      return isInherited
+        ? { ok: false, reason: 'no-commit-in-term' }
+        : { ok: false, reason: 'change-in-progress', index };
+    }
+    if (change.kind === 'add-then-promote' && configuration.staged.includes(change.node))
+      return { kind: 'change', change, ...applier.position };
+    // A late copy of a request must not undo the changes that followed it.
+    const earlier = applier.resultOf(request);
+    if (earlier === 'unknown') return EXPIRED;
+    if (earlier?.outcome === 'mismatch' && earlier.value !== '') return rejected(earlier.value);
+    if (earlier?.outcome === 'mismatch') return { ok: false, reason: 'no-change', configuration };
+    if (earlier !== undefined) return changed(change, configuration, index) ?? EXPIRED;
+    if (this.isBeingRefused(request)) return { kind: 'undecided', change };
+    const members = membersAfter(configuration, change);
+    const reused = [...members.voters, ...members.learners].find(
+      (id) => applier.hasBeenMember(id) && !isMember(configuration, id),
+    );
+    if (reused !== undefined)
+      return rejected(`n${reused} was a member before, and ids are never reused: choose a new id`);
+    const why = this.dangerOf(members);
+    if (why !== undefined) {
+      // A new leader may not have heard from a healthy peer yet.
+      if (leader.ticks < node.options.electionTimeoutTicksMin) return { kind: 'undecided', change };
+      return onceApplied(proposeNote(node, request, { refused: why }, out), rejected(why));
+    }
+    const outcome = changeConfiguration(node, members, request, out);
+    if (outcome.ok) return { kind: 'change', change, index: outcome.index, term: outcome.term };
+    if (outcome.reason !== 'no-change') return outcome;
+    return onceApplied(recordRequest(node, request, out), outcome);
+  }
+
+  /** Whether the refusal of an earlier copy of this request is in the log, but not yet applied. */
+  private isBeingRefused({ client, sequence }: RequestId): boolean {
+    if (sequence === 0) return false;
+    return this.node.log
+      .entriesFrom(this.applier.position.index + 1)
+      .some(
+        ({ kind, command, request }) =>
+          kind === 'no-op' &&
+          command !== '' &&
+          request.client === client &&
+          request.sequence === sequence,
+      );
+  }
+
+  /** Why the cluster would stop with these members. etcd's strict reconfiguration check. */
+  private dangerOf({ voters }: Members): string | undefined {
+    const now = this.node.configuration.voters;
+    const wanted = [...new Set(voters)].sort((one, other) => one - other);
+    if (!this.settings.refusesUnsafeChanges || wanted.join() === now.join()) return undefined;
+    const silent = this.contacts.missingFromQuorum(wanted).map((id) => `n${id}`);
+    if (silent.length === 0) return undefined;
+    const [verb, them] = silent.length === 1 ? ['has', 'it'] : ['have', 'them'];
+    return `the voters {${wanted.join(' ')}} would have no quorum, because ${silent.join(' and ')} ${verb} been silent for an election timeout: start ${them} again, or remove ${them} first`;
+  }
+}
+
+/**
+ * These refusals go through the log. A deposed leader's view of the members is out of date, and a
+ * late copy of the request must not take effect after the client has been told that it had none.
+ */
+function onceApplied(recorded: ProposalOutcome, refusal: Answer): Answer | ChangeWait {
+  if (!recorded.ok) return recorded;
+  return { kind: 'no-change', refusal, index: recorded.index, term: recorded.term };
+}
+
+/** The answer to a change, if a committed configuration completes it. */
+export function changed(
+  change: MemberChange,
+  committed: Configuration | null,
+  index: LogIndex,
+): Answer | undefined {
+  if (committed === null || !isDone(committed, change)) return undefined;
+  return { ok: true, kind: 'changed', index };
+}
