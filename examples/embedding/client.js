@@ -1,15 +1,14 @@
 // A client of the cluster. The client library decides which node to ask and when to repeat a
 // request. This file provides sockets and the time.
 
-import { randomInt } from 'node:crypto';
 import { setInterval, clearInterval } from 'node:timers';
-import { Client } from 'whitewater/client';
+import { SessionClient } from 'whitewater/client';
 import { Machine } from './machine.js';
 import { connectTo, nodesIn, OPERATOR, sendLine } from './network.js';
 import { readResponse } from './requests.js';
 import { MEMBERS } from './settings.js';
 
-/** @import { Ask, MemberChange, Outbox, Outcome } from 'whitewater/client' */
+/** @import { Ask, MemberChange, Outcome, SessionOutbox } from 'whitewater/client' */
 /** @import { Socket } from 'node:net' */
 /** @import { Signer } from './signer.js' */
 
@@ -18,10 +17,9 @@ import { MEMBERS } from './settings.js';
  */
 const PATIENCE = { timeout: 40_000, retry: 500, pause: 50 };
 
-/** One client session. It sends one request at a time. */
+/** One client. It sends one request at a time, in a session that the cluster issues. */
 export class RemoteClient {
-  // The number identifies the session. No other client may ever use it.
-  #client = new Client(randomInt(1, 2 ** 47));
+  #client = new SessionClient();
   #folder;
   #signer;
   #nodes = MEMBERS;
@@ -89,12 +87,10 @@ export class RemoteClient {
   }
 
   /** Calls the library, then does what it asks for. */
-  #with(/** @type {(out: Outbox) => void} */ call) {
-    /** @type {Outbox} */
+  #with(/** @type {(out: SessionOutbox) => void} */ call) {
+    /** @type {SessionOutbox} */
     const out = { requests: [], ended: [] };
     call(out);
-    // The library keeps every outcome, but each is needed only once.
-    this.#client.ended = [];
     for (const { to, request, ask } of out.requests) {
       const line = JSON.stringify({ kind: 'request', request, ask });
       sendLine(this.#socketTo(to), this.#signer?.sign(OPERATOR + line) ?? line);

@@ -1,16 +1,21 @@
 // The replicated state machine: named lists to which clients append.
 
-import { LIST_MAX, STATE_MAX } from './settings.js';
+import { LIST_MAX, STATE_MAX, STATE_MAX_1 } from './settings.js';
 
 /** @import { Applied } from 'whitewater/client' */
 /** @import { Entry } from 'whitewater/core' */
 
-/** The most that a session adds to a snapshot. Even a forgotten one leaves its number there. */
+/** The most that a client adds to a snapshot for ever, if it chooses its own session number. */
 const SESSION_SIZE = 40;
+
+/** The third part of a command. One without it is of version 1. */
+const VERSION = 2;
 
 export class Machine {
   /** @type {Map<string, string[]>} */
   #lists = new Map();
+  /** The length of each list as JSON, once it is known. @type {WeakMap<string[], number>} */
+  #lengths = new WeakMap();
   /**
    * What counts towards `STATE_MAX`. Null for a store of version 0.1.0, which has no limits, because
    * they would drop writes in its log that were acknowledged.
@@ -22,15 +27,16 @@ export class Machine {
    * The command that appends `value` to the list `name`. @param {string} name @param {string} value
    */
   static command(name, value) {
-    return JSON.stringify([name, value]);
+    return JSON.stringify([name, value, VERSION]);
   }
 
-  /** The name and the value in a command. Null for anything else. @returns {string[] | null} */
+  /** The parts of a command. Null for anything else. @returns {[string, string, number?] | null} */
   static readCommand(/** @type {unknown} */ command) {
     try {
       const parts = typeof command === 'string' ? JSON.parse(command) : null;
-      const isPair = Array.isArray(parts) && parts.length === 2;
-      return isPair && parts.every((part) => typeof part === 'string') ? parts : null;
+      if (!Array.isArray(parts) || parts.length !== (parts[2] === VERSION ? 3 : 2)) return null;
+      const [name, value, version] = parts;
+      return typeof name === 'string' && typeof value === 'string' ? [name, value, version] : null;
     } catch {
       return null;
     }
@@ -73,20 +79,26 @@ export class Machine {
   apply({ command }) {
     const change = this.#changeBy(command);
     if (typeof change === 'string') return { outcome: 'mismatch', value: change };
-    this.#lists.set(change.name, change.list);
-    this.#size = change.size;
+    const { name, list, value, length, size } = change;
+    list.push(value);
+    this.#lists.set(name, list);
+    this.#lengths.set(list, length);
+    this.#size = size;
     return { outcome: 'done', value: '' };
   }
 
-  /** The list and the size after a command, or why it is rejected. */
+  /** What a command appends, and the sizes after that, or why it is rejected. */
   #changeBy(/** @type {string} */ command) {
     const parts = Machine.readCommand(command);
     if (parts === null) return 'unknown command';
-    const [name, value] = parts;
-    const list = [...(this.#lists.get(name) ?? []), value];
-    const size =
-      this.#size === null ? null : this.#size + Machine.command(name, value).length + SESSION_SIZE;
-    const fits = size === null || (size <= STATE_MAX && JSON.stringify(list).length <= LIST_MAX);
-    return fits ? { name, list, size } : 'no space left';
+    const [name, value, version] = parts;
+    const list = this.#lists.get(name) ?? [];
+    const before = this.#lengths.get(list) ?? JSON.stringify(list).length;
+    const length = before + JSON.stringify(value).length + (list.length > 0 ? 1 : 0);
+    const added = JSON.stringify([name, value]).length + SESSION_SIZE;
+    const size = this.#size === null ? null : this.#size + added;
+    const most = version === VERSION ? STATE_MAX : STATE_MAX_1;
+    const fits = size === null || (size <= most && length <= LIST_MAX);
+    return fits ? { name, list, value, length, size } : 'no space left';
   }
 }

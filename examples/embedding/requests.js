@@ -5,12 +5,13 @@ import { configurationOf, readRequestId } from 'whitewater/core';
 import { Machine } from './machine.js';
 import { readId } from './settings.js';
 
-/** @import { Answer, Ask, Refusal } from 'whitewater/client' */
+/** @import { Answer, Ask, Refusal, SessionAsk } from 'whitewater/client' */
 /** @import { RequestId } from 'whitewater/core' */
 
 /**
  * Reads a client's line. Null if it is not a valid request, or is only for operators.
- * @param {string} line @returns {'status' | 'step-down' | { request: RequestId, ask: Ask } | null}
+ * @param {string} line
+ * @returns {'status' | 'step-down' | { request: RequestId, ask: Ask | SessionAsk } | null}
  */
 export function readRequest(line, isOperator = false) {
   const { kind, request: id, ask } = fieldsOf(line);
@@ -21,6 +22,13 @@ export function readRequest(line, isOperator = false) {
   if (kind !== 'request' || request === undefined) return null;
   if (ask?.kind === 'command' && Machine.readCommand(ask.command) !== null) {
     return { request, ask: { kind: 'command', command: ask.command } };
+  }
+  if (ask?.kind === 'session') {
+    const { previous } = ask;
+    return {
+      request,
+      ask: { kind: 'session', ...(Number.isSafeInteger(previous) && { previous }) },
+    };
   }
   if (ask?.kind === 'change' && isOperator) {
     const { kind, node } = ask.change ?? {};

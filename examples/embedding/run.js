@@ -55,6 +55,10 @@ async function play() {
   await rest;
   console.log(`all acknowledged: n${(await leader()).id} has taken over`);
 
+  console.log('the client writes 10 MB more, so the others take snapshots and drop their logs');
+  for (let count = 0; count < 250; count++)
+    await client.append(`large${count}`, 'x'.repeat(40_000));
+
   console.log(`n${first.id} restarts`);
   start(first.id);
   await caughtUp(first.id);

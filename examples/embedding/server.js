@@ -13,11 +13,10 @@ import {
   addressFile,
   BACKLOG_MAX,
   MEMBERS,
+  OPTIONS,
   readId,
   readPort,
   REQUEST_TICKS,
-  SNAPSHOT_EVERY,
-  SNAPSHOT_KEEP,
   TICK_MS,
 } from './settings.js';
 import { Signer } from './signer.js';
@@ -62,8 +61,7 @@ async function start() {
     store,
     bus,
     random: Math.random,
-    snapshotEvery: SNAPSHOT_EVERY,
-    snapshotKeep: SNAPSHOT_KEEP,
+    options: OPTIONS,
     requestsMax: BACKLOG_MAX,
     requestTicks: REQUEST_TICKS,
     onEvent: report,
@@ -99,9 +97,11 @@ function receive(/** @type {string} */ text) {
 async function respond(/** @type {string} */ line, /** @type {boolean} */ isOperator) {
   const read = readRequest(line, isOperator);
   if (read === null) return ignore('it is neither a valid request nor signed by a member');
-  const { status } = host;
-  if (read === 'step-down') host.stepDown();
-  if (typeof read === 'string') return JSON.stringify({ ...status, base: status.baseIndex });
+  if (typeof read === 'string') {
+    const { status } = host;
+    if (read === 'step-down') host.stepDown();
+    return JSON.stringify({ ...status, base: status.baseIndex });
+  }
   const { request, ask } = read;
   // Outside of the promise, which would swallow the error with which a host stops.
   const answer = await new Promise((reply) =>

@@ -8,10 +8,9 @@ export const MEMBERS = [0, 1, 2];
  * The length of a tick in milliseconds. Followers wait 10 to 20 ticks for a leader, which sends a
  * message every second tick.
  */
-export const TICK_MS = 20;
-/** A node takes a snapshot after this many entries, and keeps the last few of them in its log. */
-export const SNAPSHOT_EVERY = 25;
-export const SNAPSHOT_KEEP = 5;
+export const TICK_MS = 50;
+/** With few requests in flight to a follower, a busy leader sends many entries in each. */
+export const OPTIONS = { inflightMax: 2, batchEntriesMax: 256 };
 
 // The limits on what others can make a server hold. Lengths count UTF-16 code units.
 
@@ -30,7 +29,9 @@ export const BACKLOG_MAX = 256;
 export const REQUEST_TICKS = 50;
 /** The largest list, and about the largest state, as JSON. */
 export const LIST_MAX = 500_000;
-export const STATE_MAX = 4_000_000;
+export const STATE_MAX = 128_000_000;
+/** For a command of version 1. A node that replays its log must reject the same ones again. */
+export const STATE_MAX_1 = 4_000_000;
 
 /** The port in a text, or null. */
 export function readPort(/** @type {string} */ text) {

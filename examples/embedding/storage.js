@@ -2,9 +2,11 @@
 // then its mark are durable. A checkpoint goes to a new log, which replaces the old one.
 
 import { Buffer } from 'node:buffer';
-import { constants, existsSync } from 'node:fs';
+import { closeSync, constants, existsSync, fdatasync, openSync, writeFileSync } from 'node:fs';
 import { mkdir, open, rename, truncate } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { FIRST_RECORD } from 'whitewater/core';
 import { lockFolder } from './lock.js';
 import { checkNotLost, lineOf, markOf, pathsOf, readFolder } from './recovery.js';
@@ -16,6 +18,8 @@ import { checkNotLost, lineOf, markOf, pathsOf, readFolder } from './recovery.js
 const MARK_BYTES = 128;
 /** Appending must not create the log again if it was deleted while the node runs. */
 const APPEND = constants.O_WRONLY | constants.O_APPEND;
+
+const syncFile = promisify(fdatasync);
 
 /** Locks and reads the folder of a node. Throws if the node must not start with it. */
 export async function openStorage(/** @type {string} */ folder) {
@@ -93,6 +97,8 @@ class Storage {
 
   async #write(/** @type {StoredRecord} */ record) {
     const { log, mark } = this.#paths;
+    // The host has just spent time on its snapshot, so let its messages go first.
+    if (record.kind === 'checkpoint') await nextTurn();
     const line = Buffer.from(lineOf([record]));
     if (record.kind === 'checkpoint') {
       await writeDurably(`${log}.new`, 'w', line);
@@ -118,14 +124,17 @@ function unusedName(/** @type {string} */ log) {
   return `${log}.removed-${number}`;
 }
 
-/** @param {string} path @param {string | number} flags @param {string | Buffer} data */
+/**
+ * Only the sync waits for the disk. The rest takes less time than a trip to Node's thread pool.
+ * @param {string} path @param {string | number} flags @param {string | Buffer} data
+ */
 async function writeDurably(path, flags, data) {
-  const file = await open(path, flags);
+  const file = openSync(path, flags);
   try {
-    await file.writeFile(data);
-    await file.datasync();
+    writeFileSync(file, data);
+    await syncFile(file);
   } finally {
-    await file.close();
+    closeSync(file);
   }
 }
 
