@@ -48,6 +48,10 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       still: 'the cluster recovers if the voting rules let any running node win',
       proves: 'no-write/open-change',
     },
+    'non-voter-ahead': {
+      still: 'the rule `blocked-majority` warns, and from edition 1.2 on the built-in Raft fails',
+      proves: 'no-leader/non-voter-ahead',
+    },
     'damaged-leader': {
       still: RECOVERS_WITHOUT_CULPRIT,
       trial: 'without-node',
@@ -88,7 +92,9 @@ export const EXEMPTION_CONDITIONS: Readonly<Record<FinalCheckExemptionCode, Exem
       proves: 'no-write/no-intact-majority',
     },
     'no-source': { still: PEER_TURNS_TO_MEMBER },
-    'unfit-source': { still: PEER_TURNS_TO_MEMBER },
+    'unfit-source': {
+      still: `${PEER_TURNS_TO_MEMBER}; from edition 1.2 on, so does a peer with any other unfit source`,
+    },
     'leader-changed': { still: 'one of three more tries succeeds, unless leaders change anyway' },
     'unknown-leader': { still: 'members catch up after a new write' },
     'still-busy': { still: 'all idle time counts, and so do endless elections and no-ops' },

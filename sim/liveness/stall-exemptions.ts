@@ -68,7 +68,9 @@ export function tryExemption<Failure>(
   const id = exemption && exemptionIdFor(step.stalled ?? world, exemption.code, step.rule);
   if (exemption === undefined || id === undefined) return STANDS;
   const verdict = verdictOfTrial(world, exemption, step);
-  if (verdict.kind === 'exempt') world.checks.rules.exempt(id);
+  if (verdict.kind !== 'exempt') return verdict;
+  world.checks.rules.exempt(id);
+  if (exemption.code === 'non-voter-ahead') world.checks.rules.majorityBlocked(exemption.detail);
   return verdict;
 }
 

@@ -14,6 +14,7 @@ export const noLeader = rule({
     'no-majority',
     'no-known-majority',
     'open-change',
+    'non-voter-ahead',
     'removed-disturber',
     'slow-messages',
     'equal-timeouts',

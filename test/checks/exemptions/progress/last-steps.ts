@@ -127,8 +127,8 @@ export const LAST_STEPS = {
     bug: { given: `${CORE_LED}; attach 3 to 2; tick 20; wipe 2`, ...KEEPS_FIRST_SOURCE },
   },
   'peer-behind/unfit-source': {
-    legal: { given: REMOVED_SOURCE },
-    bug: { given: `${REMOVED_SOURCE}; wipe 2`, ...KEEPS_FIRST_SOURCE },
+    legal: { given: REMOVED_SOURCE, options: { edition: '1.1' } },
+    bug: { given: `${REMOVED_SOURCE}; wipe 2`, options: { edition: '1.1' }, ...KEEPS_FIRST_SOURCE },
   },
   'leader-ignores-read/leader-changed': leaderChanges('if (leads) return sleep();'),
   'member-ignores-read/leader-changed': leaderChanges(

@@ -5,6 +5,7 @@ import { createRandomPort } from '../../../../fuzz/index.ts';
 import type { Edit } from '../../../designs/planted.ts';
 import { ignores, instead, LED as CORE_LED, WAKES_ONLY_FOR_WRITES } from '../../bugs.ts';
 import type { Bug } from '../../case.ts';
+import { LOST_PROMOTION } from '../../lost-promotion.ts';
 import type { SomeCases } from '../trial.ts';
 import { before, campaignsUnless, commitsUnless, LED, paper } from './edits.ts';
 
@@ -100,6 +101,15 @@ export const STALLS = {
         campaignsUnless('node.configuration.index > node.commit'),
       ),
       mistake: 'does not campaign during a change that it could finish',
+    },
+  },
+  'no-leader/non-voter-ahead': {
+    legal: { given: LOST_PROMOTION, options: { edition: '1.1' } },
+    bug: {
+      given: LOST_PROMOTION.replace('from 1 to 2', 'from 1 to {2 3}'),
+      options: { edition: '1.1' },
+      bug: ignores('pre-vote-response'),
+      mistake: 'wins no election although the learner has not heard the lost leader',
     },
   },
   'no-write/open-change': {
