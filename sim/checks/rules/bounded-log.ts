@@ -17,6 +17,10 @@ export const logGrows = rule({
       when: 'a node that has joined has applied no configuration yet, so it can take no snapshot',
       still: 'it compacts once it has applied one',
     },
+    transfer: {
+      when: 'the host keeps the entries that the receiver of a snapshot needs next',
+      still: 'it compacts once that receiver has been down for 60 election timeouts',
+    },
   },
   on: {
     logStaysLong(check, server, node, limit) {

@@ -1,6 +1,7 @@
 import { ANSWERS } from './progress/answers.ts';
 import { DEADLINES } from './progress/deadlines.ts';
 import { LAST_STEPS } from './progress/last-steps.ts';
+import { UNDER_LOAD } from './progress/load.ts';
 import { LOG_READS } from './progress/log-reads.ts';
 import { NO_CHANGE } from './progress/no-change.ts';
 import { REQUESTS } from './progress/requests.ts';
@@ -21,4 +22,5 @@ export const PROGRESS = {
   ...LOG_READS,
   ...NO_CHANGE,
   ...WAITING_CLIENTS,
+  ...UNDER_LOAD,
 } satisfies SomeCases;
