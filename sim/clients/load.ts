@@ -1,8 +1,10 @@
 // A steady load: clients that send their next request as soon as the last one has ended.
 
+import type { Ask } from '../../core/client/index.ts';
 import { clientOf, submit } from './simulated-clients.ts';
 import { commandAsk } from '../common/command.ts';
 import { readsThroughLog } from '../common/declared/model.ts';
+import { drawRequest } from '../server/service/workload.ts';
 import type { World } from '../world.ts';
 
 /** The number of the first load client, far above the numbers that tests use. */
@@ -19,10 +21,20 @@ export function tickLoad(world: World): void {
   for (let number = FIRST_LOAD_CLIENT; number < FIRST_LOAD_CLIENT + world.busyClients; number++) {
     const { outstanding, ended } = clientOf(world, number);
     if (outstanding !== null) continue;
-    const ask =
-      canRead && (number + ended.length) % 3 === 0
-        ? ({ kind: 'read', query: LOAD_KEY, manner: 'index' } as const)
-        : commandAsk({ kind: 'write', key: LOAD_KEY, value: `v${number}-${ended.length + 1}` });
+    const isRead = canRead && (number + ended.length) % 3 === 0;
+    const ask = nextAsk(world, number, ended.length + 1, isRead);
     submit(world, number, { ask, to: null, redirects: true });
   }
+}
+
+function nextAsk({ setup, seed }: World, client: number, ordinal: number, isRead: boolean): Ask {
+  const { workload, service } = setup;
+  if (workload === undefined && service === undefined) {
+    if (isRead) return { kind: 'read', query: LOAD_KEY, manner: 'index' };
+    return commandAsk({ kind: 'write', key: LOAD_KEY, value: `v${client}-${ordinal}` });
+  }
+  const key = { seed, client, ordinal };
+  if (isRead && workload?.query !== undefined)
+    return { kind: 'read', query: drawRequest(workload, 'query', key), manner: 'index' };
+  return { kind: 'command', command: drawRequest(workload, 'command', key) };
 }

@@ -20,6 +20,7 @@ export function clearFaults(world: World, among: readonly NodeId[] | null = null
   world.chaos = null;
   world.laterNode = null;
   world.busyClients = 0;
+  world.diskBandwidth = 0;
   world.network.clearFaults(world.now);
   endLinkFaults(world);
   // Releasing held packets could reorder a FIFO link, which would skip the test as outside the fault model.

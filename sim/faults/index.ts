@@ -28,7 +28,7 @@ export {
   resumeApply,
 } from './hosts.ts';
 export { everyNode } from './later-nodes.ts';
-export { keepClientsBusy } from './load.ts';
+export { setDiskBandwidth, setLinkBandwidth } from './bandwidth.ts';
 export { operate } from './own-operations.ts';
 export { shutDown } from './shutdown.ts';
 export { acceptWrites, failAllWrites, failStorage, isErrorDue } from './storage-errors.ts';

@@ -3,18 +3,21 @@
 import type { LogIndex, NodeId } from '../../core/index.ts';
 import { endpointName, endpointNames } from '../common/endpoint.ts';
 import { notCheckedGap } from '../common/findings/gaps.ts';
+import { isMember } from '../common/majority.ts';
 import { internalStateOf } from '../common/node-view.ts';
 import type { Server } from '../server/server.ts';
 import type { World } from '../world.ts';
 import { isRunningMember } from './fresh-reads.ts';
 
-/** How many stopped members a read-only peer has time to try as its source before the deadline. */
-const STOPPED_SOURCES_MAX = 10;
+/** How many unfit sources a read-only peer has time to try before the deadline. */
+const UNFIT_SOURCES_MAX = 10;
 
 /** Why a read-only peer need not catch up. */
 interface PeerExemption {
   readonly reason: 'no-source' | 'unfit-source';
   readonly detail: string;
+  /** Whether the peer would have to catch up in an edition with `leavesStaleSources`. */
+  readonly isOfEdition?: boolean;
 }
 
 /** Whether every read-only peer that must get the new write has it. */
@@ -37,7 +40,24 @@ export function recordPeerExemptions(
     if (exemption === undefined) continue;
     world.noteGap(notCheckedGap('read-only-peers', exemption.reason, exemption.detail));
     world.checks.rules.exempt(`peer-behind/${exemption.reason}`);
+    if (exemption.isOfEdition === true) world.checks.rules.keptUnfitSource(peer, exemption.detail);
   }
+}
+
+/** Names the source of each read-only peer that must have the new write, and lacks it. */
+export function laggingPeerReasons(
+  world: World,
+  servers: readonly Server[],
+  target: LogIndex,
+): readonly string[] {
+  return laggingPeers(servers, target).flatMap((peer) => {
+    const role = peerRoleOf(peer);
+    if (role === undefined || exemptionOf(world, peer) !== undefined) return [];
+    const problem = sourceProblem(world, peer);
+    if (problem !== undefined) return withKnownMembers(problem, intactSourcesOf(world, peer));
+    const has = `has committed ${peer.core?.commitIndex ?? 0} of ${target} entries`;
+    return `${peer.name} copies from ${endpointName(role.source)}, and ${has}`;
+  });
 }
 
 function laggingPeers(servers: readonly Server[], target: LogIndex): readonly Server[] {
@@ -55,13 +75,32 @@ function exemptionOf(world: World, peer: Server): PeerExemption | undefined {
   if (role === undefined || problem === undefined) return undefined;
   const { source, members } = role;
   const running = members.filter((id) => isRunningMember(world, id));
-  // A peer whose source is silent must try the members that it knows.
-  const mustSearch = running.length > 0 && members.length - running.length <= STOPPED_SOURCES_MAX;
+  // In every edition, a peer whose source is silent must try the members that it knows.
+  const mustSearch = running.length > 0 && members.length - running.length <= UNFIT_SOURCES_MAX;
   if (world.nodes.at(source)?.condition !== 'up' && mustSearch) return undefined;
-  const intact = running.filter((id) => world.node(id).damagedIndex === 0);
-  return intact.length === 0
-    ? { reason: 'no-source', detail: problem }
-    : { reason: 'unfit-source', detail: `${problem}, although it knows ${endpointNames(intact)}` };
+  const intact = intactSourcesOf(world, peer);
+  if (intact.length === 0) return { reason: 'no-source', detail: problem };
+  const hasTime = members.length - intact.length <= UNFIT_SOURCES_MAX;
+  if (hasTime && world.edition.leavesStaleSources === true) return undefined;
+  const detail = withKnownMembers(problem, intact);
+  return { reason: 'unfit-source', detail, isOfEdition: hasTime };
+}
+
+/**
+ * The intact, running members that a peer knows of. Those in its own log count too, so that a peer
+ * cannot become exempt by forgetting them.
+ */
+function intactSourcesOf(world: World, peer: Server): readonly NodeId[] {
+  const reported = peerRoleOf(peer)?.members ?? [];
+  const own = peer.configurations.at(-1)?.configuration;
+  return world.nodes.flatMap(({ id, damagedIndex }) => {
+    const isKnown = reported.includes(id) || (own !== undefined && isMember(own, id));
+    return isKnown && id !== peer.id && damagedIndex === 0 && isRunningMember(world, id) ? id : [];
+  });
+}
+
+function withKnownMembers(problem: string, members: readonly NodeId[]): string {
+  return members.length === 0 ? problem : `${problem}, although it knows ${endpointNames(members)}`;
 }
 
 /** Why a peer gets no undamaged entries from a member, directly or through other peers. */

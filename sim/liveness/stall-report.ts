@@ -5,8 +5,11 @@ import { findRule } from '../checks/catalogue.ts';
 import { isReported } from '../common/declared/model.ts';
 import { type Reason, whyStalled } from '../explain/index.ts';
 import type { World } from '../world.ts';
+import { blockedElection } from './blocked-election.ts';
+import { couldLead, liveServers } from './electable.ts';
 import type { Trial } from './exemption-trials.ts';
 import { fasterRival, fasterRivalText } from './faster-rival.ts';
+import { laggingPeerReasons } from './read-only-peers.ts';
 import type { RecoveryProgress } from './recovery.ts';
 import { stallDetails, stallFacts } from './stall-facts.ts';
 
@@ -79,6 +82,10 @@ function shownTrialNote({ kind, change }: Trial): string {
 function ownReasons(recovery: RecoveryProgress): readonly (Reason | string)[] {
   const { world } = recovery;
   const why = whyStalled(world);
+  const live = liveServers(world);
+  const isStuck = world.currentLeader() === undefined && !live.some((one) => couldLead(one, live));
+  const blocked = isStuck ? blockedElection(world, live) : undefined;
+  if (blocked !== undefined) return [blocked.reason, ...why];
   const faster = fasterRival(world, recovery.deadline.traffic);
   if (faster !== undefined) return [...why, fasterRivalText(faster)];
   if (recovery.idle?.recoversWithWrite === true) {
@@ -95,5 +102,7 @@ function ownReasons(recovery: RecoveryProgress): readonly (Reason | string)[] {
   );
   if (isUnnamed && isUntracked && world.raft.library !== undefined)
     return [...why, LEADER_FIELD_ADAPTER_HINT];
+  if (stallViolation(recovery).rule === 'peer-behind')
+    return [...laggingPeerReasons(world, recovery.servers, recovery.write.index), ...why];
   return read === undefined ? why : [read.why, ...why];
 }

@@ -13,7 +13,8 @@ import { endpointName } from '../common/endpoint.ts';
 import { hasMajority, isMember, mayVote } from '../common/majority.ts';
 import type { Server } from '../server/server.ts';
 import { type AppliedExemption, appliedExemption } from '../common/findings/gaps.ts';
-import { couldLead, hasMoreUpToDateLog, liveServers, wouldSupport } from './electable.ts';
+import { blockedElection } from './blocked-election.ts';
+import { couldLead, liveServers } from './electable.ts';
 import { hasRejoinedSince } from '../checks/facts/elections/rivals.ts';
 import { timingExemption } from './timing-requirement.ts';
 import type { World } from '../world.ts';
@@ -55,10 +56,8 @@ export function whyUnrecoverable(world: World): StallExemption | undefined {
   if (isStuck) {
     return countsOnApply
       ? appliedExemption('no-known-majority', noKnownQuorumReason(world, live))
-      : appliedExemption(
-          'open-change',
-          uncommittedQuorumReason(world, live) ?? openChangeReason(world, live),
-        );
+      : (appliedExemption('open-change', uncommittedQuorumReason(world, live)) ??
+          blockedChangeExemption(world, live));
   }
   // Without pre-vote, nodes that cannot win campaign as well. After an election, all other nodes
   // could have won it.
@@ -117,28 +116,15 @@ function uncommittedQuorumReason(world: World, live: readonly Server[]): string 
 }
 
 /**
- * Explains a stall in which a node could win under the committed configuration, but its log has an
- * uncommitted change (thesis 4.1), under which it needs a voter with a newer log. Only nodes that are not
- * running could replace the change. Otherwise undefined.
+ * The built-in Raft must avoid a blocked election if its edition has the cure. The thesis has none,
+ * so any other Raft gets the exemption `non-voter-ahead`, and a warning.
  */
-function openChangeReason(world: World, live: readonly Server[]): string | undefined {
-  const committed = world.checker.committedConfiguration;
-  const { voters, outgoing } = committed.configuration;
-  const isWhole = [...voters, ...outgoing].every((id) => live.some((server) => server.id === id));
-  if (isWhole) return undefined;
-  for (const server of live) {
-    const newest = server.configurations.at(-1);
-    if (newest === undefined || newest.index <= committed.index) continue;
-    if (!mayVote(committed.configuration, server.id)) continue;
-    if (!hasMajority(committed.configuration, (id) => wouldSupport(id, server, live))) continue;
-    const refuser = live.find(
-      (other) => mayVote(newest.configuration, other.id) && hasMoreUpToDateLog(other, server),
-    );
-    if (refuser === undefined) continue;
-    const members = configurationText(newest.configuration);
-    return `${server.name} needs votes from the configuration ${members} of its entry ${newest.index}, which is not committed, but the log of ${refuser.name} is newer`;
-  }
-  return undefined;
+function blockedChangeExemption(world: World, live: readonly Server[]): StallExemption | undefined {
+  const blocked = blockedElection(world, live);
+  if (blocked === undefined) return undefined;
+  if (!blocked.hasQuorum) return { code: 'open-change', detail: blocked.reason };
+  const hasCure = world.raft.library === undefined && world.edition.hasNonVoterBarrier === true;
+  return hasCure ? undefined : { code: 'non-voter-ahead', detail: blocked.reason };
 }
 
 /**

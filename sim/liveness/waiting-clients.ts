@@ -89,11 +89,13 @@ function retryWaitingClients(
   copy.settings.clientRetry = round;
   for (const client of copy.clients.values()) client.queue = [];
   let waiting = waitingClientsOf(copy);
+  // With rounds of equal length, every retry could meet a transfer that `maxLeaderTicks` begins.
+  const leadersTakeTurns = copy.nodes.some(({ options }) => options.maxLeaderTicks > 0);
   let idleTicks = 0;
   let fruitless = 0;
   for (let left = RETRY_ROUNDS_MAX + waiting.length; left > 0; left--) {
     const before = { mark: commands.mark, clients: waiting.length };
-    const isIdle = staysIdle(copy, waiting, round);
+    const isIdle = staysIdle(copy, waiting, round + (leadersTakeTurns ? fruitless % 7 : 0));
     waiting = waiting.filter(({ outstanding }) => outstanding !== null);
     if (copy.halted || waiting.length === 0) return { kind: 'passed' };
     const hasServed = commands.mark > before.mark || waiting.length < before.clients;

@@ -5,6 +5,7 @@
 import { type Endpoint, isClient, FUTURE_NODES } from '../common/endpoint.ts';
 import type { PacketKind, Packet, Travelling } from '../common/packet.ts';
 import { appendBounded } from '../common/latest.ts';
+import { Bandwidth } from './bandwidth.ts';
 import { type Chance, type Chances, drawReordering, NO_CHANCES, replayAfter } from './chances.ts';
 import { Clogs } from './clogs.ts';
 import { linksInheritingFaults, type Link, linkEnds, linkKey } from './link.ts';
@@ -96,7 +97,7 @@ interface LinkState extends Chances {
  *
  * - A packet that the network has is in `wheel` while it travels, and in `clogs` or `held` while a fault
  *   holds it.
- * - `plainLatency` and `links` are caches, so a change of a latency, a probability, the queue limit or a
+ * - `plainLatency` and `links` are caches, so a change of a latency, a probability, a limit or a
  *   detour must be followed by `update`.
  * - Each link has its own random stream, so the traffic on one link does not change the draws of another.
  */
@@ -115,6 +116,8 @@ export class Network {
   delay: Latency | null = null;
   /** The most packets in flight on a link between two nodes; more are lost. 0 for no limit. */
   queue = 0;
+  /** @internal Makes messages between nodes take time by their size; null if sizes cost nothing. */
+  bandwidth: Bandwidth | null = null;
   /** Links that hold all their packets for a while. */
   clogs = new Clogs();
   /** @internal Keeps each link between nodes in order; null if packets may overtake each other. */
@@ -159,7 +162,7 @@ export class Network {
     this.revision += 1;
     const { min, max } = this.latency;
     const isPlain = this.isWithoutChances && !this.hasDelays && this.detours.length === 0;
-    this.plainLatency = min === max && isPlain ? min : -1;
+    this.plainLatency = min === max && isPlain && this.bandwidth === null ? min : -1;
   }
 
   private get hasDelays(): boolean {
@@ -184,12 +187,16 @@ export class Network {
     return Math.min(...this.latencies.map(({ min }) => min));
   }
 
-  /** The most ticks that a packet takes on any link, unless it is reordered or held. */
+  /**
+   * The most ticks that a packet takes on any link, unless it is reordered or held. With a limited
+   * bandwidth, this includes the longest wait so far.
+   */
   get latencyMax(): number {
+    const wait = this.bandwidth?.longestWait ?? 0;
     // The checks read this in every tick, so the usual case builds no list.
     if (this.delays.size + this.filteredDelays.length === 0)
-      return Math.max(this.latency.max, this.delay?.max ?? 0);
-    return Math.max(...this.latencies.map(({ max }) => max));
+      return wait + Math.max(this.latency.max, this.delay?.max ?? 0);
+    return wait + Math.max(...this.latencies.map(({ max }) => max));
   }
 
   /** Whether every message that is sent now arrives once, within `latencyMax`. */
@@ -223,7 +230,8 @@ export class Network {
     const latency = own ?? link.latency;
     const base = link.ordinal++ * DRAWS_PER_PACKET;
     if (drawChance(salt, now, base + 1, lose)) return this.lose(packet, key, 'lost', now);
-    let due = now + drawLatency(salt, now, base, latency);
+    const wait = this.bandwidth?.carry(packet, key, now) ?? 0;
+    let due = now + wait + drawLatency(salt, now, base, latency);
     this.order?.enter(packet, key);
     const detour = this.detours.length > 0 ? this.takeDetour(packet) : undefined;
     if (detour?.action === 'delay') {
@@ -238,7 +246,7 @@ export class Network {
     if (!this.enqueue(packet, cause, due, now)) return this.lose(packet, key, 'overflow', now);
     let sending: Sending = 'once';
     if (drawChance(salt, now, base + 4, duplicate)) {
-      const travel = drawLatency(salt, now, base + 5, latency);
+      const travel = wait + drawLatency(salt, now, base + 5, latency);
       const second = this.dueInOrder(
         packet,
         now + travel + drawReordering(salt, now, base + 6),
@@ -407,6 +415,7 @@ export class Network {
       this.chances,
       this.delay,
       this.queue,
+      this.bandwidth?.rate,
       links,
       this.rules.length,
       this.held.length,
@@ -533,6 +542,12 @@ export class Network {
     this.update();
   }
 
+  /** @internal Limits the characters per tick on each link between nodes; 0 for no limit. */
+  setBandwidth(rate: number): void {
+    this.bandwidth = rate === 0 ? null : new Bandwidth(rate);
+    this.update();
+  }
+
   /** Gives some links another latency; null means all links. */
   setDelay(links: readonly Link[] | null, latency: Latency): void {
     if (links === null) this.delay = latency;
@@ -577,8 +592,8 @@ export class Network {
   }
 
   /**
-   * Ends all cuts, random faults, delays, queue limits and rules. The base latency is a setting, and stays.
-   * The caller must release the held and clogged packets.
+   * Ends all cuts, random faults, delays, limits and rules. The base latency is a setting, and
+   * stays. The caller must release the held and clogged packets.
    */
   clearFaults(now: number): void {
     this.mend(() => true, now);
@@ -589,6 +604,7 @@ export class Network {
     this.delay = null;
     this.rules = [];
     this.queue = 0;
+    this.bandwidth = null;
     this.chances = NO_CHANCES;
     this.update();
   }
@@ -600,6 +616,7 @@ export class Network {
     copy.delay = this.delay;
     copy.hasDuplicated = this.hasDuplicated;
     copy.queue = this.queue;
+    copy.bandwidth = this.bandwidth?.copy() ?? null;
     copy.clogs = this.clogs.copy();
     copy.order = this.order?.copy() ?? null;
     copy.delays = new Map(this.delays);

@@ -86,6 +86,15 @@ export class Disk {
 
   /** How many ticks a write takes on this disk; null for the world's `diskLatency`. */
   latency: Range | null = null;
+  /** @internal Where the queue of writes ends under a limited bandwidth; see `queueEndAfter`. */
+  queueEnd = 0;
+  /** @internal How many characters the disk has written under a limited bandwidth. */
+  sizeWritten = 0;
+  /**
+   * @internal The index of the last snapshot that the simulated host took unasked. It is written
+   * in the background, as etcd's and Kafka's servers do, so it delays no write of the node.
+   */
+  backgroundSnapshot: LogIndex = 0;
   /** The tick in which the disk filled up; -1 if it has room. Writes wait while it is full. */
   fullSince = -1;
   /** @internal Tick since which all writes fail; -1 when they do not. */
@@ -190,7 +199,8 @@ export class Disk {
    * against it.
    */
   writtenAt(index: LogIndex): Entry | undefined {
-    return this.entries[index - this.base.index - 1];
+    // After one negative offset, V8 would look up every offset as a name.
+    return index > this.base.index ? this.entries[index - this.base.index - 1] : undefined;
   }
 
   /** The entry that was durable at `index` before a wipe. Undefined once the node has started again. */

@@ -5,20 +5,23 @@ import type { LogIndex, Node } from '../../core/index.ts';
 import { designOf } from '../common/declared/design.ts';
 import type { World } from '../world.ts';
 import type { Server } from './server.ts';
+import { automaticCompactionLimit } from './transfers.ts';
 
 /**
  * Whether the policy asks for a snapshot once a node has applied `index`. A snapshot without a
  * compaction does not postpone the next one, or frequent backups would let the log grow for ever.
+ * One whose compaction waits for a transfer does, or each entry would then cause a snapshot.
  */
 export function isSnapshotDue(
-  { settings, raft }: World,
-  { snapshot, log }: Node,
+  { settings, raft, nodes }: World,
+  { id, snapshot, log }: Node,
   index: LogIndex,
 ): boolean {
   const { snapshotEvery, snapshotKeep } = settings;
   const covered = snapshot?.index ?? 0;
   if (snapshotEvery === 0 || index === covered) return false;
-  if (designOf(raft.about).snapshots === 'library') return index - covered >= snapshotEvery;
+  if (designOf(raft.about).snapshots === 'library' || nodes[id].heldSnapshot === covered)
+    return index - covered >= snapshotEvery;
   return index - Math.min(covered, log.baseIndex + snapshotKeep) >= snapshotEvery;
 }
 
@@ -33,8 +36,15 @@ export function snapshotByPolicy(world: World, server: Server, core: Node): void
     // Compact even if no snapshot is due, because the library may only now have stored one that was offered
     // earlier.
     const upTo = (core.snapshot?.index ?? 0) - snapshotKeep;
-    if (upTo > core.log.baseIndex) compactNow(world, server, core, upTo);
-  } else if (isDue) compactNow(world, server, core, core.lastApplied - snapshotKeep);
+    if (upTo > core.log.baseIndex) compactByPolicy(world, server, core, upTo);
+  } else if (isDue) compactByPolicy(world, server, core, core.lastApplied - snapshotKeep);
+}
+
+function compactByPolicy(world: World, server: Server, core: Node, wanted: LogIndex): void {
+  const limit = automaticCompactionLimit(world, server, core);
+  if (limit < wanted) server.heldSnapshot = core.snapshot?.index ?? -1;
+  if (limit >= wanted || limit > core.log.baseIndex)
+    compactNow(world, server, core, Math.min(wanted, limit));
 }
 
 /** Whether a library has asked for a snapshot, and can get one now. */
@@ -61,12 +71,14 @@ export function snapshotNow(world: World, server: Server, core: Node): boolean {
     world.noteFault(server.id, 'save-fails', 'cannot save a snapshot, and keeps its log');
     return true;
   }
+  const isAsked = isSnapshotWanted(world, server, core);
   return world.call(server, core, (out) => {
     const { snapshotPadding = 0 } = world.settings;
     const padding = snapshotPadding === 0 ? '' : ' '.repeat(snapshotPadding + server.id);
     const state = server.machine.toText() + padding;
     const snapshot = world.raft.takeSnapshot(core, state, out);
     if (snapshot === null) return false;
+    if (world.diskBandwidth > 0 && !isAsked) server.disk.backgroundSnapshot = snapshot.index;
     for (const listener of world.on.snapshotTaken) {
       listener.snapshotTaken(server, core, snapshot, state);
     }

@@ -6,7 +6,7 @@ export const peerBehind = rule({
   code: 'peer-behind',
   headline: 'Read-only peer does not catch up',
   evidence: 'outcome',
-  says: 'After faults end, a read-only peer with an intact source catches up.',
+  says: 'After faults end, a read-only peer that knows an intact member catches up.',
   source: 'paper 5.6',
   needs: ['read-only-peers'],
   parts: ['read-only-peers'],

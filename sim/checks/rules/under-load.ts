@@ -1,0 +1,75 @@
+import { grouped } from '../../common/text/grouped.ts';
+import type { World } from '../../world.ts';
+import { type Breach, like, rule } from '../rule.ts';
+
+const HEAVY_LOAD = {
+  'heavy-load': {
+    when: 'the load takes more than half of what a link, a disk or one batch per round trip can carry',
+    still: 'the rule applies under a lighter load, and the cluster recovers once the load ends',
+  },
+};
+
+export const behindUnderLoad = rule({
+  property: 'convergence',
+  code: 'behind-under-load',
+  headline: 'Node never catches up under load',
+  evidence: 'outcome',
+  says: 'Under a steady load without faults, a member or read-only peer catches up. On a library, and before edition 1.2, this only warns.',
+  source: 'thesis 4.2.1, 5.1',
+  reports: ['status', 'writes'],
+  exemptions: HEAVY_LOAD,
+  on: {
+    lagsUnderLoad(check, { id, name, core }, { leader, ticks, installs, isLoadLight }) {
+      if (!isLoadLight) return check.exempt('heavy-load');
+      const { commitIndex, log } = leader.core;
+      const snapshots = installs === 1 ? '1 snapshot' : `${installs} snapshots`;
+      const breach = {
+        facts: [installs > 1 ? 'repeated-snapshots' : 'slow'],
+        about: { nodes: [leader.id] },
+        message: `${name} has not caught up in ${grouped(ticks)} ticks of steady load without faults, and has installed ${snapshots} in that time`,
+        expected: `${name} catches up, because the load takes at most half of what links and disks can carry`,
+        observed: `${name} has applied entry ${core.lastApplied}; the leader ${leader.name} has committed ${commitIndex}, and compacted its log up to ${log.baseIndex}`,
+      };
+      check.fail(id, withSeverity(check.world, breach));
+    },
+  },
+});
+
+export const outageUnderLoad = rule({
+  ...like(behindUnderLoad),
+  code: 'outage-under-load',
+  headline: 'Leader stops serving under load',
+  says: 'Under a steady load without faults, a leader whose heartbeats have time to arrive keeps leading and answering. On a library, and before edition 1.2, this only warns.',
+  source: 'paper 5.6, thesis 5.1.1',
+  exemptions: HEAVY_LOAD,
+  on: {
+    failsUnderLoad(check, { id, name, core }, outage) {
+      const { term, silentTicks, checkpointTicks, isLoadLight } = outage;
+      if (!isLoadLight) return check.exempt('heavy-load');
+      const what =
+        silentTicks === undefined
+          ? `${name} stops leading term ${term}`
+          : `${name} leads, but no client has had an answer for ${grouped(silentTicks)} ticks`;
+      const disk =
+        checkpointTicks === undefined
+          ? ''
+          : `; its disk has been writing a snapshot for ${checkpointTicks} ticks`;
+      const breach = {
+        facts: [silentTicks === undefined ? 'deposed' : 'silent'],
+        about: { term },
+        message: `under a steady load without faults, ${what}${disk}`,
+        expected: `${name} keeps leading and answering, because the load takes at most half of what links and disks can carry`,
+        observed: `${name} is a ${core.role.kind} in term ${core.currentTerm}, with commitIndex ${core.commitIndex}`,
+      };
+      check.fail(id, withSeverity(check.world, breach));
+    },
+  },
+});
+
+/** Only the built-in Raft promises to bear a load, and only from edition 1.2 on. */
+function withSeverity({ raft, edition }: World, breach: Breach): Breach {
+  if (raft.library !== undefined) return { ...breach, onlyWarns: true };
+  if (edition.hasSteadyTransfers === true) return breach;
+  const message = `${breach.message}; from edition 1.2 on, compaction waits for a transfer, and this fails`;
+  return { ...breach, message, onlyWarns: true };
+}

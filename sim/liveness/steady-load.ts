@@ -1,0 +1,278 @@
+// Watches a cluster while `keep N clients busy` lasts and no fault is active: members must catch
+// up, and the leader must keep leading and answering. The final check cannot see either, because
+// it begins by ending the load.
+//
+// Catching up is measured in rounds, as in thesis 4.2.1. A round ends when the member has applied
+// what the leader had committed at its start, and the member has caught up if the round was short.
+
+import type { Ended } from '../../core/client/index.ts';
+import type { CoreEvent, Entry, LogIndex, NodeId, Term } from '../../core/index.ts';
+import { isClusterFaultFreeSince } from '../checks/facts/leadership/leaderships.ts';
+import { WORLD } from '../common/endpoint.ts';
+import { hasMajority, isJoint, isMember, mayVote } from '../common/majority.ts';
+import { sizeOfEntry } from '../common/throughput.ts';
+import type { Listener, WorldView } from '../listener.ts';
+import { isRunning, type RunningServer, type Server } from '../server/server.ts';
+import type { World } from '../world.ts';
+import {
+  type Load,
+  answerTicks,
+  catchUpTicksUnderLoad,
+  hasTimeForHeartbeats,
+  isLoadLight,
+  shortRoundTicks,
+} from './load-limits.ts';
+import { leftoverDelayTicks, longestTimeout, usualRecoveryTicks } from './recovery-time.ts';
+
+/** A member may need the snapshot in transit, a newer one, and an earlier leader's. */
+const INSTALLS_MAX = 3;
+
+/** From the next tick on, `count` clients send one request after another. */
+export function keepClientsBusy(world: World, count: number): void {
+  if (!world.isLoadWatched) world.listen(new SteadyLoadWatch(world));
+  world.isLoadWatched = true;
+  world.busyClients = count;
+  world.noteFault(WORLD, `load ${count}`, `clients that are kept busy: ${count}`);
+}
+
+/** A member or a read-only peer that has not caught up under load. */
+export interface LagUnderLoad {
+  readonly leader: RunningServer;
+  readonly ticks: number;
+  /** How many snapshots the node has installed in that time. */
+  readonly installs: number;
+  readonly isLoadLight: boolean;
+}
+
+/** A leader that has stopped leading or answering under load. */
+export interface OutageUnderLoad {
+  readonly term: Term;
+  /** The ticks without an answer; undefined if the leader was deposed. */
+  readonly silentTicks: number | undefined;
+  /** The ticks in which the leader's disk has been writing a snapshot, if it still does. */
+  readonly checkpointTicks: number | undefined;
+  readonly isLoadLight: boolean;
+}
+
+/** A time with one leader, the same settings and no fault. */
+interface Period extends Load {
+  readonly leader: NodeId;
+  readonly term: Term;
+  readonly settings: string;
+  entries: number;
+  size: number;
+  answeredAt: number;
+  /** The tick in which the leader began its last write of a snapshot. */
+  checkpointAt: number;
+  /** The last tick with something that may legally replace the leader. */
+  unsettledAt: number;
+  /** The newest message of that tick. */
+  unsettledMessage: number;
+  /** Whether all that has had time to take effect, so that the leader must stay. */
+  isSettled: boolean;
+}
+
+interface Progress {
+  /** When the node last ended a short round, or was first watched. */
+  readonly caughtUpAt: number;
+  readonly installs: number;
+  readonly roundAt: number;
+  readonly target: LogIndex;
+  /** Set once the usual time is over, because it depends on what the node then still lacks. */
+  readonly deadline?: number;
+}
+
+/** Listens to no event of the fast path, and only from the first load on. */
+class SteadyLoadWatch implements Listener {
+  private readonly world: World;
+  private period: Period | null = null;
+  private progress: (Progress | undefined)[] = [];
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  applied({ id }: Server, entry: Entry): void {
+    if (id !== this.period?.leader) return;
+    this.period.entries += 1;
+    this.period.size += sizeOfEntry(entry);
+  }
+
+  installed({ id }: Server): void {
+    const known = this.progress[id];
+    if (known !== undefined) this.progress[id] = { ...known, installs: known.installs + 1 };
+  }
+
+  writing({ id }: Server, _core: unknown, { snapshot }: { readonly snapshot: unknown }): void {
+    if (id === this.period?.leader && snapshot !== null) this.period.checkpointAt = this.world.now;
+  }
+
+  requestEnded({ outcome }: Ended): void {
+    const isAnswered = outcome.status === 'ok' || outcome.reason !== 'timed-out';
+    if (this.period !== null && isAnswered) this.period.answeredAt = this.world.now;
+  }
+
+  handedOver(): void {
+    this.unsettle();
+  }
+
+  coreEvent(_server: Server, { kind }: CoreEvent): void {
+    if (kind === 'transfer-started') this.unsettle();
+  }
+
+  tickEnded(): void {
+    const { world, period } = this;
+    if (world.busyClients === 0) return void (this.period = null);
+    if (period?.settings !== settingsOf(world) || !isClusterFaultFreeSince(world, period.since - 1))
+      return this.begin();
+    if (isTransferAsked(world)) this.unsettle();
+    const leader = world.currentLeader();
+    if (leader?.id !== period.leader || leader.core.currentTerm !== period.term) {
+      const { core } = world.nodes[period.leader];
+      if (core !== null && keepsLeader(core)) this.reportOutage(period, undefined);
+      return this.begin();
+    }
+    const servers = world.nodes.filter(isRunning);
+    for (const server of servers) this.watchProgress(period, leader, server, servers);
+    this.watchLeader(period, leader, servers);
+  }
+
+  private begin(): void {
+    const { world } = this;
+    const { now } = world;
+    const leader = world.lastFaultAt < now ? world.currentLeader() : undefined;
+    this.progress = [];
+    this.period =
+      leader === undefined
+        ? null
+        : {
+            leader: leader.id,
+            term: leader.core.currentTerm,
+            settings: settingsOf(world),
+            since: now,
+            entries: 0,
+            size: 0,
+            sizeWrittenBefore: leader.disk.sizeWritten,
+            answeredAt: now,
+            checkpointAt: now,
+            unsettledAt: now,
+            unsettledMessage: world.lastMessageId,
+            isSettled: false,
+          };
+  }
+
+  private unsettle(): void {
+    const { period, world } = this;
+    if (period === null) return;
+    period.isSettled = false;
+    period.unsettledAt = period.answeredAt = world.now;
+    period.unsettledMessage = world.lastMessageId;
+  }
+
+  private watchProgress(
+    period: Period,
+    leader: RunningServer,
+    server: RunningServer,
+    servers: readonly Server[],
+  ): void {
+    const { world, progress } = this;
+    const { now } = world;
+    const { id, core } = server;
+    if (!isFed(leader, server)) return void (progress[id] = undefined);
+    const round = { roundAt: now, target: leader.core.commitIndex };
+    const fresh: Progress = { caughtUpAt: now, installs: 0, ...round };
+    let known = progress[id] ?? fresh;
+    if (core.lastApplied >= known.target) {
+      const isShort = now - known.roundAt <= shortRoundTicks(world, leader);
+      known = isShort ? fresh : { ...known, ...round };
+    }
+    const ticks = now - known.caughtUpAt;
+    if (known.deadline === undefined && ticks > 0 && ticks > usualRecoveryTicks(world, servers))
+      known = { ...known, deadline: now + catchUpTicksUnderLoad(world, leader, server, period) };
+    progress[id] = known;
+    const { installs, deadline = Infinity } = known;
+    if (installs <= INSTALLS_MAX && now <= deadline) return;
+    const isLight = isLoadLight(world, leader, period);
+    progress[id] = fresh;
+    world.checks.rules.lagsUnderLoad(server, { leader, ticks, installs, isLoadLight: isLight });
+  }
+
+  private watchLeader(period: Period, leader: RunningServer, servers: RunningServer[]): void {
+    const { world } = this;
+    const { now, network } = world;
+    const { configuration } = leader.core;
+    const hasEntries = (id: NodeId): boolean =>
+      (world.nodes.at(id)?.core?.log.lastIndex ?? -1) >= leader.core.commitIndex;
+    const isFollowing = ({ state, core }: RunningServer): boolean =>
+      core.currentTerm <= period.term && state !== 'candidate' && state !== 'pre-candidate';
+    // A removed node hears no heartbeats, and may disrupt the cluster (thesis 4.2.3).
+    const isOutsider = ({ id, state }: Server): boolean =>
+      state !== 'read-only' && !isMember(configuration, id);
+    if (!keepsLeader(leader.core) || servers.some(isOutsider)) return this.unsettle();
+    if (period.isSettled) {
+      const silentTicks = now - period.answeredAt;
+      if (silentTicks <= answerTicks(world, servers)) return;
+      this.reportOutage(period, silentTicks);
+      return this.unsettle();
+    }
+    if (!servers.every(isFollowing)) return this.unsettle();
+    if (now - period.unsettledAt < longestTimeout(servers)) return;
+    period.answeredAt = now;
+    period.isSettled =
+      hasMajority(configuration, hasEntries) &&
+      leftoverDelayTicks(world, servers) === 0 &&
+      network.wheel.list(now).every(({ travelling: { packet } }) => {
+        return packet.kind.includes('snapshot') || packet.id > period.unsettledMessage;
+      });
+  }
+
+  private reportOutage(period: Period, silentTicks: number | undefined): void {
+    const { world } = this;
+    const leader = world.nodes[period.leader];
+    if (!period.isSettled || !isRunning(leader) || !hasTimeForHeartbeats(world)) return;
+    const isWriting = leader.disk.pending.some(({ snapshot }) => snapshot !== null);
+    world.checks.rules.failsUnderLoad(leader, {
+      term: period.term,
+      silentTicks,
+      checkpointTicks: isWriting ? world.now - period.checkpointAt : undefined,
+      isLoadLight: isLoadLight(world, leader, period),
+    });
+  }
+
+  copy(world: WorldView): SteadyLoadWatch {
+    const copy = new SteadyLoadWatch(world as World);
+    copy.period = this.period && { ...this.period };
+    copy.progress = this.progress.slice();
+    return copy;
+  }
+}
+
+/** The settings that decide what a cluster can carry. A change of most of them is no fault. */
+function settingsOf({ busyClients, settings, network }: World): string {
+  const { diskLatency, snapshotPadding = 0, clientTimeout } = settings;
+  return `${busyClients} ${diskLatency.max} ${snapshotPadding} ${clientTimeout} ${network.latency.max}`;
+}
+
+/** Whether a node gets its entries from the leader, or as a read-only peer from a member. */
+function isFed({ id: leader, core: { configuration } }: RunningServer, server: RunningServer) {
+  const { role } = server.core;
+  if (role.kind === 'read-only') return isMember(configuration, role.source);
+  return server.id !== leader && isMember(configuration, server.id);
+}
+
+/** Whether a node's configuration is committed, and gives it no reason to stop leading. */
+function keepsLeader(core: RunningServer['core']): boolean {
+  const { id, configuration, configurationIndex, commitIndex, options } = core;
+  return (
+    mayVote(configuration, id) &&
+    !isJoint(configuration) &&
+    configurationIndex <= commitIndex &&
+    options.maxLeaderTicks === 0
+  );
+}
+
+function isTransferAsked({ clients }: World): boolean {
+  for (const { outstanding } of clients.values())
+    if (outstanding?.operation.ask.kind === 'transfer') return true;
+  return false;
+}

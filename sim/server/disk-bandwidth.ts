@@ -1,0 +1,27 @@
+// Disks on which a write takes time by its size, and waits for those before it.
+
+import type { Node, Write } from '../../core/index.ts';
+import type { Stored } from '../common/library.ts';
+import { queueEndAfter, queueTicks, sizeOfEntries } from '../common/throughput.ts';
+import type { World } from '../world.ts';
+import type { Server } from './server.ts';
+
+/** Queues a write that begins now. Returns the ticks that the bandwidth adds to its latency. */
+export function queueWrite(
+  { now, diskBandwidth }: World,
+  { disk }: Server,
+  core: Node,
+  asked: Write,
+  stored: Stored | undefined,
+): number {
+  const { log } = stored?.written ?? core;
+  const { fromIndex, snapshot } = stored?.written?.write ?? asked;
+  const entries = fromIndex === 0 ? 0 : sizeOfEntries(log.entriesFrom(fromIndex));
+  const isInBackground = snapshot === null || snapshot.index <= disk.backgroundSnapshot;
+  const size = entries + (isInBackground ? 0 : snapshot.data.length);
+  // An idle disk has no queue, even if a crash or another bandwidth has ended the last one early.
+  const end = disk.pending.length === 0 ? 0 : disk.queueEnd;
+  disk.queueEnd = queueEndAfter(end, size, diskBandwidth, now);
+  disk.sizeWritten += size;
+  return queueTicks(disk.queueEnd, diskBandwidth, now);
+}
