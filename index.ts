@@ -16,4 +16,5 @@ export {
   type StateRow,
   type TraceEvent,
   type TraceKind,
+  type Workload,
 } from './sim/index.ts';

@@ -5,6 +5,7 @@ import {
   describesTest,
   type Diagnostic,
   type Failure,
+  type Invariant,
   type Limits,
   Session,
   type SessionEvent,
@@ -25,6 +26,7 @@ import { ClientHandle, type RequestHandle, requestMadeBy } from './clients.ts';
 import { RaftFailure, ScenarioError } from './failure.ts';
 import { implementationText, RECORDS, type RunRecord } from './record.ts';
 import { type ClusterOptions, clusterSetup } from './setup.ts';
+import { shrunkScenario } from './shrink.ts';
 import { Verbs } from './verbs.ts';
 import { asInvariant, isPromise, type ClusterInvariant } from './views.ts';
 
@@ -45,8 +47,8 @@ const GIVEN = 'statements';
  * with the options, and a `TypeError` for unknown options and values of the wrong type.
  */
 export function createCluster(options: ClusterOptions = {}): Cluster {
-  const { line, seed, edition, adapter, trace, invariants, stateMachine, collect, failOn, waive } =
-    clusterSetup(options);
+  const setup = clusterSetup(options);
+  const { line, seed, edition, adapter, trace, invariants, collect, failOn, waive } = setup;
   const session = new Session({
     name: GIVEN,
     limits: NO_LIMITS,
@@ -55,7 +57,9 @@ export function createCluster(options: ClusterOptions = {}): Cluster {
     edition,
     trace,
     invariants: invariants.map(asInvariant),
-    stateMachine,
+    stateMachine: setup.stateMachine,
+    service: setup.service,
+    workload: setup.workload,
     raft: implementationOf(adapter),
     failOn,
     waive,
@@ -80,6 +84,8 @@ export class Cluster extends Verbs {
   /** What stopped it for good. */
   private stopped: RaftFailure | null = null;
   private lastFailure: RaftFailure | null = null;
+  /** The invariants from `invariant`, which the session's settings lack. */
+  private addedInvariants: readonly Invariant[] = [];
   private readonly warnedInCopies: RuleWarning[] = [];
   /** Whether a statement is being carried out. Conditions and invariants are called then, and may only look. */
   private isBusy = false;
@@ -282,7 +288,8 @@ export class Cluster extends Verbs {
 
   /**
    * Injects random faults for some ticks: `runRandom(500, ['crashes', 'partitions'])`. By default,
-   * all kinds for 1,000 ticks.
+   * all kinds for 1,000 ticks. Clients send what the option `workload` draws. Call
+   * `expectConverges` afterwards, which checks their answers.
    */
   runRandom(ticks?: number, faults: readonly string[] = []): void {
     const length = ticks === undefined ? '' : ` ${ticks} ticks`;
@@ -298,7 +305,9 @@ export class Cluster extends Verbs {
   /** Adds an invariant, which is checked now and after every event. */
   invariant(name: string, check: ClusterInvariant['check']): void {
     const run = this.session.currentRun;
-    this.busily(() => run.addInvariant(asInvariant({ name, check })));
+    const invariant = asInvariant({ name, check });
+    this.addedInvariants = [...this.addedInvariants, invariant];
+    this.busily(() => run.addInvariant(invariant));
     if (run.hasFailed) this.fail(run.result(), { isFinal: true });
   }
 
@@ -321,6 +330,7 @@ export class Cluster extends Verbs {
   fork(): Cluster {
     const fork = new Cluster(this.session.fork(), { collect: this.collects });
     fork.stopped = fork.lastFailure = this.stopped;
+    fork.addedInvariants = this.addedInvariants;
     return fork;
   }
 
@@ -353,6 +363,19 @@ export class Cluster extends Verbs {
    */
   scenario(): string {
     return this.session.scenario() ?? '';
+  }
+
+  /**
+   * A short scenario with the same failure as the last one. It takes some seconds. Replay it with
+   * `runScenario`, and the same state machine, workload and invariants. Errors: throws if nothing
+   * has failed, or if `scenario` does not repeat the failure.
+   */
+  shrink(): string {
+    if (this.lastFailure === null)
+      throw new Error('nothing has failed, so there is nothing to shrink');
+    const { settings } = this.session;
+    const invariants = [...(settings.invariants ?? []), ...this.addedInvariants];
+    return shrunkScenario(this.scenario(), { ...settings, invariants }, this.lastFailure);
   }
 
   /** The simulated world, for what no method offers. Changes made by hand are not in `scenario`. */

@@ -33,7 +33,10 @@ export function recordOf(run: Cluster | ScenarioResult | TestResult): RunRecord 
 export function implementationText({
   raft,
   stateMachine,
-}: Pick<RunOptions, 'raft' | 'stateMachine'>): string | null {
+  service,
+}: Pick<RunOptions, 'raft' | 'stateMachine' | 'service'>): string | null {
   const name = raft === undefined ? null : nameOf(raft.about);
-  return stateMachine === undefined ? name : `${name ?? 'Whitewater'} with a custom state machine`;
+  return (stateMachine ?? service) === undefined
+    ? name
+    : `${name ?? 'Whitewater'} with a custom state machine`;
 }

@@ -23,13 +23,16 @@ import {
   editionProblems,
   type MachineDefinition,
   type RuleWaiver,
+  type StateMachineFactory,
   type Strictness,
+  type Workload,
 } from '../sim/index.ts';
 import { grouped, indented, printable, ruleNotes } from '../sim/view/index.ts';
 import { type AdapterOption, implementationOf } from './adapter.ts';
 import { mustBeObject, mustBeText, withDefaults } from './arguments.ts';
 import { failureText } from './failure.ts';
 import { implementationText, RECORDS, type RunRecord } from './record.ts';
+import { checkServiceOptions } from './service.ts';
 import { asInvariant, type ClusterInvariant } from './views.ts';
 
 /** How a scenario is run. */
@@ -52,6 +55,10 @@ export interface ScenarioOptions extends Strictness {
   readonly invariants?: readonly ClusterInvariant[];
   /** A custom state machine, from `defineStateMachine`. Linearizability is not checked then. */
   readonly stateMachine?: MachineDefinition;
+  /** Creates your state machine, of the type that `Host` takes, for each node. */
+  readonly service?: StateMachineFactory;
+  /** Draws your state machine's commands and queries for `run random` and `keep … busy`. */
+  readonly workload?: Workload;
   readonly limits?: Partial<Limits>;
   /** Another Raft implementation for the nodes. What it cannot do is skipped. */
   readonly adapter?: AdapterOption;
@@ -67,6 +74,8 @@ const DEFAULTS = {
   strict: false,
   invariants: [],
   stateMachine: undefined,
+  service: undefined,
+  workload: undefined,
   limits: {},
   adapter: undefined,
   failOn: undefined,
@@ -96,6 +105,7 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
   const { name, files, invariants, limits } = options;
   const edition = normalizeEditionName(options.edition);
   mustBeObject(limits, 'limits', '{ ticks: 1000 }');
+  checkServiceOptions(options);
   const problems = [
     ...limitProblems(limits),
     ...editionProblems(edition),
@@ -114,6 +124,8 @@ export function runScenario(text: string, given: ScenarioOptions = {}): Scenario
       random: createRandomPort(),
       invariants: invariants.map(asInvariant),
       stateMachine: options.stateMachine,
+      service: options.service,
+      workload: options.workload,
       raft,
       failOn: options.failOn,
       waive: options.waive,

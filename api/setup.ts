@@ -8,13 +8,25 @@ import {
   type MachineDefinition,
   setupProblems,
   type EvidenceKind,
+  type StateMachineFactory,
+  type Workload,
 } from '../sim/index.ts';
 import type { AdapterOption } from './adapter.ts';
 import { described, mustBeObject, withDefaults } from './arguments.ts';
+import { checkServiceOptions } from './service.ts';
 import type { ClusterInvariant } from './views.ts';
 
 /** Options of the Raft implementation. `DEFAULT_OPTIONS` of `whitewater/core` has the defaults. */
-export type RaftOptions = Partial<Omit<Options, 'memberAfterIndex' | 'memberAfterTerm'>>;
+export type RaftOptions = Partial<
+  Omit<
+    Options,
+    | 'memberAfterIndex'
+    | 'memberAfterTerm'
+    | 'nonVoterBarrier'
+    | 'leaveStaleSources'
+    | 'steadyTransfers'
+  >
+>;
 
 /** How a cluster begins. */
 export interface ClusterOptions {
@@ -40,6 +52,10 @@ export interface ClusterOptions {
   readonly trace?: boolean;
   /** A custom state machine, from `defineStateMachine`. */
   readonly stateMachine?: MachineDefinition;
+  /** Creates your state machine, of the type that `Host` takes, for each node. */
+  readonly service?: StateMachineFactory;
+  /** Draws your state machine's commands and queries for `runRandom`. */
+  readonly workload?: Workload;
   /** Custom invariants, which are checked after every event. */
   readonly invariants?: readonly ClusterInvariant[];
   /** Keeps failures in `failures` instead of throwing them. Default false. */
@@ -62,6 +78,8 @@ const DEFAULTS = {
   unsafeRejoin: false,
   trace: true,
   stateMachine: undefined,
+  service: undefined,
+  workload: undefined,
   invariants: [],
   collect: false,
   failOn: undefined,
@@ -74,15 +92,13 @@ const DEFAULTS = {
  */
 export function clusterSetup(given: ClusterOptions) {
   const options = withDefaults(given, DEFAULTS, 'the options of a cluster', '{ nodes: 3 }');
-  const { nodes, learners, raft, logs, sessions, unsafeRejoin, stateMachine } = options;
+  const { nodes, learners, raft, logs, sessions, unsafeRejoin } = options;
   const seed: unknown = options.seed;
   mustBeObject(raft, 'raft', '{ preVote: false }');
   if (typeof seed !== 'string' && typeof seed !== 'number') {
     throw new TypeError(`a seed must be a string or a number (got ${described(seed)})`);
   }
-  if (stateMachine !== undefined && typeof stateMachine.apply !== 'function') {
-    throw new TypeError('stateMachine must be the result of defineStateMachine');
-  }
+  checkServiceOptions(options);
   const problems = setupProblems({
     nodes,
     learners,

@@ -117,7 +117,10 @@ export class NodeView {
     return this.isUp ? this.server.machine.valueOf(key) : undefined;
   }
 
-  /** The state of a custom state machine; undefined for the built-in one, and if the node is down. */
+  /**
+   * The node's own object of your state machine, which you must not change, or the state of one
+   * from `defineStateMachine`. Undefined for the built-in one, and if the node is down.
+   */
   get machineState(): unknown {
     return this.isUp ? this.server.machine.ownState : undefined;
   }

@@ -18,4 +18,7 @@ export {
   type ReadManner,
   type Refusal,
   type Request,
+  type SessionAsk,
+  SessionClient,
+  type SessionOutbox,
 } from '../../core/client/index.ts';

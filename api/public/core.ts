@@ -20,6 +20,7 @@ export {
   type ChangeOutcome,
   type ChangeRefusal,
   checksumAfter,
+  compactionLimit,
   completeOptions,
   type Configuration,
   type ConfigurationAt,

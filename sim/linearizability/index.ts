@@ -1,10 +1,12 @@
 // Checks histories of clients for linearizability, whatever system they come from. `readHistory`
 // reads them from text. `checkHistory` checks them, and returns the few operations that show a
-// violation. `windowSentence` and `windowLines` describe those.
+// violation. `windowSentence` and `windowLines` describe those. `firstUnexplained` checks any
+// state machine, if the order of its updates is known.
 
 export { INITIAL_VALUE_PROCESS } from './assemble.ts';
 export { type OperationWords, windowLines, windowSentence } from './explain.ts';
 export { checkHistoryFrom, checkHistory, HISTORY_STEPS_MAX, type HistoryCheck } from './check.ts';
+export { firstUnexplained, type LogModel } from './log-order.ts';
 export type { HistoryCall, HistoryOperation, HistoryOutcome, HistoryValue } from './operation.ts';
 export {
   clientsIn,

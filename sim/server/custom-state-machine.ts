@@ -175,7 +175,7 @@ function isPlainObject(value: object): boolean {
 }
 
 /** A value in a word or two: `undefined`, `NaN`, `a Map`, `a function`. */
-function kindOf(value: unknown): string {
+export function kindOf(value: unknown): string {
   if (value === undefined || value === null || typeof value === 'number') return String(value);
   if (typeof value !== 'object') return `a ${typeof value}`;
   const name: unknown = (value.constructor as { readonly name?: unknown } | undefined)?.name;

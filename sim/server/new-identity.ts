@@ -6,6 +6,7 @@ import { CannotContinue } from '../common/findings/gaps.ts';
 import { haveSameMembers, isMember } from '../common/majority.ts';
 import type { Packet } from '../common/packet.ts';
 import type { World } from '../world.ts';
+import { editionOptionsOf } from './edition-options.ts';
 import type { Server } from './server.ts';
 
 /**
@@ -20,7 +21,8 @@ function deliversToOldIdentity({ edition, raft }: World): boolean {
  * The options that a node starts with. A node that must recognize messages for its old identity also gets the
  * term of the entry at `memberAfterIndex`, which a real operator would read from the leader.
  */
-export function startOptionsOf(world: World, { options }: Pick<Server, 'options'>): Options {
+export function startOptionsOf(world: World, server: Pick<Server, 'options'>): Options {
+  const options = { ...server.options, ...editionOptionsOf(world) };
   if (options.memberAfterIndex === 0 || !deliversToOldIdentity(world))
     return completeOptions(options);
   const memberAfterTerm = world.checker.committed.at(options.memberAfterIndex)?.term ?? 0;

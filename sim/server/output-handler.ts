@@ -19,6 +19,7 @@ import type { World } from '../world.ts';
 import type { Before } from './before.ts';
 import { rememberEvent } from './core-events.ts';
 import { deriveConfigurationEvent, deriveRoleEvents } from './derived-events.ts';
+import { queueWrite } from './disk-bandwidth.ts';
 import type { PendingWrite } from './disk.ts';
 import { failsSlowly, keepWritesFailing } from './failing-disk.ts';
 import { dutiesAfterOutput, dutiesBeforeWriteConfirmation } from './host-duties.ts';
@@ -284,7 +285,7 @@ export function syncsAtOnce(world: World, server: Server): boolean {
 
 /** Whether a write that starts now takes a tick even on a disk without latency. */
 function writeNeedsATick(world: World, server: Server): boolean {
-  if (failsSlowly(world, server)) return true;
+  if (world.diskBandwidth > 0 || failsSlowly(world, server)) return true;
   return server.core !== null && world.raft.library?.delaysWrite?.(server.core) === true;
 }
 
@@ -315,13 +316,10 @@ function syncNow(world: World, server: Server, core: Node): void {
 }
 
 function startWrite(world: World, server: Server, core: Node): void {
-  const due = world.now + drawWriteTicks(world, server);
-  const write = server.disk.startWrite(
-    core,
-    world.out.write,
-    due,
-    world.raft.library?.stored(core),
-  );
+  let due = world.now + drawWriteTicks(world, server);
+  const stored = world.raft.library?.stored(core);
+  if (world.diskBandwidth > 0) due += queueWrite(world, server, core, world.out.write, stored);
+  const write = server.disk.startWrite(core, world.out.write, due, stored);
   for (const listener of world.on.writing) listener.writing(server, core, write);
 }
 

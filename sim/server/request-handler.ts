@@ -18,12 +18,15 @@ import {
   type Snapshot,
   staleTicks,
 } from '../../core/index.ts';
-import { readCommand } from '../common/command.ts';
+import { commandText, readCommand } from '../common/command.ts';
 import { leasesAllReads } from '../common/declared/implementation.ts';
 import { isReported, readsThroughLog } from '../common/declared/model.ts';
+import { isProbe } from '../common/endpoint.ts';
 import { type ClientRequest, isSameRequest, type Packet } from '../common/packet.ts';
 import { UNPLACED } from '../common/raft.ts';
 import { markRejectedByHost } from '../common/stand-ins.ts';
+import { shown } from './service/mistake.ts';
+import type { Replica } from './service/replica.ts';
 import { send } from '../send.ts';
 import { isFormerMember } from './active-configurations.ts';
 import { learnNewIdentity } from './new-identity.ts';
@@ -44,6 +47,8 @@ export function serveRequest(
   const { ask } = packet;
   switch (ask.kind) {
     case 'command':
+      if (server.machine.replica !== null && isRejected(world, server, core, packet, ask.command))
+        return;
       serveCommand(world, server, core, packet, ask.command);
       return;
     case 'read':
@@ -59,6 +64,41 @@ export function serveRequest(
   }
 }
 
+/** Answers a command that the user's state machine `rejects`, as `Host` does, and returns true. */
+function isRejected(
+  world: World,
+  server: Server,
+  { role }: Node,
+  packet: ClientRequest,
+  command: string,
+): boolean {
+  const { machine } = server;
+  if (role.kind !== 'leader' || isProbe(packet.request.client)) return false;
+  const text = commandText(command);
+  const reply = machine.replica?.rejects(text);
+  if (reply === undefined) return false;
+  const refusal = reply.isRefused ? noteException(world, 'rejects', text, reply.text) : undefined;
+  // The command may be a retry, which is rejected only because its first attempt took effect.
+  const earlier = machine.resultFor(packet.request);
+  const result = earlier ?? { outcome: 'mismatch', value: reply.text };
+  if (result.outcome === 'expired')
+    answer(world, server, packet, { ok: false, reason: 'session-expired' });
+  else if (earlier === undefined && refusal !== undefined) answer(world, server, packet, refusal);
+  else answer(world, server, packet, { ok: true, kind: 'applied', result, index: 0, term: 0 });
+  return true;
+}
+
+/**
+ * Notes that the user's state machine has thrown, and returns the refusal that `Host` would send.
+ * No request of a random run has to succeed, so nothing else would show the exception.
+ */
+function noteException(world: World, method: string, argument: string, message: string): Answer {
+  const what = `the state machine's ${method} threw, and the request was refused`;
+  world.note(what, `${shown(argument)}: ${message}`);
+  const why = `machine.${method} has failed: ${message}`;
+  return { ok: false, reason: 'refused', why, isFinal: true };
+}
+
 function serveCommand(
   world: World,
   server: Server,
@@ -70,7 +110,11 @@ function serveCommand(
   world.checks.rules.proposed(server, packet, outcome);
   if (!outcome.ok) return answer(world, server, packet, outcome);
   server.acceptedAt = world.now;
-  expectEntry(server, outcome.index, { packet, term: outcome.term });
+  const { index, term } = outcome;
+  const mayShareEntry =
+    index === UNPLACED && core.role.kind === 'leader' && world.raft.about.can.has('prompt-answers');
+  if (mayShareEntry) server.unplaced.push({ packet, index, term, mayShareEntry });
+  else expectEntry(server, outcome.index, { packet, term: outcome.term });
 }
 
 function serveRead(
@@ -286,9 +330,28 @@ function answerRead(
   query: string,
   age: number,
 ): void {
-  const value = server.machine.valueOf(query) ?? '';
-  const { lastApplied: index } = server.machine;
+  const { lastApplied: index, replica } = server.machine;
+  const value =
+    replica === null
+      ? (server.machine.valueOf(query) ?? '')
+      : readOrRefuse(world, server, packet, replica, query);
+  if (value === undefined) return;
   answer(world, server, packet, { ok: true, kind: 'read', value, index, staleTicks: age });
+}
+
+/** The answer of the user's state machine. If `read` throws, refuses the query as `Host` does. */
+function readOrRefuse(
+  world: World,
+  server: Server,
+  packet: ClientRequest,
+  replica: Replica,
+  query: string,
+): string | undefined {
+  if (isProbe(packet.request.client)) return '';
+  const { isRefused, text } = replica.read(query);
+  if (!isRefused) return text;
+  answer(world, server, packet, noteException(world, 'read', query, text));
+  return undefined;
 }
 
 /** Answers the clients that wait for an applied entry's index, or for the membership change that it completes. */
@@ -332,6 +395,10 @@ function assignProposalIndex(
 ): void {
   const at = unplaced.findIndex(({ packet }) => isSameRequest(packet.request, request));
   if (at >= 0) proposals.unshift({ ...unplaced.splice(at, 1)[0], index, term });
+  const shares = (one: PendingProposal): boolean =>
+    one.mayShareEntry === true && isSameRequest(one.packet.request, request);
+  for (let next = unplaced.findIndex(shares); next >= 0; next = unplaced.findIndex(shares))
+    proposals.unshift({ ...unplaced.splice(next, 1)[0], index, term });
 }
 
 /**

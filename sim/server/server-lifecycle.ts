@@ -29,7 +29,7 @@ import { startOptionsOf } from './new-identity.ts';
 import { countEvent } from './node-events.ts';
 import { reportDiscarded } from './send-reports.ts';
 import { NEVER_HELD_UP, type Server } from './server.ts';
-import { StateMachine } from './state-machine.ts';
+import { customMachineOf, StateMachine } from './state-machine.ts';
 
 /** Starts a node from its disk, unless the node is fenced, or its disk is wiped or corrupt. */
 export function startNode(world: World, server: Server): void {
@@ -97,7 +97,8 @@ function run(world: World, server: Server, durable: DurableState): void {
   server.since = world.now;
   server.reason = '';
   server.roleSince = world.now;
-  const { sessionsMax, machine } = world.setup;
+  const { sessionsMax } = world.setup;
+  const machine = customMachineOf(world.setup);
   if (stored !== undefined) openMachine(world, server, core, stored);
   else if (core.snapshot === null) server.machine = new StateMachine(sessionsMax, machine);
   else restoreMachine(world, server, core.snapshot);
@@ -167,7 +168,8 @@ export function sendApplyLimit(world: World, server: Server, core: Node): void {
 /** Replaces the state machine by a snapshot, unless a check has stopped the world. */
 export function restoreMachine(world: World, server: Server, snapshot: Snapshot): void {
   for (const listener of world.on.restoring) listener.restoring(server, snapshot);
-  if (!world.halted) server.machine = StateMachine.ofText(snapshot.data, world.setup.machine);
+  if (world.halted) return;
+  server.machine = StateMachine.ofText(snapshot.data, customMachineOf(world.setup), server.machine);
 }
 
 function bootParametersOf(world: World, server: Server): Boot {
@@ -324,5 +326,5 @@ export function crashNode(world: World, server: Server, reason: string, isTorn =
   // For a whole server, only its files tear, because it recovers its log from them.
   server.disk.losePending(isTorn && world.raft.about.server === undefined, isAtomic);
   dropPendingRequests(server);
-  server.machine = new StateMachine(world.setup.sessionsMax, world.setup.machine);
+  server.machine = new StateMachine(world.setup.sessionsMax, customMachineOf(world.setup));
 }

@@ -29,6 +29,7 @@ import type { SettingValues } from '../common/declared/own-settings.ts';
 import type { Raft } from '../common/raft.ts';
 import { saltOf, type Salt } from '../common/determinism/random.ts';
 import { StateMachine } from './state-machine.ts';
+import type { SentSnapshot } from './transfers.ts';
 
 /**
  * Whether a node runs. `wiped`: it came back without its disk and stays out until it is added as a
@@ -45,6 +46,8 @@ export interface PendingProposal {
   readonly term: Term;
   /** Whether the node has removed the proposal's entry from its log. */
   readonly wasTruncated?: boolean;
+  /** Whether a leader that answers promptly has appended nothing, as for a retry. */
+  readonly mayShareEntry?: boolean;
 }
 
 /** A client's membership change that is not complete yet. */
@@ -295,6 +298,10 @@ export class Server {
   lastTick = 0;
   /** By peer: the tick of the last response from it to AppendEntries, InstallSnapshot or RequestVote. */
   answeredAt: (number | undefined)[] = [];
+  /** @internal The last snapshot that the node sent to each peer. Replaced, never changed. */
+  sentSnapshots: readonly SentSnapshot[] = [];
+  /** @internal The index of the last snapshot after which the host kept entries for a peer. */
+  heldSnapshot: LogIndex = -1;
   voteRefusals = new Map<NodeId, VoteRefused>();
   appendRefused: AppendRefused | null = null;
   steppedDown: { tick: number; reason: StepDownReason } | null = null;

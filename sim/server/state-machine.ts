@@ -13,17 +13,31 @@ import {
 } from '../common/command.ts';
 import { isProbe } from '../common/endpoint.ts';
 import { foldNumber, foldText } from '../common/determinism/hash.ts';
+import { Replica } from './service/replica.ts';
+import { Service } from './service/service.ts';
 import {
   appliedState,
   initialState,
   type MachineDefinition,
   type CustomMachineState,
+  OwnCodeFailure,
   readState,
   restoredState,
 } from './custom-state-machine.ts';
 
 /** The result of applying an entry. `expired`: the client's session has expired, so the entry had no effect. */
 export type ApplyResult = Applied | { readonly outcome: 'expired'; readonly value: string };
+
+/** A user-defined state machine, in either form. */
+export type CustomMachine = MachineDefinition | Service;
+
+/** The user-defined state machine of a world; undefined if it has the built-in one. */
+export function customMachineOf(setup: {
+  readonly machine?: MachineDefinition;
+  readonly service?: Service;
+}): CustomMachine | undefined {
+  return setup.service ?? setup.machine;
+}
 
 const DONE: Applied = { outcome: 'done', value: '' };
 const EXPIRED: ApplyResult = { outcome: 'expired', value: '' };
@@ -62,20 +76,27 @@ export class StateMachine {
   private lastDigest = 0;
   /** The user-defined state machine that replaces `keys`; null for the built-in one. */
   private own: CustomMachineState | null = null;
+  /** @internal The same for a state machine that `Host` takes. At most one of the two is set. */
+  replica: Replica | null = null;
 
-  constructor(sessionsMax = SESSIONS_DEFAULT, definition: MachineDefinition | null = null) {
+  constructor(sessionsMax = SESSIONS_DEFAULT, definition: CustomMachine | null = null) {
     this.sessions = new SessionTable(sessionsMax);
-    if (definition !== null) this.takeOwn(initialState(definition));
+    if (definition instanceof Service) this.takeReplica(new Replica(definition));
+    else if (definition !== null) this.takeOwn(initialState(definition));
   }
 
   /** The value of a key, or undefined if it has none. A user-defined machine gets the key as a query. */
   valueOf(key: string): string | undefined {
-    return this.own === null ? this.keys.get(key) : readState(this.own, key);
+    if (this.replica === null)
+      return this.own === null ? this.keys.get(key) : readState(this.own, key);
+    const { isRefused, text } = this.replica.read(key);
+    if (!isRefused) return text;
+    throw new OwnCodeFailure(`the state machine could not read ${JSON.stringify(key)}: ${text}`);
   }
 
   /** The state of a user-defined machine; undefined with the built-in one. */
   get ownState(): unknown {
-    return this.own?.state;
+    return this.replica === null ? this.own?.state : this.replica.machine;
   }
 
   /** Applies one entry. A duplicate request has no effect, and returns its original result. */
@@ -87,8 +108,10 @@ export class StateMachine {
     const check = this.sessions.check(request);
     if (check.kind === 'duplicate') return resultOf(check.response);
     if (check.kind === 'expired') return EXPIRED;
-    const result =
-      this.own === null ? this.execute(entry.command) : this.executeOwn(this.own, entry);
+    let result: Applied;
+    if (this.replica !== null) result = this.executeOnReplica(this.replica, entry);
+    else
+      result = this.own === null ? this.execute(entry.command) : this.executeOwn(this.own, entry);
     this.noteSession(request, result === DONE ? '' : responseOf(result));
     return result;
   }
@@ -106,12 +129,19 @@ export class StateMachine {
     const { capacity } = this.sessions;
     const sessions = this.sessions.entries();
     const keys = [...this.keys];
-    const own = this.own === null ? {} : { own: this.own.text };
-    return JSON.stringify({ data, lastApplied, effects, keys, capacity, sessions, ...own });
+    const own = this.replica?.toText() ?? this.own?.text;
+    return JSON.stringify({ data, lastApplied, effects, keys, capacity, sessions, own });
   }
 
-  /** The inverse of `toText`, for the same definition. */
-  static ofText(text: string, definition: MachineDefinition | null = null): StateMachine {
+  /**
+   * The inverse of `toText`, for the same definition. The result takes over the user's object from
+   * `replaced`, which must not be used again.
+   */
+  static ofText(
+    text: string,
+    definition: CustomMachine | null = null,
+    replaced?: StateMachine,
+  ): StateMachine {
     const read = JSON.parse(text) as {
       data: string | null;
       lastApplied: number;
@@ -132,7 +162,11 @@ export class StateMachine {
       machine.sessionDigests.set(session[0], sessionDigest(...session));
     }
     machine.digest = machine.wholeDigest();
-    if (definition !== null) machine.takeOwn(restoredState(definition, read.own ?? 'null'));
+    if (definition instanceof Service) {
+      const replica = replaced?.replica ?? new Replica(definition);
+      replica.restore(read.own ?? '');
+      machine.takeReplica(replica);
+    } else if (definition !== null) machine.takeOwn(restoredState(definition, read.own ?? 'null'));
     return machine;
   }
 
@@ -141,7 +175,25 @@ export class StateMachine {
     copy.keys = new Map(this.keys);
     copy.sessions = this.sessions.copy();
     copy.sessionDigests = new Map(this.sessionDigests);
+    copy.replica = this.replica?.copy() ?? null;
     return copy;
+  }
+
+  /**
+   * The digest has the step, not the state: `Replica` compares states, and can say why they differ.
+   */
+  private takeReplica(replica: Replica): void {
+    this.replica = replica;
+    this.digest ^= foldText(4, replica.step.id);
+  }
+
+  private executeOnReplica(replica: Replica, entry: Entry): Applied {
+    if (isProbe(entry.request.client)) return DONE;
+    const before = replica.step;
+    const result = replica.apply({ ...entry, command: commandText(entry.command) });
+    this.digest ^= foldText(4, before.id) ^ foldText(4, replica.step.id);
+    this.noteData(result.value);
+    return result;
   }
 
   /** Replaces the state of the user-defined machine, and updates the digest. */

@@ -39,6 +39,8 @@ export const twoClustersServe = rule({
       // Only writes and linearizable reads count. A read that the client allowed to be stale promises
       // nothing.
       if (answer.kind !== 'applied' && (answer.kind !== 'read' || answer.staleTicks >= 0)) return;
+      // Nor does a command that the user's state machine rejects, which never reaches the log.
+      if (answer.kind === 'applied' && answer.index === 0 && check.world.setup.service) return;
       const {
         world,
         state: { services },

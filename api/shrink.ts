@@ -1,0 +1,60 @@
+// Shrinks the failure of a cluster. The command line cannot, because a scenario does not hold the
+// user's state machine and invariants.
+
+import {
+  parseFile,
+  printStatements,
+  recordingText,
+  type RunOptions,
+  type TestCase,
+  TestRun,
+} from '../dsl/index.ts';
+import { Shrinker } from '../fuzz/index.ts';
+import type { RaftFailure } from './failure.ts';
+
+/** The budget of the search, as `Shrinker` counts work. It takes a few seconds. */
+const WORK_MAX = 1_000_000;
+
+/**
+ * A short scenario that fails as `scenario` does. Errors: throws if `scenario` does not repeat
+ * `failure`.
+ */
+export function shrunkScenario(
+  scenario: string,
+  options: RunOptions,
+  failure: RaftFailure,
+): string {
+  const { stateMachine, service, workload, invariants = [], raft } = options;
+  class OwnRun extends TestRun {
+    constructor(test: TestCase, given: RunOptions = {}) {
+      super(test, { ...given, stateMachine, service, workload, invariants });
+    }
+  }
+  const engine = { parseFile, printStatements, TestRun: OwnRun };
+  const recording = recordingOf(scenario, options, failure);
+  const shrinker = new Shrinker(engine, recording, { raft, budgetWork: WORK_MAX });
+  while (shrinker.fails && !shrinker.advance(1_000)) continue;
+  const { text } = shrinker.best;
+  const needed = Object.entries({ stateMachine, service, workload, invariants: invariants.at(0) })
+    .filter(([, value]) => value !== undefined)
+    .map(([name]) => name);
+  if (needed.length === 0) return text;
+  return `# For runScenario or runFile, with the cluster's options: ${needed.join(', ')}.\n${text}`;
+}
+
+/** The statements that the scenario carries out, with each random choice as a line. */
+function recordingOf(scenario: string, options: RunOptions, failure: RaftFailure): string {
+  const limits = { statements: Number.MAX_SAFE_INTEGER, ticks: Number.MAX_SAFE_INTEGER };
+  const [written] = parseFile('cluster.raft', scenario, undefined, limits).tests;
+  // A cluster's scenario has no final check, but `expectConverges` may have been what failed.
+  for (const test of [written, { ...written, convergence: true }]) {
+    const run = new TestRun(test, { ...options, trace: false, record: true });
+    while (!run.advance(10_000)) continue;
+    const { verdict, failure: again } = run.result();
+    if (verdict !== failure.verdict || again?.property?.name !== failure.property) continue;
+    return recordingText(test, run.recording);
+  }
+  throw new Error(
+    `the failure cannot be shrunk, because cluster.scenario() does not repeat it: ${failure.failure.message}. A scenario lacks conditions that are functions, earlier failures, and changes to cluster.world, and it checks invariants from the start`,
+  );
+}

@@ -1,0 +1,164 @@
+// Checks the clients' answers against one copy of the user's state machine, which applies the
+// commands in the order of the log.
+
+import type { Ended } from '../../../../core/client/index.ts';
+import type { Entry } from '../../../../core/index.ts';
+import { commandText } from '../../../common/command.ts';
+import { endpointName, isProbe, requestName } from '../../../common/endpoint.ts';
+import { firstUnexplained, type LogModel } from '../../../linearizability/index.ts';
+import type { Listener } from '../../../listener.ts';
+import { afterCommands, REJECTS_ADVICE, shown } from '../../../server/service/mistake.ts';
+import { Replica } from '../../../server/service/replica.ts';
+import type { Service } from '../../../server/service/service.ts';
+import { pathTo } from '../../../server/service/step.ts';
+import type { World } from '../../../world.ts';
+import type { Breach } from '../../rule.ts';
+
+/** An answer that promises something about the state. */
+interface Answer {
+  readonly name: string;
+  readonly ended: Ended;
+  /** The first sending counts, because a response to it may be what ends a later attempt. */
+  readonly sentAt: number;
+  readonly invokedAt: number;
+  readonly returnedAt: number;
+}
+
+/** Keeps the longest sequence of commands that any node has applied. Only a service needs it. */
+export function appliedCommandsListener({ history }: World): Listener {
+  return {
+    applied({ machine: { replica } }) {
+      if (replica !== null && replica.step.count > (history.lastStep?.count ?? 0))
+        history.lastStep = replica.step;
+    },
+    copy: appliedCommandsListener,
+  };
+}
+
+export function checkServiceHistory(world: World, service: Service): void {
+  const { answers, invocations } = answersOf(world);
+  const log = pathTo(world.history.lastStep ?? service.root).map(({ entry }) => entry);
+  const model = new ServiceModel(new Replica(service), log, answers, invocations);
+  const culprit = firstUnexplained(answers, model);
+  if (culprit !== undefined) world.checks.rules.answeredWrongly(breachOf(world, culprit, model));
+}
+
+/** The answers to check, and by the name of each request, when it was first sent. */
+function answersOf({ history, clients }: World) {
+  const invocations = new Map<string, { readonly order: number; readonly tick: number }>();
+  const answers: Answer[] = [];
+  for (const { ended, sending, endedOrder: returnedAt, isDoubtful } of history.records) {
+    const name = requestName(ended.request);
+    const first = invocations.get(name) ?? sending;
+    invocations.set(name, first);
+    if (!isDoubtful && promisesSomething(ended))
+      answers.push({ name, ended, sentAt: first.tick, invokedAt: first.order, returnedAt });
+  }
+  for (const { number, outstanding } of clients.values()) {
+    const sending = history.sendings.get(number);
+    if (outstanding === null || sending === undefined) continue;
+    const name = requestName(outstanding.request);
+    if (!invocations.has(name)) invocations.set(name, sending);
+  }
+  return { answers, invocations };
+}
+
+function promisesSomething({ request, operation: { ask }, outcome }: Ended): boolean {
+  if (isProbe(request.client)) return false;
+  if (ask.kind === 'read') return ask.manner !== 'stale' && outcome.status === 'ok';
+  return ask.kind === 'command' && (outcome.status === 'ok' || outcome.reason === 'cas-mismatch');
+}
+
+class ServiceModel implements LogModel<Answer> {
+  /** How many commands the copy has applied. */
+  count = 0;
+  /** By answer to a command: what the copy answered, if that differs. */
+  readonly results = new Map<Answer, string>();
+  private readonly replica: Replica;
+  private readonly log: readonly Entry[];
+  private readonly byName = new Map<string, Answer[]>();
+  private readonly invocations: ReadonlyMap<string, { readonly order: number }>;
+
+  constructor(
+    replica: Replica,
+    log: readonly Entry[],
+    answers: readonly Answer[],
+    invocations: ReadonlyMap<string, { readonly order: number }>,
+  ) {
+    this.replica = replica;
+    this.log = log;
+    this.invocations = invocations;
+    for (const answer of answers)
+      this.byName.set(answer.name, [...(this.byName.get(answer.name) ?? []), answer]);
+  }
+
+  nextInvokedAt(): number | undefined {
+    const entry = this.log.at(this.count);
+    // The entries of an initial log have no client.
+    return entry && (this.invocations.get(requestName(entry.request))?.order ?? 0);
+  }
+
+  advance(): readonly Answer[] {
+    const entry = this.log[this.count++];
+    const { outcome, value } = this.replica.apply(entry);
+    return (this.byName.get(requestName(entry.request)) ?? []).filter((answer) => {
+      const got = answer.ended.outcome;
+      if ((got.status === 'ok') === (outcome === 'done') && got.value === value) return true;
+      this.results.set(answer, answerText(outcome === 'done', value));
+      return false;
+    });
+  }
+
+  explains({ ended: { operation, outcome } }: Answer): boolean {
+    const { ask } = operation;
+    if (ask.kind === 'read') {
+      const { isRefused, text } = this.replica.read(ask.query);
+      return !isRefused && text === outcome.value;
+    }
+    // The text of a rejection may change. That the command never takes effect, `Replica` checks.
+    if (ask.kind !== 'command' || outcome.status === 'ok') return false;
+    return this.replica.rejects(commandText(ask.command))?.isRefused === false;
+  }
+
+  /** What the copy says instead of an answer, as a clause. */
+  insteadOf(answer: Answer): string {
+    const { ask } = answer.ended.operation;
+    const result = this.results.get(answer);
+    if (result !== undefined) return `applies that command, and answers ${result}`;
+    if (ask.kind !== 'read') {
+      const what = answer.ended.outcome.status === 'ok' ? 'apply' : 'apply or reject';
+      return `does not ${what} that command while the request is in progress`;
+    }
+    const { isRefused, text } = this.replica.read(ask.query);
+    const last = `${isRefused ? 'throws' : 'answers'} ${shown(text)}`;
+    return `never gives that answer while the request is in progress; at its end, ${afterCommands(this)}, the copy ${last}`;
+  }
+}
+
+function breachOf({ checks, setup }: World, answer: Answer, model: ServiceModel): Breach {
+  const { name, ended, sentAt } = answer;
+  const { request, operation, outcome, answeredBy, endedAt } = ended;
+  const { ask } = operation;
+  const asked =
+    ask.kind === 'command'
+      ? `sends ${shown(commandText(ask.command))}`
+      : `reads ${shown(ask.kind === 'read' ? ask.query : '')}`;
+  const got = answerText(outcome.status === 'ok', outcome.value);
+  const mayBeRejection = outcome.status !== 'ok' && setup.service?.canReject === true;
+  return {
+    ...checks.staleReads.circumstancesOf(name),
+    message: `${name} ${asked} and gets ${got}, which one copy of the state machine does not explain`,
+    expected: 'the answers of one copy that applies the commands in the order of the log',
+    observed: `that copy ${model.insteadOf(answer)}`,
+    about: { requests: [request] },
+    request,
+    why: [
+      `${name} was sent in tick ${sentAt}, and answered by ${endpointName(answeredBy)} in tick ${endedAt}`,
+      ...(mayBeRejection ? [REJECTS_ADVICE] : []),
+    ],
+  };
+}
+
+function answerText(isDone: boolean, value: string): string {
+  return isDone ? shown(value) : `the mismatch ${shown(value)}`;
+}
