@@ -6,7 +6,7 @@ import { ValueErrorType } from '@sinclair/typebox/errors';
 import { AdapterFailure, adapterFault } from './connection.ts';
 import { type AnswerTo, type Call, PROTOCOL } from './messages.ts';
 import { withoutNulls } from './nulls.ts';
-import { KIT_ANSWERS } from './schema/server.ts';
+import { KIT_ANSWERS, type KitOutput } from './schema/server.ts';
 
 let compiledSchemas:
   | {
@@ -34,12 +34,29 @@ export function checkAnswer<C extends Call>({ call }: C, answer: unknown): Answe
       : call === 'tick'
         ? compiledSchemas.tick
         : compiledSchemas.other;
-  if (check.Check(answer)) return answer as AnswerTo<C['call']>;
+  if (check.Check(answer)) {
+    forEachOutput(answer, refuseKitError);
+    return answer as AnswerTo<C['call']>;
+  }
   const { adapterError } = (answer ?? {}) as { readonly adapterError?: unknown };
   if (typeof adapterError === 'string') throw adapterCodeFailure(`in \`${call}\``, adapterError);
   const meant = withoutNulls(check.Schema(), answer);
   if (!check.Check(meant)) throw new AdapterFailure('unclear', problemOf(call, check, meant));
   return meant as AnswerTo<C['call']>;
+}
+
+/** Visits the output of a checked answer, or for `tick` that of each node. */
+export function forEachOutput(answer: unknown, visit: (output: KitOutput) => void): void {
+  const { outputs } = answer as { readonly outputs?: readonly KitOutput[] };
+  if (outputs === undefined) visit(answer as KitOutput);
+  else for (const output of outputs) visit(output);
+}
+
+/** It throws before a rule or a twin can take the kit's failure for the server's. */
+function refuseKitError({ inKit, adapterError = '' }: KitOutput): void {
+  if (inKit !== true) return;
+  const failure = adapterFault(`Whitewater’s kit fails in its own code: ${adapterError}`);
+  throw Object.assign(failure, { isOfKit: true });
 }
 
 function isPromise(answer: unknown): boolean {

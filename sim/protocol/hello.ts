@@ -16,6 +16,7 @@ import {
 import { AdapterFailure } from './connection.ts';
 import type { HelloAnswer } from './messages.ts';
 import { contradictionInReports } from './reports.ts';
+import type { KitHello } from './schema/server.ts';
 import { serverDeclarationsOf, wholeServerOf } from './server/hello.ts';
 import { stepsPerTickOf, USUAL_ELECTION_TIMEOUT_TICKS } from './steps.ts';
 
@@ -91,7 +92,8 @@ export function implementationOf(hello: HelloAnswer): Implementation {
     ...(hello.wantsChoices === true && { hasChoices: true }),
     ...(stepsPerTickOf(hello) > 1 && { stepsPerTick: stepsPerTickOf(hello) }),
     ...(hello.unseenSyncs !== undefined && { unseenSyncs: sanitizedLine(hello.unseenSyncs) }),
-    ...(server && { server: wholeServerOf(server) }),
+    ...(server && { server: wholeServerOf(server, hello) }),
+    ...((hello as KitHello).threads === true && { hasThreads: true }),
     ...(hello.places && { places: hello.places }),
     ...(operations.length > 0 && { operations }),
     ...(added.length > 0 && { added }),
@@ -147,6 +149,9 @@ function capabilitiesOf(
   const takesLogs =
     serverDeclarationsOf(hello)?.functions.includes('save') ?? reports?.includes('writes');
   if (contract.firstEntry !== 'members' && takesLogs !== false) all.add('given-logs');
+  // Only a server with a view was promised tidy values. Any other adapter gets commands as they are.
+  const server = serverDeclarationsOf(hello);
+  if (server === undefined || server.anyValues === true) all.add('any-values');
   if (contract.firstLeader !== 'founder') all.add('first-election');
   if (contract.ids !== 'never-reused') all.add('reused-ids');
   if (contract.demotions !== 'impossible' && all.has('learners')) all.add('demotions');

@@ -2,7 +2,7 @@
 // the simulated world.
 
 export { Adapter, connectionTo } from './adapter.ts';
-export { checkAnswer } from './check-answer.ts';
+export { checkAnswer, forEachOutput } from './check-answer.ts';
 export { AdapterFailure, type Connection, type FailureKind } from './connection.ts';
 export {
   type AdapterOutput,

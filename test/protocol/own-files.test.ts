@@ -1,10 +1,10 @@
 // What the host does for a library that keeps its own files.
 
 import { expect, test } from 'vitest';
-import { summaryOf } from '../../apps/cli/conformance-summary.ts';
+import { conformanceSummaryOf } from '../../apps/cli/conformance-summary.ts';
 import { nextStepLine } from '../../apps/cli/report/account.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { placeOf, Score } from '../../apps/cli/suite/score.ts';
+import { placeOf, SuiteScore } from '../../apps/cli/suite/score.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { addableReports, OutsideModel } from '../../sim/common/declared/model.ts';
 import { Adapter, type AdapterOutput, type Call, connectionTo } from '../../sim/protocol/index.ts';
@@ -113,7 +113,7 @@ test.each([
 ])('the suite advises reporting writes only without `unseenSyncs`: %j gives %j', (hello, codes) => {
   const raft = writer({ ...hello, reports: ['status'] });
   const [one] = parseFile('a.raft', 'cluster of 1\ncheck 0.log is []\n').tests;
-  const score = new Score(raft.about);
+  const score = new SuiteScore(raft.about);
   score.count(one, placeOf(one, '.'), { result: runTest(one, { raft }) } as TestOutcome);
   expect(score.summary().lacks.map(({ code }) => code)).toEqual(codes);
   expect(score.summary().topics).toMatchObject([{ skipped: 1 }]);
@@ -126,7 +126,7 @@ test('the reason for skipping disk faults names the unseen syncs, not the fault 
   );
   const check = { name: '', required: '', section: 'nodes', exchanges: [] } as const;
   const skipped = { ...check, outcome: 'skipped', excluded: 'disk-faults' } as const;
-  expect(summaryOf([skipped], about, PLAIN)).toMatchInlineSnapshot(
+  expect(conformanceSummaryOf([skipped], about, PLAIN)).toMatchInlineSnapshot(
     `"0 passed, 1 skipped, because the adapter does not see the syncs of RocksDB"`,
   );
 });

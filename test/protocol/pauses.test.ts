@@ -73,6 +73,17 @@ test('`pause goroutines` skips the test if the adapter declares no `places` to p
   expect([run(PAUSE, raft).verdict, run(PAUSE).verdict, calls]).toEqual(['skipped', 'skipped', []]);
 });
 
+test('with `if possible`, a pause does nothing unless the adapter has its place', () => {
+  const { calls, raft } = adapterWith();
+  const unknown = 'pause goroutines at "go" on 0 for 2 if possible';
+  expect(run(unknown).verdict).toBe('passed');
+  expect(run(unknown, raft).verdict).toBe('passed');
+  expect(run(unknown, raft).gaps?.map(({ code }) => code)).toContain('state/no-such-place');
+  expect(calls).toEqual([]);
+  run(`${PAUSE} if possible`, raft);
+  expect(calls).toContain('all Start/1');
+});
+
 test('declaring `places` to pause at needs protocol 4', () => {
   expect(() => adapterWith({ places: PLACES, protocol: 3 })).toThrow(/`places`.*"protocol": 4/);
 });

@@ -20,6 +20,8 @@ interface Mistake extends Shape {
   readonly hello?: Partial<KitHello>;
   readonly view?: (view: KitView) => object;
   readonly entry?: (item: KitItem) => object;
+  /** Further fields of each vote request. */
+  readonly vote?: object;
   readonly answer?: (answer: KitAnswer) => object;
 }
 
@@ -28,7 +30,11 @@ function open(mistake: Mistake) {
   const answerTo = (call: Call): unknown => {
     const answer = server(call) as KitOutput & { outputs?: KitOutput[] };
     if (call.call === 'hello') return { ...answer, ...mistake.hello };
-    for (const { raft, answers = [] } of answer.outputs ?? [answer]) {
+    for (const { raft, answers = [], messages = [] } of answer.outputs ?? [answer]) {
+      for (const { rpc } of messages) {
+        if (rpc?.name !== 'vote' || rpc.response) continue;
+        rpc.fields = JSON.stringify({ ...(JSON.parse(rpc.fields) as object), ...mistake.vote });
+      }
       if (raft !== undefined) Object.assign(raft, mistake.view?.(raft));
       for (const item of raft?.log ?? []) Object.assign(item, mistake.entry?.(item));
       for (const one of answers) Object.assign(one, mistake.answer?.(one));
@@ -88,6 +94,7 @@ const MISTAKES: [string, Mistake, string][] = [
   ['a swallowed rejection', { answer: () => ({ error: undefined }) }, 'let `put` throw'],
   ['a wrong path for puts', { answer: () => ({ error: '404' }) }, '`put` fails with: 404'],
   ['an unknown RPC', rpc('vote', { name: 'elect' }), 'the names seen are "vote", "append", "snapshot"'],
+  ['a pre-vote as a vote', { vote: { is_pre_vote: true } }, '`preVote: "is_pre_vote"`'],
   ['another RPC', rpc('snapshot', { name: 'vote' }), 'give `rpcs.snapshot` the name "snapshot"'],
   ['a missing field', rpc('vote', { voteGranted: 'granted' }), '`voteGranted: "ok"`'],
   ['a field that is off by one', rpc('append', { prevLogIndex: 'index-1' }), '`prevLogIndex: "index"`'],

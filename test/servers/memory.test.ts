@@ -1,8 +1,10 @@
-// A view that is read during a write may show a shorter log for two reasons.
+// What a view says about a log, if it is read during a write or after several messages.
 
 import { expect, it } from 'vitest';
 import type { Call } from '../../sim/protocol/index.ts';
+import { LogHistory } from '../../sim/protocol/server/history.ts';
 import { ServerMemoryTracker } from '../../sim/protocol/server/memory.ts';
+import type { DerivedOutput } from '../../sim/protocol/server/output.ts';
 import type { ServerView } from '../../sim/protocol/server/views.ts';
 
 function viewOf(terms: number[], commit: number): ServerView {
@@ -39,4 +41,32 @@ it('ignores a log that is cut for a snapshot, until its first index has moved to
   follower.noteHistory(follower.log.last);
   follower.update(viewOf([3, 3, 3], 2), true, false, {});
   expect(follower.log.last.entry).toMatchObject({ index: 5, term: 3 });
+});
+
+it('explains a late snapshot after it has heard a node that restarted from a newer one', () => {
+  const { last } = nodeWith([1, 3, 3]).log;
+  const semantics = { hasSessions: false, membersCountOnAppend: true };
+  const follower = nodeWith([1]);
+  follower.noteHistory(last);
+  follower.noteHistory(LogHistory.beginning(last.voters, semantics, last.toSnapshot()));
+  const installed = { ...viewOf([], 2), snapshotIndex: 2, snapshotTerm: 3, logStart: 3 };
+  follower.update(installed, false, false, {});
+  expect(follower.log.last.entry).toMatchObject({ index: 2, term: 3 });
+});
+
+const APPEND = { kind: 'append-request', term: 3, index: 1, entries: 2 } as const;
+const HEARTBEAT = { ...APPEND, index: 3, entries: 0 };
+const SNAPSHOT = { kind: 'snapshot-request', term: 3, index: 3 } as const;
+
+it.each([
+  ['installed', [SNAPSHOT, HEARTBEAT]],
+  ['taken', [APPEND, HEARTBEAT]],
+])('tells that a snapshot was %s, although a heartbeat came during its write', (how, requests) => {
+  const follower = nodeWith([1]);
+  follower.noteHistory(nodeWith([1, 3, 3]).log.last);
+  for (const request of requests) follower.noteLeader(1, 3, request);
+  const out: DerivedOutput = {};
+  const view = { ...viewOf([], 3), snapshotIndex: 3, snapshotTerm: 3, logStart: 4 };
+  follower.update(view, false, false, out);
+  expect(out.memory?.[0].snapshot === undefined ? 'taken' : 'installed').toBe(how);
 });

@@ -30,6 +30,7 @@ export type Bug =
   | 'leaves clients waiting'
   | 'grants before the save'
   | 'vote erased'
+  | 'stores another term'
   | 'votes twice'
   | 'keeps leading'
   | 'overwrites in place'
@@ -122,7 +123,10 @@ export class Raft {
     this.deadline = io.timeout();
   }
 
-  save(log = this.log): void {
+  save(entries = this.log): void {
+    const log = this.has('stores another term')
+      ? entries.map((entry) => ({ ...entry, term: entry.term + 1 }))
+      : entries;
     const { term, vote, snapshot } = this;
     if (this.design.inMemory) return;
     if (this.has('overwrites in place')) this.io.write('');

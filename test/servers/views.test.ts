@@ -19,6 +19,7 @@ function run(shape: Shape, lines: string) {
 }
 
 const WRITE = 'client 1 writes x = 1; tick until client 1 is answered';
+const UNTIDY = 'client 1 writes x = "a b"; tick 20';
 const BEHIND = `crash 2; ${WRITE}; client a b c d e f g; tick 60; restart 2; tick 20`;
 const LATE_SNAPSHOT = `delay next snapshot-request to 2 by 60; clock 2 runs 1%; isolate 2; client a; tick 9; compact 0; heal; tick 20; client b c; tick 60`;
 const DEPOSED = `${WRITE}; isolate 0; elect 1; client 2 writes x = 2 to 1; tick until client 2 is answered`;
@@ -33,6 +34,8 @@ it.each<[Shape, string, string]>([
     `tick 9; disk 1 fails next write; ${WRITE}`,
     'entries-not-durable',
   ],
+  [{ bug: 'stores another term' }, WRITE, 'disk-differs'],
+  [{ bug: 'cuts values at a space', declares: { anyValues: true } }, UNTIDY, 'store-differs'],
   [{ bug: 'vote erased' }, WRITE, 'sent-vote-erased'],
   [{ bug: 'keeps leading', savesMidUpdate: true }, `${DEPOSED}; heal; tick 9`, 'two-leaders'],
   [{ bug: 'snapshot saved before the log' }, BEHIND, 'cannot-recover'],
@@ -75,11 +78,28 @@ long.test('the suite fails a leader whose batches exceed its framework’s limit
 
 // docs/reference/servers.md lists these limits. Once a bug is found, move it into the table above.
 it.fails.each<[Bug, string]>([
-  ['cuts values at a space', 'client 1 writes x = "a b"; client 1 reads x expecting "a b"'],
   ['leaves clients waiting', 'isolate 0; client 1 writes x = 1; elect 1; heal; tick 99'],
 ])('not found yet: a server that %s', (bug, lines) => {
   expect(run({ bug }, lines).failure).toBeDefined();
 });
+
+it('without `anyValues`, a server gets only tidy values, and tests that need others are skipped', () => {
+  const shape = { bug: 'cuts values at a space' } as const;
+  expect(outcomeOf(run(shape, `${UNTIDY}; client 1 reads x expecting "a b"`))).toBe('passed');
+  const [result] = runSuite(viewedServer(shape), suiteTests(/untidy-values/).slice(0, 1));
+  expect(JSON.stringify(result)).toContain('its adapter does not declare `anyValues: true`');
+});
+
+it.each([true, false])(
+  'with sessions %s, a late copy of an untidy put is no false alarm',
+  (has) => {
+    const shape = { ...(has && { sessions: true as const }), declares: { anyValues: true } };
+    const late = `duplicate next client-request; hold client-request from c1 to 0; client 1 writes x = "a b"; tick 2; deliver 1 client-request; tick 9`;
+    const read = `client 2 reads x expecting ${has ? '2' : '"a b"'}`;
+    const lines = `${late}; client 2 writes x = 2; tick 9; release; tick 9; ${read}; tick 20`;
+    expect(outcomeOf(run(shape, lines))).toBe('passed');
+  },
+);
 
 it('`elect` replaces a leader that appends a no-op with each heartbeat', () => {
   expect(outcomeOf(run({ logsHeartbeats: true }, 'crash 2; elect 1'))).toBe('passed');

@@ -17,6 +17,18 @@ export const cannotRecover = rule({
   on: { viewFaulted: viewFaultHandler('cannot-recover') },
 });
 
+export const diskDiffers = rule({
+  property: 'durable-promises',
+  code: 'disk-differs',
+  headline: 'Stored log differs from the log in memory',
+  evidence: 'act',
+  says: 'The log that a server would read from its files agrees with its log in memory, or is one that it or its leader had.',
+  source: 'thesis 3.8',
+  reports: [],
+  needs: ['view'],
+  on: { viewFaulted: viewFaultHandler('disk-differs') },
+});
+
 export const storeDiffers = rule({
   property: 'state-machine-safety',
   code: 'store-differs',
@@ -41,10 +53,10 @@ export const snapshotFitsNoLog = rule({
   on: { viewFaulted: viewFaultHandler('snapshot-fits-no-log') },
 });
 
-function viewFaultHandler(code: ViewFault['rule']) {
+function viewFaultHandler(code: NonNullable<ViewFault['rule' | 'laterRule']>) {
   return (check: Check, { id, name }: Server, fault: ViewFault): void => {
     const { fact, message, expected, observed } = fault;
-    if (fault.rule === code)
+    if ((fault.laterRule ?? fault.rule) === code)
       check.fail(id, { facts: [fact], message: `${name} ${message}`, expected, observed });
   };
 }

@@ -18,7 +18,9 @@ export const ADDABLE_CAPABILITIES: readonly Capability[] = [
 ];
 
 /** The implementation without the capabilities and settings that its adapter added after `edition`. */
-export function asOfEdition(about: Implementation, edition: Edition): Implementation {
+export function asOfEdition(given: Implementation, edition: Edition): Implementation {
+  const about =
+    edition.failsWritesWithoutPowerCuts === true ? given : withoutLoneWriteErrors(given);
   const later = about.added?.filter((one) => isNewerVersion(one.edition, edition.name)) ?? [];
   if (later.length === 0) return about;
   const isKnown = (name: string): boolean => later.every((one) => one.name !== name);
@@ -27,4 +29,9 @@ export function asOfEdition(about: Implementation, edition: Edition): Implementa
     can: new Set([...about.can].filter(isKnown)),
     settings: about.settings?.filter(({ name }) => isKnown(name)) ?? [],
   };
+}
+
+function withoutLoneWriteErrors(about: Implementation): Implementation {
+  if (about.server?.takesOnlyWriteErrors !== true) return about;
+  return { ...about, server: { ...about.server, takesOnlyWriteErrors: false } };
 }

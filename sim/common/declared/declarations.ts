@@ -16,6 +16,7 @@ const HELLO_FIELD_BY_CAPABILITY: Partial<Record<Capability, string | null>> = {
   'plain-terms': '`contract.terms`',
   'first-election': '`contract.firstLeader`',
   'given-logs': '`contract.firstEntry`',
+  'any-values': '`server.anyValues`',
   'reused-ids': '`contract.ids`',
   demotions: '`contract.demotions`',
   'telling-removed': '`contract.removedNodes`',

@@ -51,6 +51,7 @@ export const CAPABILITIES = {
   'plain-terms': 'use consecutive integers as terms',
   'first-election': 'begin without a leader',
   'given-logs': 'start from an empty log, or a log that the test provides',
+  'any-values': 'store any text as a value, and the same value twice',
   'reused-ids': 'reuse the id of a removed node',
   demotions: 'demote a voter to a learner',
   'telling-removed': 'tell a node that it was removed',
@@ -105,6 +106,8 @@ export interface Implementation {
   readonly settings?: readonly OwnSetting[];
   /** @internal Whether this is a server whose kit supports the operating-system behaviours in `choices.ts`. */
   readonly hasChoices?: boolean;
+  /** @internal Whether this is a server whose kit runs its threads one at a time. */
+  readonly hasThreads?: boolean;
   /** @internal How many adapter ticks, and how many message hops, fit into one simulator tick. Default 1. */
   readonly stepsPerTick?: number;
   /** In which order a host may store the parts of one write. Default `atomic`. */
@@ -210,6 +213,8 @@ export class ImplementationFailure extends Error {
   headline: string | undefined;
   /** Whether the fault is known to be in the adapter's own code, so that it says nothing about the library. */
   isOfAdapter = false;
+  /** @internal Whether that code is Whitewater's kit. */
+  isOfKit?: boolean;
   /** Whether the process was killed from outside, as when memory runs out. */
   isKilled = false;
   /** The known bugs that showed before this failure in the same world, which may be a recovery check's copy. */

@@ -19,6 +19,7 @@ const REASONS_WITH_VIEW = new Map([
   ['transfer', missingFunctionReason('transfer')],
   ['snapshots', missingFunctionReason('snapshot')],
   ['given-logs', missingFunctionReason('save')],
+  ['any-values', missingDeclarationReason('anyValues: true')],
   ['reads', 'its adapter’s `reads` is neither "quorum" nor "lease"'],
   ['messages', 'its adapter names no `rpcs`'],
 ]);
@@ -34,6 +35,7 @@ const FIXABLE_SKIP_CODES = [
   'server-deletes',
   'server-sessions',
   'server-reads',
+  'server-snapshot-rpc',
   'model-disk-faults',
   'model-crashes',
   'option-preVote',

@@ -13,6 +13,20 @@ export interface WholeServer {
   readonly functions: readonly (typeof SERVER_FUNCTIONS)[number][];
   readonly sessions: boolean;
   readonly inMemory: boolean;
+  /** Whether write errors are injected although power cuts are off, which rules out other disk faults. */
+  readonly takesOnlyWriteErrors?: boolean;
+  /** Whether the adapter passes on any text as a value: see `isSentAsWritten`. */
+  readonly anyValues?: boolean;
+  /** Whether `rpcs` names other RPCs but not InstallSnapshot, so that no filter can match it. */
+  readonly hasUnnamedSnapshots?: boolean;
+}
+
+/**
+ * Whether a server gets the value of a put as the test has written it. Such a put, like a delete,
+ * does not name its request, so that a later put can have the very same value.
+ */
+export function isSentAsWritten(value: string, anyValues: boolean | undefined): boolean {
+  return anyValues === true && /[^A-Za-z\d-]/.test(value);
 }
 
 /** What a server has answered to one attempt of a client. */
@@ -30,6 +44,8 @@ export interface ServerAnswer {
 /** A violation found in a server's view that would not show in the status or the log derived from that view. */
 export interface ViewFault {
   readonly rule: 'cannot-recover' | 'store-differs' | 'snapshot-fits-no-log';
+  /** @internal A later rule that takes the place of `rule`, whose type programs rely on. */
+  readonly laterRule?: 'disk-differs';
   readonly fact: string;
   /** A sentence without its subject, which is the node. */
   readonly message: string;

@@ -6,6 +6,8 @@ import { isReported, isServer } from '../declared/model.ts';
 import { isTopicBeyondStage } from '../declared/stage.ts';
 
 const NOT_CHECKED_TEXTS = {
+  'data-races':
+    'data races: the kit runs one goroutine or thread at a time, and never switches between two plain statements',
   'no-view':
     'the server’s own answers, its logs and its snapshots: Whitewater answers the clients itself until the adapter gives a view of the node',
   'no-rpcs':
@@ -37,6 +39,7 @@ export function serverGaps(about: Implementation, hasSnapshot: boolean) {
   const hasClients = server !== undefined && !isTopicBeyondStage(about, 'clients');
   const hasSnapshots = server !== undefined && !isTopicBeyondStage(about, 'snapshots');
   const applies: Record<ServerGapName, boolean> = {
+    'data-races': about.hasThreads === true,
     'no-view': server === undefined,
     'no-rpcs': server !== undefined && !isReported(about, 'messages'),
     'no-power-cuts': hasRestarts && hasFiles && unseenSyncs !== undefined,

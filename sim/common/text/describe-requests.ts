@@ -57,6 +57,9 @@ export function answerText(answer: Answer): string {
   if (!answer.ok) return refusedText(answer);
   switch (answer.kind) {
     case 'applied': {
+      // Only the `rejects` of a user's state machine answers without an entry.
+      if (answer.index === 0 && answer.term === 0 && answer.result.outcome === 'mismatch')
+        return `rejected by the state machine: ${valueText(answer.result.value)}`;
       const where =
         answer.term === UNREPORTED_TERM
           ? `as command ${answer.index}`

@@ -133,7 +133,10 @@ export const HelloAnswerSchema = object(
           name: text('Its function and its ordinal there, such as `Start/2`.'),
           where: text('Such as `raft.go:76`.'),
         }),
-        { description: 'Where `pause` can pause goroutines. Meant for a course’s Raft.' },
+        {
+          description:
+            'Where `pause` can pause goroutines. The kits for `lab` and for Go servers list them.',
+        },
       ),
     ),
     wantsClock: flag('The library reads the time of day, so `start` should have `clock`.'),

@@ -41,6 +41,7 @@ export const ServerSchema = object(
     }),
     sessions: flag('The server applies a repeated request only once.'),
     inMemory: flag('The server stores nothing, so no node restarts.'),
+    anyValues: flag('`put` passes on any text as a value, and values may repeat.'),
     firstIndex: Type.Optional(
       Type.Integer({
         minimum: 0,
@@ -55,7 +56,11 @@ export const ServerSchema = object(
       object(
         {
           vote: rpc('RequestVote.', ...VOTE_RPC_FIELDS),
-          preVote: rpc('PreVote.', ...VOTE_RPC_FIELDS),
+          preVote: rpc(
+            'PreVote. With the name of `vote`, a request is one if its field `preVote` is true.',
+            ...VOTE_RPC_FIELDS,
+            'preVote',
+          ),
           append: rpc(
             'AppendEntries.',
             'prevLogIndex',
@@ -121,6 +126,14 @@ const messages = Type.Optional(
   Type.Array(object({ ...MessageSchema.properties, rpc: Type.Optional(RpcSchema) })),
 );
 
+const digest = Type.Optional(text('The same for all states in which a twin finds the same files.'));
+
+const KillStateSchema = object({
+  state: text('The files, as in `write`.'),
+  digest,
+  after: text('The last change, such as `removing raft.json`.'),
+});
+
 const output = {
   ...OutputSchema.properties,
   messages,
@@ -128,10 +141,17 @@ const output = {
   write: Type.Optional(
     object({
       ...OutputSchema.properties.write.properties,
-      digest: Type.Optional(text('The same for all states in which a twin finds the same files.')),
+      digest,
+    }),
+  ),
+  killStates: Type.Optional(
+    Type.Array(KillStateSchema, {
+      description: 'What `kill -9` could have left before `write`. They are tried, but not stored.',
     }),
   ),
   raft: Type.Optional(ViewSchema),
+  inKit: flag('The `adapterError` began in the kit’s own code.'),
+  slow: Type.Optional(text('Why the server costs much time, and what helps. It changes no run.')),
   answers: Type.Optional(
     Type.Array(
       object({
@@ -144,7 +164,11 @@ const output = {
 };
 
 export const KIT_ANSWERS = {
-  hello: object({ ...HelloAnswerSchema.properties, server: Type.Optional(ServerSchema) }),
+  hello: object({
+    ...HelloAnswerSchema.properties,
+    server: Type.Optional(ServerSchema),
+    threads: flag('The server may have threads, which the kit runs one at a time.'),
+  }),
   other: object(output),
   tick: object({
     ...TickAnswerSchema.properties,
@@ -156,6 +180,7 @@ export type ServerHello = Static<typeof ServerSchema>;
 export type KitHello = Static<typeof KIT_ANSWERS.hello>;
 export type KitOutput = Static<typeof KIT_ANSWERS.other>;
 export type KitWrite = NonNullable<KitOutput['write']>;
+export type KitKillState = Static<typeof KillStateSchema>;
 export type KitView = Static<typeof ViewSchema>;
 export type KitItem = Static<typeof ItemSchema>;
 export type KitRpc = Static<typeof RpcSchema>;

@@ -15,9 +15,22 @@ export function serverDeclarationsOf(hello: HelloAnswer): ServerHello | undefine
   return (hello as KitHello).server;
 }
 
-export function wholeServerOf(server: ServerHello): WholeServer {
-  const { reads, functions, sessions = false, inMemory = false } = server;
-  return { reads, functions, sessions, inMemory };
+export function wholeServerOf(server: ServerHello, hello: HelloAnswer): WholeServer {
+  const { reads, functions, sessions = false, inMemory = false, anyValues = false } = server;
+  const takesOnlyWriteErrors =
+    !inMemory &&
+    hello.unseenSyncs !== undefined &&
+    hello.model?.excludes?.includes('disk-faults') !== true;
+  const hasUnnamedSnapshots = server.rpcs?.vote !== undefined && server.rpcs.snapshot === undefined;
+  return {
+    reads,
+    functions,
+    sessions,
+    inMemory,
+    ...(takesOnlyWriteErrors && { takesOnlyWriteErrors }),
+    ...(anyValues && { anyValues }),
+    ...(hasUnnamedSnapshots && { hasUnnamedSnapshots }),
+  };
 }
 
 /**

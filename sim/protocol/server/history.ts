@@ -13,11 +13,10 @@ import {
   fromAdapterSnapshot,
   toAdapterSnapshot,
 } from '../translate.ts';
-import { ExpectedStore } from './store.ts';
+import { ExpectedStore, type ValueSemantics } from './store.ts';
 
 /** The adapter's declarations that decide how log entries take effect. */
-export interface EntrySemantics {
-  readonly hasSessions: boolean;
+export interface EntrySemantics extends ValueSemantics {
   readonly membersCountOnAppend: boolean;
 }
 
@@ -40,6 +39,8 @@ export class LogHistory {
   readonly entry: AdapterEntry;
   /** Undefined at index 0, and at the snapshot from which a node has restarted. */
   private previous: LogHistory | undefined;
+  /** The index of its shortest prefix: 0, or that of the snapshot from which a node has restarted. */
+  private startIndex: number;
   private readonly semantics: EntrySemantics;
   private mirrored: Entry | undefined;
   private checksum = 0;
@@ -50,6 +51,7 @@ export class LogHistory {
 
   private constructor(entry: AdapterEntry, voters: readonly number[], semantics: EntrySemantics) {
     this.entry = entry;
+    this.startIndex = entry.index;
     this.voters = voters;
     this.semantics = semantics;
   }
@@ -88,6 +90,7 @@ export class LogHistory {
     if (voters !== undefined) Object.assign(entry, { kind: 'configuration', members: { voters } });
     const next = new LogHistory(entry, voters ?? this.voters, this.semantics);
     next.previous = this;
+    next.startIndex = this.startIndex;
     next.mirrored = fromAdapterEntry(this.checksum, entry, this.semantics.membersCountOnAppend);
     next.checksum = next.mirrored.checksum;
     next.votersIndex = voters === undefined ? this.votersIndex : entry.index;
@@ -110,6 +113,11 @@ export class LogHistory {
 
   startsWith(other: LogHistory): boolean {
     return this.upTo(other.index)?.checksum === other.checksum;
+  }
+
+  /** Whether each prefix of `other` is also one of this history, which may have forgotten more. */
+  covers(other: LogHistory): boolean {
+    return this.startIndex <= other.startIndex && this.startsWith(other);
   }
 
   /** The last index up to which two histories match. Entries before the start of either are assumed to match. */
@@ -154,7 +162,7 @@ export class LogHistory {
   /** Applies this history's last entry to a store, if that entry is a command. */
   applyTo(store: ExpectedStore): void {
     const { kind, data } = this.entry;
-    if (kind === undefined && data !== undefined) store.apply(data, this.semantics.hasSessions);
+    if (kind === undefined && data !== undefined) store.apply(data, this.semantics);
   }
 
   /** A short form for JSON. Calls are compared and printed as JSON, and their messages can hold a history. */

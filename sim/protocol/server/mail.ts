@@ -38,9 +38,7 @@ export class RpcTranslator {
     this.memory.heardTerm = Math.max(this.memory.heardTerm, term);
     if (history !== undefined) this.memory.noteHistory(history);
     if (request !== undefined) this.unanswered.set(`${from} ${request.id}`, request.description);
-    const { kind, index = 0, entries = 0 } = request?.description ?? {};
-    if (leads !== undefined)
-      this.memory.noteLeader(from, leads, kind === 'append-request' ? index + entries : 0);
+    if (leads !== undefined) this.memory.noteLeader(from, leads, request?.description);
     return body;
   }
 

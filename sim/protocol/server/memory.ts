@@ -10,6 +10,7 @@ import {
   reconstructLog,
 } from './logs.ts';
 import { addViewViolation, type DerivedOutput, addNotice } from './output.ts';
+import type { RaftMessageFields } from './rpcs.ts';
 import { ExpectedStore } from './store.ts';
 import { areEntriesShifted, type ServerView } from './views.ts';
 
@@ -32,14 +33,14 @@ export class ServerMemoryTracker {
   store: ExpectedStore;
   /** The highest term in any message that the node has received. */
   heardTerm = 0;
-  private readonly id: number;
+  readonly id: number;
   private readonly empty: LogHistory;
   /** The view that `log` is from. */
   private view: ServerView | undefined;
   /** The logs of the peers that may have sent this node a snapshot, newest first. */
   private peerHistories: readonly LogHistory[] = [];
   private leader = { id: NOBODY, term: 0 };
-  /** The index at which the latest request from `leader` ends, or 0 if that request was no AppendEntries. */
+  /** The last entry that `leader` has offered in its latest requests, or 0 after a snapshot. */
   private offeredIndex = 0;
   /** The snapshot and compaction indexes last reported. They can lag behind `log`: see `reportSnapshot`. */
   private reported: { snapshot: number; compacted: number };
@@ -65,17 +66,20 @@ export class ServerMemoryTracker {
     return [this.log.last, ...this.peerHistories, this.empty];
   }
 
-  /** Remembers the log of a message's sender, and forgets the logs that are prefixes of it. */
+  /** Remembers the log of a message's sender, and forgets the logs that it covers. */
   noteHistory(history: LogHistory): void {
     if (this.peerHistories[0] === history) return;
-    const others = this.peerHistories.filter((one) => !history.startsWith(one));
+    const others = this.peerHistories.filter((one) => !history.covers(one));
     this.peerHistories = [history, ...others].slice(0, PEER_HISTORIES_MAX);
   }
 
-  noteLeader(id: number, term: number, offeredIndex: number): void {
+  noteLeader(id: number, term: number, request: RaftMessageFields | undefined): void {
     if (term < this.leader.term) return;
     this.leader = { id, term };
-    this.offeredIndex = offeredIndex;
+    const { kind, index = 0, entries = 0 } = request ?? {};
+    if (kind !== 'append-request') this.offeredIndex = 0;
+    // A heartbeat offers nothing. It may follow a snapshot that the node is still writing.
+    else this.offeredIndex = entries > 0 ? index + entries : Math.min(this.offeredIndex, index);
   }
 
   /**
@@ -183,7 +187,9 @@ export class ServerMemoryTracker {
     if (snapshot.index === 0 || snapshot.index === earlier.index) return false;
     if (snapshot.index < earlier.index) return true;
     if (last.startsWith(snapshot)) return false;
-    const canAppend = snapshot.upTo(snapshot.agreedIndex(last)) !== undefined;
+    // A sender that has restarted from a snapshot may lack entries that this node has yet to apply.
+    const from = Math.min(snapshot.agreedIndex(last), this.applied);
+    const canAppend = snapshot.upTo(from) !== undefined;
     return !canAppend || snapshot.index > this.offeredIndex;
   }
 

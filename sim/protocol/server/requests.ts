@@ -6,7 +6,12 @@ import type { KitOutput, ServerOperation } from '../schema/server.ts';
 import { parseRequestId } from '../translate.ts';
 import type { ServerMemoryTracker } from './memory.ts';
 import type { DerivedOutput } from './output.ts';
-import { keyValueOperationOf, KEYLESS_COMMAND_PREFIX, decodeStoredValue } from './values.ts';
+import {
+  keyValueOperationOf,
+  KEYLESS_COMMAND_PREFIX,
+  decodeStoredValue,
+  namesItsRequest,
+} from './values.ts';
 
 export type RequestCall = Call<'propose' | 'read' | 'change' | 'transfer' | 'snapshot'>;
 export type KitAnswer = NonNullable<KitOutput['answers']>[number];
@@ -22,10 +27,11 @@ export interface PendingServerRequest {
 export function serverOperationFor(
   call: RequestCall,
   memory: ServerMemoryTracker,
+  anyValues: boolean | undefined,
 ): ServerOperation | string {
   switch (call.call) {
     case 'propose':
-      return keyValueOperationOf(call.data);
+      return keyValueOperationOf(call.data, anyValues);
     case 'read':
       return { op: 'get', key: KEYLESS_COMMAND_PREFIX };
     case 'snapshot':
@@ -61,5 +67,6 @@ export function addServerAnswer(
   const { index, term } = own ?? log.last.upTo(Math.max(status?.commit ?? 0, applied)) ?? log.last;
   const value = operation.op === 'get' ? decodeStoredValue(operation.key, answer.value ?? '') : '';
   (out.served ??= []).push({ request: parseRequestId(call.data), error, value, index, term });
-  if (operation.op === 'put' && error === undefined) (out.confirmed ??= []).push(call.data);
+  if (operation.op === 'put' && error === undefined && namesItsRequest(operation.value))
+    (out.confirmed ??= []).push(call.data);
 }

@@ -56,7 +56,7 @@ export function describeResponse(
   ownTerm: number,
   server: ServerHello,
 ): RaftMessageFields | undefined {
-  const fields = rpcFieldReaderOf(rpc, server);
+  const fields = rpcFieldReaderOf(rpc, server, request.kind === 'pre-vote-request');
   if (fields === undefined || fields.kind === 'timeoutNow') return undefined;
   if (rpc.failed === true && !fields.has('replyTerm')) return undefined;
   const term = fields.number('replyTerm', ownTerm);
@@ -75,15 +75,22 @@ export function describeResponse(
   }
 }
 
+/**
+ * If votes and pre-votes share a name, a flag in the request tells them apart. A response may lack
+ * that flag, so its caller passes `isPreVote`.
+ */
 export function rpcFieldReaderOf(
   rpc: KitRpc,
   { rpcs = {} }: ServerHello,
+  isPreVote?: boolean,
 ): RpcFieldReader | undefined {
   const name = rpc.name.toLowerCase();
   for (const kind of RPC_MATCH_ORDER) {
     const names = rpcs[kind];
-    if (names !== undefined && name.endsWith(names.name.toLowerCase()))
-      return new RpcFieldReader(rpc, kind, names);
+    if (names === undefined || !name.endsWith(names.name.toLowerCase())) continue;
+    const fields = new RpcFieldReader(rpc, kind, names);
+    const isShared = kind === 'preVote' && names.name === rpcs.vote?.name;
+    if (!isShared || (isPreVote ?? fields.isSet('preVote'))) return fields;
   }
   return undefined;
 }
@@ -114,6 +121,11 @@ export class RpcFieldReader {
 
   has(field: string): boolean {
     return this.find(field).value !== undefined;
+  }
+
+  /** Whether a flag is true. Many encodings omit one that is false. */
+  isSet(field: string): boolean {
+    return this.has(field) && this.flag(field);
   }
 
   number(field: string, ifMissing = 0): number {

@@ -63,6 +63,11 @@ export class KeyValueStoreChecker {
     });
   }
 
+  /** Forgets a mismatch, because a paused goroutine may be about to change the store. */
+  restartGrace(): void {
+    this.mismatch = undefined;
+  }
+
   /** Whether the store is merely ahead: a committed or recovered entry after the applied index writes `value`. */
   private isAhead({ commit }: ServerView, key: string, value: string): boolean {
     const { log, applied } = this.memory;

@@ -1,7 +1,13 @@
 // What a server's key-value store must hold after some entries. It differs from the simulator's state
 // machine in that a server without sessions applies every copy of a request.
 
-import { keyValueOperationOf } from './values.ts';
+import { keyValueOperationOf, namesItsRequest } from './values.ts';
+
+/** The adapter's declarations that decide what a command does to the store. */
+export interface ValueSemantics {
+  readonly hasSessions: boolean;
+  readonly anyValues?: boolean;
+}
 
 export class ExpectedStore {
   /** The legal values of each key. The empty string means that the key is absent. */
@@ -20,16 +26,17 @@ export class ExpectedStore {
    * Applies a command. With client sessions, two kinds of commands may or may not take effect, so both the old
    * and the new value become legal:
    *
-   * - A delete may be a duplicate, because its entry does not identify its request.
+   * - A delete may be a duplicate, because its entry does not identify its request. So may a put
+   * whose value is sent as written.
    * - A put may follow a later request of its client. A server that remembers only the highest sequence number
    * drops that put, but a server that remembers every number may apply it.
    */
-  apply(data: string, hasSessions: boolean): void {
-    const operation = keyValueOperationOf(data);
+  apply(data: string, { hasSessions, anyValues }: ValueSemantics): void {
+    const operation = keyValueOperationOf(data, anyValues);
     if (operation.op === 'get') return;
     const { key, client, sequence } = operation;
     const value = operation.op === 'put' ? operation.value : '';
-    let isCertain = !hasSessions || operation.op === 'put';
+    let isCertain = !hasSessions || (operation.op === 'put' && namesItsRequest(value));
     if (hasSessions && sequence > 0) {
       const highest = this.sequences.get(client) ?? 0;
       if (sequence === highest) return;

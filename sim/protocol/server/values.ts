@@ -4,9 +4,18 @@
 // encodes commands. `client 3 writes x = foo`, as that client's request 17, stores `_foo_x_c3r17_` under `x`.
 // All characters but letters and digits are escaped, because servers put values into URLs, and split commands
 // at spaces, colons and commas.
+//
+// If the adapter declares `anyValues`, a value with more than letters, digits and `-` names no request, and
+// ends with its own text: `x = "a b"` stores `_a-20-b_x_c-1r0_a b`, whoever writes it.
 
 import { NO_REQUEST } from '../../../core/index.ts';
-import { decodeCommand, encodeCommand, isReadCommand, readCommand } from '../../index.ts';
+import {
+  decodeCommand,
+  encodeCommand,
+  isReadCommand,
+  isSentAsWritten,
+  readCommand,
+} from '../../index.ts';
 import type { ServerOperation } from '../schema/server.ts';
 import { commandData, parseRequestId } from '../translate.ts';
 
@@ -19,10 +28,12 @@ const KEYS_FOR_KEYLESS_COMMANDS = 16;
 
 const ENCODED_VALUE_PATTERN = /_([A-Za-z\d-]*)_([A-Za-z\d-]*)_c(-?\d+)r(\d+)_/;
 
+const NO_REQUEST_MARK = `_c${NO_REQUEST.client}r${NO_REQUEST.sequence}_`;
+
 export type ClientOperation = Extract<ServerOperation, { op: 'put' | 'get' | 'delete' }>;
 
 /** Translates the `data` of a proposal or a log entry into a put, a get or a delete. */
-export function keyValueOperationOf(data: string): ClientOperation {
+export function keyValueOperationOf(data: string, anyValues = false): ClientOperation {
   const { client, sequence } = parseRequestId(data);
   const text = data.slice(data.indexOf(' ') + 1);
   if (isReadCommand(text))
@@ -30,12 +41,25 @@ export function keyValueOperationOf(data: string): ClientOperation {
   const command = decodeCommand(text);
   if (command.kind === 'delete')
     return { op: 'delete', key: escapeForServer(command.key), client, sequence };
+  if (command.kind === 'write' && isSentAsWritten(command.value, anyValues)) {
+    const key = escapeForServer(command.key);
+    return { op: 'put', key, value: valueAsWritten(command.value, key), client, sequence };
+  }
   const key =
     command.kind === 'write'
       ? escapeForServer(command.key)
       : `${KEYLESS_COMMAND_PREFIX}${Math.abs(5 * client + sequence) % KEYS_FOR_KEYLESS_COMMANDS}`;
   const value = escapeForServer(command.kind === 'write' ? command.value : text);
   return { op: 'put', key, value: `_${value}_${key}_c${client}r${sequence}_`, client, sequence };
+}
+
+/** Whether the value of a put tells which request it is from. */
+export function namesItsRequest(value: string): boolean {
+  return !value.includes(NO_REQUEST_MARK);
+}
+
+function valueAsWritten(value: string, key: string): string {
+  return `_${escapeForServer(value)}_${key}${NO_REQUEST_MARK}${value}`;
 }
 
 /** Finds an encoded value anywhere in `text`, and returns the entry `data` of the put that wrote it. */
@@ -66,8 +90,12 @@ export function deleteEntryData(key: string): string {
 export function decodeStoredValue(key: string, stored: string): string {
   if (stored === '') return '';
   const found = ENCODED_VALUE_PATTERN.exec(stored);
-  if (found?.[0] !== stored) return `${stored.slice(0, 200)} (never written)`;
+  if (found === null) return `${stored.slice(0, 200)} (never written)`;
   const value = unescapeFromServer(found[1]);
+  if (!namesItsRequest(found[0]) && found.index === 0) {
+    const text = stored.slice(found[0].length);
+    if (text !== value) return `${text.slice(0, 200)} (changed by the server)`;
+  } else if (found[0] !== stored) return `${stored.slice(0, 200)} (never written)`;
   return found[2] === key ? value : `${value} (a value of ${unescapeFromServer(found[2])})`;
 }
 

@@ -2,7 +2,7 @@
 
 import { sanitizedLine } from '../../../index.ts';
 import { AdapterFailure } from '../../connection.ts';
-import type { KitRpc, KitView, RpcNames } from '../../schema/server.ts';
+import type { KitRpc, KitView, RpcNames, ServerHello } from '../../schema/server.ts';
 import { describeRequest, RpcFieldReader, rpcFieldReaderOf } from '../../server/rpcs.ts';
 import { withLookalikeBug } from '../declared/lookalikes.ts';
 import { ensure, Mismatch } from '../mismatch.ts';
@@ -36,6 +36,7 @@ export const RPC_NAMES_CHECK = viewCheck(
       return names === undefined ? [] : [{ kind, names, samples }];
     });
     for (const named of kinds) ensureName(cluster, named, all);
+    for (const { request } of all) ensureNoPreVote(request, server);
     for (const named of kinds) ensureFields(cluster, named);
     for (const { request } of all) withFailureAsMismatch(() => describeRequest(request, server));
   },
@@ -103,6 +104,23 @@ function ensureName(
     seen.length === 1
       ? 'leave out `rpcs`, which needs a name of its own for each RPC; the view and the answers are still checked'
       : `give \`rpcs.${kind}\` ${right ? `the name "${right}"` : 'one of those names'}`,
+  );
+}
+
+/** A pre-vote that is read as a vote would be blamed for a term that its sender has not stored. */
+function ensureNoPreVote(request: KitRpc, server: ServerHello): void {
+  const names = server.rpcs?.vote;
+  if (names === undefined || rpcFieldReaderOf(request, server)?.kind !== 'vote') return;
+  const flag = candidatesFor('preVote', [request]).find((path) => {
+    const fields = new RpcFieldReader(request, 'vote', { ...names, preVote: path });
+    return (
+      plainName(path).includes('prevote') && undefinedIfUnreadable(() => fields.isSet('preVote'))
+    );
+  });
+  if (flag === undefined) return;
+  throw new Mismatch(
+    `Whitewater reads this request of ${sanitizedLine(request.name, 80)} as a vote, but its "${flag}" is true: ${sanitizedLine(request.fields, 300)}`,
+    `give \`rpcs.preVote\` the same name and fields as \`rpcs.vote\`, and \`preVote: "${flag}"\``,
   );
 }
 
