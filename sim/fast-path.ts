@@ -70,13 +70,13 @@ export function fastDeliverAppend(
   if (message.kind === 'append-request') {
     hashAppendRequest(world.hash, now, message);
     // Of the checks' fact trackers, only `causes` needs to see an AppendEntries reach the built-in Raft.
-    checks.checker.causes.delivered(message, world.nodes);
+    checks.checker.causes.deliveredAppend(message, server);
   } else {
     peer = message.from;
     hashAppendResponse(world.hash, now, message);
     if (term > core.currentTerm) checks.leasePromises.delivered(message, world.nodes);
   }
-  checks.rules.delivered(message);
+  if (checks.rules.hearsEveryMessage) checks.rules.delivered(message);
   if (peer >= 0) server.answeredAt[peer] = now;
   before.capture(core, peer);
   CORE.step(core, message, out);
@@ -144,11 +144,20 @@ function sendAll(world: World, server: Server, { items, count }: Output['message
   for (let offset = 0; offset < count; offset++) {
     const message = items[offset];
     const { kind } = message;
-    if (kind === 'append-request' || kind === 'append-response') {
-      if (message.id === 0) message.id = world.nextMessageId();
-      if (kind === 'append-request') world.checks.sentRequest(server, message);
-      else world.checks.sentResponse(server, message);
-      dispatch(world, message, message.from, message.to);
-    } else send(world, message);
+    if (kind === 'append-request') sendRequest(world, server, message);
+    else if (kind === 'append-response') sendResponse(world, server, message);
+    else send(world, message);
   }
+}
+
+function sendRequest(world: World, server: Server, request: AppendRequest): void {
+  if (request.id === 0) request.id = world.nextMessageId();
+  world.checks.sentRequest(server, request);
+  dispatch(world, request, request.from, request.to);
+}
+
+function sendResponse(world: World, server: Server, response: AppendResponse): void {
+  if (response.id === 0) response.id = world.nextMessageId();
+  world.checks.sentResponse(server, response);
+  dispatch(world, response, response.from, response.to);
 }

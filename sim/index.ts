@@ -86,6 +86,7 @@ export {
   readCommand,
 } from './common/command.ts';
 export { Convergence, type ConvergenceState } from './liveness/convergence.ts';
+export { keepClientsBusy } from './liveness/steady-load.ts';
 export { isAdapterHint } from './liveness/stall-report.ts';
 export { Coverage, type CoverageData, type Receiver, RECEIVERS } from './coverage/coverage.ts';
 export {
@@ -208,6 +209,9 @@ export type { Chance } from './network/chances.ts';
 export { directionsOf, linksInheritingFaults, type Link, linkKey } from './network/link.ts';
 export type { LossReason, Network, Rule, Sending } from './network/network.ts';
 export { filterText, matches, type PacketFilter } from './network/packet-filter.ts';
+export { ServiceMistake } from './server/service/mistake.ts';
+export { Service, type StateMachineFactory } from './server/service/service.ts';
+export { drawRequest, type Workload } from './server/service/workload.ts';
 export { LOAD_KEY } from './clients/load.ts';
 export {
   type ClientRequest,
@@ -256,6 +260,7 @@ export type { Condition, Server } from './server/server.ts';
 export {
   SERVER_FUNCTIONS,
   SERVER_READS,
+  isSentAsWritten,
   type ServerAnswer,
   type ViewFault,
   type WholeServer,

@@ -7,6 +7,7 @@ import { linkKey } from './network/link.ts';
 import type { Sending } from './network/network.ts';
 import { countSending } from './server/node-events.ts';
 import { reportLoss } from './server/send-reports.ts';
+import { noteSentSnapshot } from './server/transfers.ts';
 import type { World } from './world.ts';
 
 /** Sends a packet. A request gets a new id, a response keeps the id of its request, and TimeoutNow needs none. */
@@ -17,6 +18,8 @@ export function send(world: World, packet: Packet): void {
   else if (packet.id === 0) packet.id = world.nextMessageId();
   if (kind === 'client-request') world.entriesAsked += 1;
   else if (kind === 'vote-request' || kind === 'pre-vote-request') world.voteRequests += 1;
+  else if (kind === 'snapshot-request' || kind === 'fetch-response')
+    noteSentSnapshot(world, packet);
   countSending(world, packet);
   if (world.isFast) world.checks.sent(packet);
   else for (let offset = 0; offset < on.sent.length; offset++) on.sent[offset].sent(packet);

@@ -39,7 +39,7 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
   // The built-in Raft never polls.
   const polls = world.raft.library === undefined ? null : new PollingDetector(world);
   const looksAhead = world.raft.workAhead !== null;
-  let lastRequest = -DELIVERIES_PER_REQUEST;
+  let hasRecentRequest = false;
   /** Packets to deliver before the next look-ahead. */
   let untilLookAhead = 0;
   for (let count = 0; count <= most; count++) {
@@ -54,13 +54,13 @@ export function settle(world: World, only: readonly NodeId[] | null, most: numbe
     const packet = wheel.takeFirst(world.now, accepts);
     if (packet === undefined) return 'settled';
     untilLookAhead -= 1;
-    if (isClient(packet.from)) lastRequest = count;
+    if (most - count < DELIVERIES_PER_REQUEST && isClient(packet.from)) hasRecentRequest = true;
     const to = deliver(world, packet, wheel.cause);
     if (!isClient(to)) completeWrites(world, world.nodes[to]);
     polls?.note(packet);
   }
   if (polls?.isLikely === true) return 'polling';
-  return most - lastRequest < DELIVERIES_PER_REQUEST ? 'busy' : 'endless';
+  return hasRecentRequest ? 'busy' : 'endless';
 }
 
 function completeWrites(world: World, server: Server): void {

@@ -11,6 +11,8 @@ import type { SettingValues } from './common/declared/own-settings.ts';
 import type { Raft } from './common/raft.ts';
 import type { EvidenceKind } from './common/findings/strictness.ts';
 import type { MachineDefinition } from './server/custom-state-machine.ts';
+import type { Service } from './server/service/service.ts';
+import type { Workload } from './server/service/workload.ts';
 import { PROPERTIES, type PropertyId } from './common/findings/properties.ts';
 import { isStage, type Stage, STAGES } from './common/declared/stage.ts';
 
@@ -107,10 +109,13 @@ export interface WorldSetup {
   /** The codes of the rules that the user waives, in addition to the adapter's waivers. */
   readonly waive?: readonly string[] | undefined;
   /**
-   * The state machine of all nodes. Without it they run the built-in one, the only one checked for
-   * linearizability.
+   * The state machine of all nodes, instead of the built-in one. Linearizability is not checked.
    */
   readonly machine?: MachineDefinition;
+  /** @internal The same for a state machine that `Host` takes, whose answers are checked. */
+  readonly service?: Service;
+  /** @internal Draws the requests of random runs and busy clients. */
+  readonly workload?: Workload;
 }
 
 /** Validates a setup, which may come from untyped code. Returns one sentence for each problem. */

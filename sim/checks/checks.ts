@@ -207,12 +207,12 @@ export class Checks implements Partial<Events> {
     if (this.contacts.hasRpcs) this.contacts.sent(request);
     this.offers.sentEntries(request, this.world.now);
     this.checker.sentRequest(sender, request);
-    this.rules.sent(request);
+    if (this.rules.hearsEveryMessage) this.rules.sent(request);
   }
 
   sentResponse(sender: Server, response: AppendResponse): void {
     this.checker.sentResponse(sender, response);
-    this.rules.sent(response);
+    if (this.rules.hearsEveryMessage) this.rules.sent(response);
   }
 
   handedOver(order: TimeoutNow): void {
@@ -304,7 +304,7 @@ export class Checks implements Partial<Events> {
       this.leaderships.reconfigured(server, node, before);
       this.reads.reconfigured(server, node, before);
     }
-    this.rules.changed(server, node, before, from);
+    if (this.rules.hearsEveryMessage) this.rules.changed(server, node, before, from);
   }
 
   /**
@@ -313,7 +313,7 @@ export class Checks implements Partial<Events> {
    */
   progressed(server: Server, node: NodeView, before: Before, peer: NodeId): void {
     this.checker.progressed(server, node, before, peer);
-    this.rules.changed(server, node, before, 0);
+    if (this.rules.hearsEveryMessage) this.rules.changed(server, node, before, 0);
   }
 
   coreEvent(server: Server, event: CoreEvent): void {

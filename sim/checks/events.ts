@@ -22,6 +22,7 @@ import type {
 } from '../../core/index.ts';
 import type { ConfirmedWrite } from './facts/clients/confirmations.ts';
 import type { ExceededBound } from '../bounds.ts';
+import type { LagUnderLoad, OutageUnderLoad } from '../liveness/steady-load.ts';
 import type { Endpoint } from '../common/endpoint.ts';
 import type { ViewFault } from '../common/declared/whole-server.ts';
 import type { Fault } from '../common/fault.ts';
@@ -34,7 +35,7 @@ import type { ClientOrReadRequest } from '../listener.ts';
 import type { Stall } from '../liveness/recovery.ts';
 import type { UnservedClients } from '../liveness/waiting-clients.ts';
 import type { Before } from '../server/before.ts';
-import type { PendingRead, Server } from '../server/server.ts';
+import type { PendingRead, RunningServer, Server } from '../server/server.ts';
 import type { CommandApplication } from './facts/replication/applied-commands.ts';
 import type { WrongAnswer } from './facts/clients/client-history.ts';
 import type { CommitStall } from './facts/replication/commit-stalls.ts';
@@ -321,6 +322,14 @@ export interface RuleEvents {
    * in `ticks`, and `trial` how a comparison cluster did.
    */
   stalledByDelays(missing: string, ticks: number, trial: string): void;
+  /** A majority of every configuration runs, but a non-voter's newer log lets no node win. */
+  majorityBlocked(reason: string): void;
+  /** A read-only peer lags, and is exempt only because its edition lets it keep its source. */
+  keptUnfitSource(peer: Server, reason: string): void;
+  /** A node has not caught up in time under a steady load without faults. */
+  lagsUnderLoad(server: RunningServer, lag: LagUnderLoad): void;
+  /** A leader has stopped leading or answering under a steady load without faults. */
+  failsUnderLoad(server: RunningServer, outage: OutageUnderLoad): void;
   /** The cluster has not recovered in time. The stall is reported under the first rule that fails. */
   stalled(stall: Stall): void;
   /** The clients' history is not linearizable. */
@@ -421,6 +430,10 @@ export const IS_IN_CORE_SEARCH: Readonly<Record<RuleEvent, boolean>> = {
   operationOverdue: false,
   leftWaiting: false,
   stalledByDelays: false,
+  majorityBlocked: false,
+  keptUnfitSource: false,
+  lagsUnderLoad: false,
+  failsUnderLoad: false,
   stalled: false,
   answeredWrongly: false,
 };

@@ -59,39 +59,51 @@ class RuleInstance implements Check<object, string> {
   }
 }
 
-const NO_RULE_INSTANCES: readonly undefined[] = Array.from(RULES, () => undefined);
+/** A rule's instance in a world. Undefined before its first event, and null if the rule is off. */
+type RuleSlot = RuleInstance | undefined | null;
+
 const RULE_INDEX_BY_CODE = new Map<string, number>(RULES.map(({ code }, at) => [code, at]));
 const STATEFUL_RULE_INDEXES = [...RULES.keys()].filter((at) => RULES[at].state !== undefined);
+const MESSAGE_RULE_INDEXES = (['sent', 'delivered', 'changed'] as const).flatMap(listenersOf);
 
 /**
- * The rule instances of one world. `opened` and `isOn` are indexed like `RULES`. `isOn` and `waived` are
- * shared with other worlds, so they are replaced and never changed in place. `collected` is null outside
- * `firstFailure`, or else violations would not reach the world.
+ * The rule instances of one world. `waived` is shared with other worlds, so it is replaced and
+ * never changed in place. `collected` is null outside `firstFailure`, or else violations would not
+ * reach the world.
  */
 class RuleDispatcher {
-  /** The rule instances. Each is created at its first event, because most copies of a world see few events. */
-  readonly opened: (RuleInstance | undefined)[] = NO_RULE_INSTANCES.slice();
+  /**
+   * Indexed like `RULES`. An instance is created at its first event, because most copies of a world
+   * see few events.
+   */
+  readonly slots: RuleSlot[];
+  /**
+   * Whether any rule that is on listens to `sent`, `delivered` or `changed`. If none does, the code
+   * for AppendEntries does not raise them, because even an idle dispatch costs time.
+   */
+  readonly hearsEveryMessage: boolean;
   /** The exemptions and waivers that this run has used, each as `rule/name`. */
   waived: readonly string[] = [];
   /** During `firstFailure`, collects the violations that would otherwise be reported to the world. */
   collected: RuleFailure[] | null = null;
-  isOn: readonly boolean[];
   private readonly world: World;
   private readonly ledger: SafetyChecker;
 
   constructor(world: World, ledger: SafetyChecker) {
-    this.isOn = rulesOn(world.raft.about);
+    this.slots = emptySlotsFor(world.raft.about).slice();
+    this.hearsEveryMessage = MESSAGE_RULE_INDEXES.some((at) => this.slots[at] !== null);
     this.world = world;
     this.ledger = ledger;
   }
 
   /** The instance of the rule `RULES[at]`, created on first use. Undefined if the rule is off. */
   open(at: number): RuleInstance | undefined {
-    return this.isOn[at] ? (this.opened[at] ?? this.begin(at)) : undefined;
+    const slot = this.slots[at];
+    return slot === null ? undefined : (slot ?? this.begin(at));
   }
 
   begin(at: number): RuleInstance {
-    return (this.opened[at] = new RuleInstance(RULES[at], this.world, this.ledger));
+    return (this.slots[at] = new RuleInstance(RULES[at], this.world, this.ledger));
   }
 
   /** The instance of the rule with this code. Undefined if the rule is off or unknown. */
@@ -132,8 +144,8 @@ class RuleDispatcher {
    * disks.
    */
   limitToCoreSearch(): void {
-    this.isOn = RULES.map((rule, at) => this.isOn[at] && isInCoreSearch(rule));
-    this.opened.forEach((_, at) => (this.opened[at] = this.open(at)));
+    for (const [at, rule] of RULES.entries())
+      this.slots[at] = isInCoreSearch(rule) ? (this.open(at) ?? null) : null;
   }
 
   get states(): RuleStates {
@@ -150,9 +162,9 @@ class RuleDispatcher {
 
   takeOver(other: RuleDispatcher): void {
     for (const at of STATEFUL_RULE_INDEXES) {
-      const state = other.opened[at]?.state;
-      this.opened[at] =
-        state && new RuleInstance(RULES[at], this.world, this.ledger, copyOfState(state));
+      const state = other.slots[at]?.state;
+      if (state !== undefined && this.slots[at] !== null)
+        this.slots[at] = new RuleInstance(RULES[at], this.world, this.ledger, copyOfState(state));
     }
     this.waived = other.waived;
   }
@@ -188,24 +200,22 @@ function copyOf(value: unknown): unknown {
 }
 
 /** Caches which rules are on for each implementation, because worlds are copied by the thousand. */
-const ENABLED_RULES_CACHE = new WeakMap<Implementation, readonly boolean[]>();
+const EMPTY_SLOTS_CACHE = new WeakMap<Implementation, readonly RuleSlot[]>();
 
-function rulesOn(about: Implementation): readonly boolean[] {
-  const isOn =
-    ENABLED_RULES_CACHE.get(about) ??
-    RULES.map((rule) => reasonRuleIsOff(rule, about) === undefined);
-  ENABLED_RULES_CACHE.set(about, isOn);
-  return isOn;
+function emptySlotsFor(about: Implementation): readonly RuleSlot[] {
+  const slots =
+    EMPTY_SLOTS_CACHE.get(about) ??
+    Array.from(RULES, (rule) => (reasonRuleIsOff(rule, about) === undefined ? undefined : null));
+  EMPTY_SLOTS_CACHE.set(about, slots);
+  return slots;
 }
 
 type Handler = (check: RuleInstance, a: unknown, b: unknown, c: unknown, d: unknown) => void;
 type EventDispatch = (this: RuleDispatcher, a: unknown, b: unknown, c: unknown, d: unknown) => void;
 
-function dispatchFor(event: RuleEvent): EventDispatch {
-  return dispatchToRules(
-    [...RULES.keys()].filter((at) => event in RULES[at].on),
-    event,
-  );
+/** The indexes of the rules that listen to an event. */
+function listenersOf(event: RuleEvent): number[] {
+  return [...RULES.keys()].filter((at) => event in RULES[at].on);
 }
 
 /**
@@ -227,16 +237,22 @@ function dispatchToRules(places: readonly number[], event: RuleEvent): EventDisp
   const [first, second] = places.map((at) => RULES[at].on[event] as Handler);
   if (places.length === 1) {
     return function (a, b, c, d) {
-      if (this.isOn[one]) first(this.opened[one] ?? this.begin(one), a, b, c, d);
+      const slot = this.slots[one];
+      if (slot !== null) first(slot ?? this.begin(one), a, b, c, d);
     };
   }
   return function (a, b, c, d) {
-    if (this.isOn[one]) first(this.opened[one] ?? this.begin(one), a, b, c, d);
-    if (this.isOn[other]) second(this.opened[other] ?? this.begin(other), a, b, c, d);
+    let slot = this.slots[one];
+    if (slot !== null) first(slot ?? this.begin(one), a, b, c, d);
+    slot = this.slots[other];
+    if (slot !== null) second(slot ?? this.begin(other), a, b, c, d);
   };
 }
 
 const DISPATCH_BY_EVENT = Object.fromEntries(
-  (Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[]).map((event) => [event, dispatchFor(event)]),
+  (Object.keys(IS_IN_CORE_SEARCH) as RuleEvent[]).map((event) => [
+    event,
+    dispatchToRules(listenersOf(event), event),
+  ]),
 );
 Object.assign(RuleDispatcher.prototype, DISPATCH_BY_EVENT);

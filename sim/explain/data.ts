@@ -5,8 +5,9 @@ import type { Entry, NodeId } from '../../core/index.ts';
 import { commandText, decodeCommand, isReadCommand } from '../common/command.ts';
 import { askText } from '../common/text/describe-requests.ts';
 import { positionName } from '../common/endpoint.ts';
+import { internalStateOf } from '../common/node-view.ts';
 import { isRunning, type Server } from '../server/server.ts';
-import { StateMachine } from '../server/state-machine.ts';
+import { customMachineOf, StateMachine } from '../server/state-machine.ts';
 import type { World } from '../world.ts';
 import { requestOutcomeClause } from './clients.ts';
 import { type Clause, clause, type Reason, oneReasonPerClause } from './reason.ts';
@@ -17,7 +18,7 @@ import { applyLagClause } from './unreported.ts';
 export function whyValue(world: World, id: NodeId, key: string | null): readonly Reason[] {
   const server = world.node(id);
   // Only the built-in state machine has keys.
-  if (!isRunning(server) || world.setup.machine !== undefined) return [];
+  if (!isRunning(server) || customMachineOf(world.setup) !== undefined) return [];
   if (server.hasOpaqueDisk) return oneReasonPerClause(applyLagClause(world, server));
   const { lastApplied: applied } = server.machine;
   const { committedIndex: committed } = world.checker;
@@ -105,13 +106,22 @@ export function whereIsCommand(world: World, command: string): readonly Reason[]
     places.set(position, { entry, holders: [...(places.get(position)?.holders ?? []), server.id] });
   }
   if (places.size === 0) return oneReasonPerClause(...clausesForUnloggedCommand(world, command));
-  return [...places.values()].map(({ entry: { index, term }, holders }) => {
+  const found = [...places.values()].map(({ entry: { index, term }, holders }) => {
     const commit = commitEventOf(world, { index, term });
     const event = commit ?? { kind: 'append', node: holders[0], index };
     return [
       clause('in-logs', holders, { command, index, term, holders, tick: commit?.tick }, event),
     ];
   });
+  const first = Math.min(...[...places.values()].map(({ entry }) => entry.index));
+  return [...found, ...world.nodes.flatMap((server) => whyPeerLacks(server, first))];
+}
+
+/** Names the source of a read-only peer that lacks the entry at `index`. */
+function whyPeerLacks({ id, core }: Server | RunningServerView, index: number): readonly Reason[] {
+  const role = internalStateOf(core)?.role;
+  if (role?.kind !== 'read-only' || (core?.commitIndex ?? 0) >= index) return [];
+  return [[clause('copies-from', [id, role.source])]];
 }
 
 function entriesOf({ core, disk }: Server | RunningServerView): readonly Entry[] {

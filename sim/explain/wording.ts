@@ -172,6 +172,7 @@ const ELECTION_CLAUSE_TEXTS = {
   'never-asked': ([node]: NodeNames, { term }: NumberFields<'term'>) =>
     `no node has asked ${node} for its vote in term ${term}`,
   'read-only': ([node]: NodeNames) => `${node} is a read-only peer, which never campaigns`,
+  'copies-from': ([node, source]: NodeNames) => `the read-only peer ${node} copies from ${source}`,
   source: (_: NodeNames, { source, ticks }: NumberFields<'source' | 'ticks'>) =>
     ticks === 0
       ? `its source is ${endpointName(source)}`

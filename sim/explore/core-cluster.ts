@@ -79,6 +79,7 @@ export function canUseFastMode({
     failOn === 'convention' &&
     (setup.waive ?? []).length === 0 &&
     setup.machine === undefined &&
+    setup.service === undefined &&
     settings.snapshotEvery === 0 &&
     generation === 0 &&
     [...clients.values()].every(({ outstanding }) => outstanding === null) &&

@@ -116,6 +116,7 @@ function unsearchableFeatures({
   setup,
   chaos,
   edition,
+  diskBandwidth,
 }: World): [is: boolean, what: string, hint?: string][] {
   const some = (is: (server: Server) => boolean): boolean => nodes.some(is);
   const timeless = 'because it lets no time pass';
@@ -130,6 +131,16 @@ function unsearchableFeatures({
       settings.diskLatency.max > 0,
       `slow disks, ${timeless}`,
       'write `set disk.latency to 0` before `explore`',
+    ],
+    [
+      diskBandwidth > 0,
+      `slow disks, ${timeless}`,
+      'write `set disk.bandwidth to 0` before `explore`',
+    ],
+    [
+      network.bandwidth !== null,
+      `slow links, ${timeless}`,
+      'write `set network.bandwidth to 0` before `explore`',
     ],
     [some(({ disk }) => disk.latency !== null), `slow disks, ${timeless}`],
     [

@@ -119,3 +119,8 @@ export function mergeGroupsByName<One extends RunsOfOneBug<{ readonly index: num
   }
   return [...joined.values()];
 }
+
+/** Whether the adapter exceeded a limit in wall time, which shows no bug of the Raft. */
+export function isTimeout({ verdict, finding }: Pick<Symptom, 'verdict' | 'finding'>): boolean {
+  return verdict === 'stalled' && finding === undefined;
+}

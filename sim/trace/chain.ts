@@ -64,8 +64,16 @@ export function stepsTo(ending: Ending, contrast: CauseHints = {}): readonly Ste
   const isViolation = last?.kind === 'violation';
   const past = new Set(last === undefined ? events : causalPastOf(last, events));
   const usual = new Set(passing.map((event) => sentenceOf(event)));
+  const causePlaces = new Set(
+    events
+      .filter((event) => lines.includes(event.line))
+      .flatMap((event) => pausePlaceOf(event) ?? []),
+  );
   const scoreOf = (event: TraceEvent): number => {
-    if (event.change?.kind === 'fault' && lines.includes(event.line)) return 20;
+    const { change } = event;
+    if (change?.kind === 'goroutine' && causePlaces.has(change.place)) return 20;
+    if (change?.kind === 'fault' && lines.includes(event.line) && pausePlaceOf(event) === undefined)
+      return 20;
     const weight = explanatoryWeightOf(event);
     if (weight === 0) return 0;
     if (event.i === contrast.divergence && weight > 2 && last === undefined) return 15;
@@ -141,12 +149,20 @@ function causalPastOf(last: TraceEvent, events: readonly TraceEvent[]): readonly
   return past.reverse();
 }
 
+/** The place, if an event begins or ends a pause of goroutines. The timeline shows those that wait. */
+function pausePlaceOf(event: TraceEvent): string | undefined {
+  const { change } = event;
+  if (change?.kind !== 'fault' || faultVerb(event) !== 'goroutines') return undefined;
+  return change.code.split(' ').at(-1);
+}
+
 /** Faults that the timeline omits, because the event of their effect follows and says more. */
 const FAULTS_SHOWN_BY_EFFECT = [
   'attach',
   'campaign',
   'compact',
   'forget-leader',
+  'goroutines',
   'restart',
   'snapshot',
   'step-down',
@@ -183,6 +199,7 @@ function explanatoryWeightOf(event: TraceEvent): number {
       // The first start of a black-box node is traced only to record what its adapter does not report.
       return kind === 'note' && change.unreported !== undefined ? 0 : 5;
     case 'stop':
+    case 'goroutine':
     case 'install':
       return 5;
     case 'core':

@@ -214,7 +214,9 @@ export function coreEventText(event: CoreEvent): string {
     case 'attached':
       return `copies from ${endpointName(event.source)}`;
     case 'source-lost':
-      return `has lost contact with its source ${endpointName(event.source)}`;
+      return event.hasAnswered === true
+        ? `leaves its source ${endpointName(event.source)}, which does not feed it`
+        : `has lost contact with its source ${endpointName(event.source)}`;
     case 'attach-refused':
       return `is refused by its source ${endpointName(event.source)}, which it feeds itself`;
   }

@@ -73,9 +73,23 @@ export const WAKES_ONLY_FOR_WRITES: Bug = instead('append-request', (node, reque
   core.step(node, isAsleep ? heartbeat : request, out);
 });
 
-/** Surrounds the calls that drive a node. */
+/** Surrounds each message, tick and campaign, and each request of a client or an operator. */
 export function around(wrap: (node: Node, out: Output, call: () => void) => void): Bug {
+  const request = <Answer>(node: Node, out: Output, call: () => Answer): Answer => {
+    const answers: Answer[] = [];
+    wrap(node, out, () => answers.push(call()));
+    if (answers.length === 0) throw new Error('`around` must make the call for a request');
+    return answers[0];
+  };
   return {
+    propose: (node, command, id, out) =>
+      request(node, out, () => core.propose(node, command, id, out)),
+    readIndex: (node, id, manner, out) =>
+      request(node, out, () => core.readIndex(node, id, manner, out)),
+    changeConfiguration: (node, members, id, out) =>
+      request(node, out, () => core.changeConfiguration(node, members, id, out)),
+    transferLeadership: (node, target, out) =>
+      request(node, out, () => core.transferLeadership(node, target, out)),
     step: (node, message, out) => wrap(node, out, () => core.step(node, message, out)),
     tick: (node, timeout, out) => wrap(node, out, () => core.tick(node, timeout, out)),
     campaign: (node, manner, out) => wrap(node, out, () => core.campaign(node, manner, out)),

@@ -3,10 +3,10 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { CORE, EXEMPTIONS, type RuleCoverage, RULES, rulesOff, WAIVERS } from '../../sim/index.ts';
-import { reachOf, rulesIn } from '../../apps/cli/fuzz/coverage.ts';
-import { NOTHING, sumOf } from '../../apps/cli/fuzz/totals.ts';
+import { reachableCoverageOf, ruleCoverageIn } from '../../apps/cli/fuzz/coverage.ts';
+import { EMPTY_TOTALS, sumOf } from '../../apps/cli/fuzz/totals.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { Tally } from '../../apps/cli/run/tally.ts';
+import { ResultTotals } from '../../apps/cli/run/tally.ts';
 import type { TestResult } from '../../dsl/index.ts';
 import { campaign } from '../cli/fuzz/local-workers.ts';
 import { merge, shards } from '../cli/shards/sharded.ts';
@@ -78,7 +78,7 @@ it('a rule is listed as `waived` if some tests turn it off, and as `off` if all 
 it('a skipped test adds nothing to the rule coverage', () => {
   const result = runCase({ given: `${LED}; set 1.leaderTimeout to 3; isolate 1; tick 5` });
   const rulesAfter = (...results: TestResult[]) => {
-    const tally = new Tally({ now: () => 0 });
+    const tally = new ResultTotals({ now: () => 0 });
     for (const one of results) tally.countRun({ result: one } as TestOutcome);
     return tally.rulesOn();
   };
@@ -123,8 +123,12 @@ it('merged shards of 0.6.0 have no rule coverage, because that release counted n
 });
 
 it('totals have no rule coverage if some of their runs counted no exemptions', () => {
-  const old = { ...NOTHING, runs: 1 };
-  const counted = { ...NOTHING, runs: 1, waived: {} };
-  expect(rulesIn(sumOf(NOTHING, counted), reachOf())).toHaveLength(RULES.length);
-  expect(rulesIn(sumOf(sumOf(old, counted), counted), reachOf())).toBeUndefined();
+  const old = { ...EMPTY_TOTALS, runs: 1 };
+  const counted = { ...EMPTY_TOTALS, runs: 1, waived: {} };
+  expect(ruleCoverageIn(sumOf(EMPTY_TOTALS, counted), reachableCoverageOf())).toHaveLength(
+    RULES.length,
+  );
+  expect(
+    ruleCoverageIn(sumOf(sumOf(old, counted), counted), reachableCoverageOf()),
+  ).toBeUndefined();
 });

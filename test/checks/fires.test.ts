@@ -21,8 +21,34 @@ const {
   'failing-disk': keepsLeading,
   'stalls-under-delays': dropsVotes,
   'rejection-restarts-timer': keepsWaiting,
+  'peer-keeps-source': keepsSource,
+  'blocked-majority': losesPromotion,
   ...OF_THE_CORE
 } = CASES;
+
+it('a library whose majority a lost promotion blocks only gets a warning, even in edition 1.2', () => {
+  const { verdict, warnings, gaps } = runCase(losesPromotion, 'adapter', { edition: '1.2' });
+  expect(verdict).toBe('passed');
+  expect(warnings).toMatchObject([{ rule: 'blocked-majority' }]);
+  expect(gaps?.map(({ code }) => code)).toContain('convergence/non-voter-ahead');
+});
+
+it.each([
+  ['peer-keeps-source', keepsSource],
+  ['blocked-majority', losesPromotion],
+])(
+  'the rule %s warns in a released edition and names edition 1.2, which has the cure',
+  (code, one) => {
+    const [old, cured] = (['1.1', '1.2'] as const).map((edition) =>
+      runCase(one, 'fast', { edition }),
+    );
+    expect([old, cured].map(outcomeOf)).toEqual(['passed', 'passed']);
+    expect(old.warnings).toMatchObject([{ rule: code }]);
+    expect(old.warnings?.[0].message).toContain('edition 1.2');
+    expect(cured.warnings).toBeUndefined();
+    expect(cured.gaps ?? []).toEqual([]);
+  },
+);
 
 it('a shutdown that never returns fails, and one that leaves a request open only warns', () => {
   expect(outcomeOf(runCase(hangs))).toBe('shutdown-hangs');

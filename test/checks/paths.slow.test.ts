@@ -92,14 +92,19 @@ it('the fast and the general path raise all events, with the same details in the
     ...SHOWING,
     'starts-without-entry',
     'peer-starves',
+    'behind-under-load',
+    'outage-under-load',
     'two-clusters-serve',
     'crash',
     'endless-call',
   ] as const;
   const runs = [
-    ...[TOUR, ...codes.map((code) => CASES[code])].map(
-      (one) => (path: 'fast' | 'general') => outcomeOf(runCase(one, path)),
-    ),
+    ...[
+      TOUR,
+      CASES['peer-keeps-source'],
+      CASES['blocked-majority'],
+      ...codes.map((code) => CASES[code]),
+    ].map((one) => (path: 'fast' | 'general') => outcomeOf(runCase(one, path))),
     ...['1', '2'].map((seed) => (path: 'fast' | 'general') => randomRun(seed, path)),
   ];
   const heard = runs.map((run) => {
@@ -109,7 +114,14 @@ it('the fast and the general path raise all events, with the same details in the
     expect(fast.all.lines).toEqual(general.all.lines);
     return fast;
   });
-  expect(heard.map(({ result }) => result)).toEqual(['passed', ...codes, 'passed', 'passed']);
+  expect(heard.map(({ result }) => result)).toEqual([
+    'passed',
+    'passed',
+    'passed',
+    ...codes,
+    'passed',
+    'passed',
+  ]);
   expectAllBut(
     { ...OF_ADAPTERS, 'the built-in Raft promises prompt answers': ['requestUnseen'] },
     heard.map(({ all }) => all),
@@ -135,6 +147,9 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
   const cases = [
     TOUR,
     CASES['stalls-under-delays'],
+    CASES['blocked-majority'],
+    CASES['behind-under-load'],
+    CASES['outage-under-load'],
     ...codes.map((code) => CASES[code]),
     answering(() => ({ panic: 'out of range' })),
     answering((answer) => ({
@@ -146,6 +161,9 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
   expect(heard.map(({ result }) => result)).toEqual([
     'passed',
     'passed',
+    'passed',
+    'passed',
+    'passed',
     ...codes,
     'crash',
     'endless-call',
@@ -153,7 +171,7 @@ it('behind an adapter, rules receive every applicable event, and the same rules 
   expectAllBut(
     {
       ...OF_BLACK_BOXES,
-      'the protocol has no read-only peers': ['fetched'],
+      'the protocol has no read-only peers': ['fetched', 'keptUnfitSource'],
       'the protocol has no recovery': ['served'],
       'the host checks the disk before the library starts': ['startsDamaged'],
     },
@@ -254,6 +272,8 @@ describe('during `explore`', () => {
           'quorumSilent',
           'followerTimedOut',
           'logStaysLong',
+          'lagsUnderLoad',
+          'failsUnderLoad',
           'requestOwed',
           'requestUnseen',
           'commitStalls',
@@ -270,6 +290,8 @@ describe('during `explore`', () => {
         'they come at the end of a test': [
           'stalled',
           'idledInJoint',
+          'keptUnfitSource',
+          'majorityBlocked',
           'leftWaiting',
           'answeredWrongly',
         ],

@@ -99,3 +99,17 @@ test('a retry that waited behind another request is still in doubt', () => {
   client.advance(20, ...rest);
   expect(out.ended.map(({ outcome }) => outcome.status)).toEqual(['unknown', 'error', 'unknown']);
 });
+
+test('the outcome of a retried request is that of the retry', () => {
+  const client = new Client(1);
+  const out: Outbox = { requests: [], ended: [] };
+  const rest = [[0], { timeout: 10, retry: 5, pause: 2 }, out] as const;
+  const ask: Ask = { kind: 'transfer', target: 0 };
+  const sequence = client.submit({ ask, to: 0, redirects: true }, 0);
+  for (const now of [0, 10]) client.advance(now, ...rest);
+  expect(client.outcomeOf(sequence)?.outcome.status).toBe('unknown');
+  client.retry(10);
+  client.advance(10, ...rest);
+  client.receive(0, { client: 1, sequence }, { ok: false, reason: 'leads-already' }, 11, ...rest);
+  expect(client.outcomeOf(sequence)?.outcome.status).toBe('ok');
+});

@@ -260,6 +260,16 @@ export const VIOLATIONS: readonly Claim[] = [
         .changes('append', leader)
         .every(({ index, tick }) => w.now - tick <= lag || index <= w.confirmed(leader, learner)),
   ],
+  [
+    'n# has not caught up in ([\\d,]+) ticks of steady load without faults, and has installed # snapshots? in that time',
+    (w, [id, , installs], [, ticks]) => {
+      const since = w.now - Number(ticks.replaceAll(',', ''));
+      return (
+        w.faults(/./).every(({ tick }) => tick <= since) &&
+        w.changes('install', id).filter(({ tick }) => tick > since).length === installs
+      );
+    },
+  ],
   // Trial writes happen in a copy of the world, which has no trace.
   ['n# of .* answered a trial write in tick .*'],
   [

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { FailureFolder } from '../../apps/system/failures/folder.ts';
 import { blocksOf, bySeverity } from '../../apps/system/failures/ranking.ts';
 import { remarksIn, withRemarks } from '../../apps/system/failures/remarks.ts';
-import { asReady } from '../../apps/system/failures/triage.ts';
+import { resultsAsReady } from '../../apps/system/failures/triage.ts';
 import {
   findRule,
   mergeGroupsByName,
@@ -96,12 +96,15 @@ test('bugs are reported together if they violate the same rule and need the same
   ]);
 });
 
-test('`asReady` yields finished results without waiting for an earlier, slower one', async () => {
+test('`resultsAsReady` yields finished results without waiting for an earlier, slower one', async () => {
   let release = (): void => undefined;
   const slow = new Promise<void>((resolve) => (release = resolve));
   const order: string[] = [];
   const work = async (item: string) => (item === 'slow' ? slow : undefined);
-  for await (const [item] of asReady(['slow', 'a', 'b'], work, { width: 2, stop: release })) {
+  for await (const [item] of resultsAsReady(['slow', 'a', 'b'], work, {
+    width: 2,
+    stop: release,
+  })) {
     if (order.push(item) === 2) release();
   }
   expect(order).toEqual(['a', 'b', 'slow']);

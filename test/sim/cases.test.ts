@@ -1,7 +1,7 @@
 // The tables of protocol cases, and what the suite says about them.
 
 import { expect, test } from 'vitest';
-import { costOf } from '../../apps/cli/suite/cheap-first.ts';
+import { estimatedTicksOf } from '../../apps/cli/suite/cheap-first.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { allCases, reachableCasesOn, CORE, matchesCase } from '../../sim/index.ts';
 import { reachOf } from '../../tools/designs/reach.ts';
@@ -87,5 +87,5 @@ test('suite --bail runs cheap tests first', async () => {
   const first = async (...more: string[]) =>
     /"topic":"(\w+)"/.exec((await whitewater(folderWith({}), [...words, ...more])).out)?.[1];
   expect([await first(), await first('--bail')]).toEqual(['elections', 'requirements']);
-  expect(costOf('# a\nrepeat 3 times\n  tick 2 timeouts\nend\ntick 5')).toBe(125);
+  expect(estimatedTicksOf('# a\nrepeat 3 times\n  tick 2 timeouts\nend\ntick 5')).toBe(125);
 });

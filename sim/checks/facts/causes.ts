@@ -2,7 +2,7 @@
 // the violation's `details`. A known bug lists the details that it needs, so it does not accept the same
 // symptom from a run without them.
 
-import type { Configuration, LogIndex, NodeId, Term } from '../../../core/index.ts';
+import type { AppendRequest, Configuration, LogIndex, NodeId, Term } from '../../../core/index.ts';
 import { hasMajority, isSoleVoter } from '../../common/majority.ts';
 import type { NodeView } from '../../common/node-view.ts';
 import type { Packet } from '../../common/packet.ts';
@@ -77,15 +77,8 @@ export class Causes {
   delivered(packet: Packet, nodes: readonly Server[]): void {
     const { kind, to } = packet;
     if (kind === 'timeout-now') this.hasTransfer = true;
-    else if (kind === 'append-request') {
-      const { term, prevLogIndex, entries, leaderCommit } = packet;
-      if (entries.length > 0) this.offered(nodes[to], prevLogIndex + 1);
-      const end = prevLogIndex + entries.length;
-      if (leaderCommit <= end) return;
-      const old = this.shortRequests.at(to);
-      if (old === undefined || term > old.term || (term === old.term && end < old.end))
-        this.shortRequests = withItemAt(this.shortRequests, to, { term, end });
-    } else if (kind === 'snapshot-request') {
+    else if (kind === 'append-request') this.deliveredAppend(packet, nodes[to]);
+    else if (kind === 'snapshot-request') {
       const { core, incarnation } = nodes[to];
       const { index, indexTerm } = packet;
       this.snapshotIn = withItemAt(this.snapshotIn, to, incarnation);
@@ -100,6 +93,19 @@ export class Causes {
       const voters = earlier?.term === term ? earlier.voters : [];
       this.granted = withItemAt(this.granted, to, { term, voters: [...voters, from] });
     }
+  }
+
+  deliveredAppend(request: AppendRequest, receiver: Server): void {
+    const { prevLogIndex, entries } = request;
+    const end = prevLogIndex + entries.length;
+    if (end > prevLogIndex) this.offered(receiver, prevLogIndex + 1);
+    if (request.leaderCommit > end) this.noteShortRequest(request, end);
+  }
+
+  private noteShortRequest({ to, term }: AppendRequest, end: LogIndex): void {
+    const old = this.shortRequests.at(to);
+    if (old === undefined || term > old.term || (term === old.term && end < old.end))
+      this.shortRequests = withItemAt(this.shortRequests, to, { term, end });
   }
 
   private offered({ id, core }: Server, first: LogIndex): void {

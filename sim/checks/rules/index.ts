@@ -1,6 +1,7 @@
 // The list of all rules. When one event breaks several, the one that comes first here is reported. A file
 // exports only rules, and imports no other file of this folder.
 
+export * from './blocked-majority.ts';
 export * from './two-leaders.ts';
 export * from './leader-adopts-term.ts';
 export * from './two-votes.ts';
@@ -73,9 +74,11 @@ export * from './shutdown.ts';
 export * from './operation-hangs.ts';
 export * from './clients-wait.ts';
 export * from './stalls-under-delays.ts';
+export * from './under-load.ts';
 export * from './no-service.ts';
 export * from './no-promotion.ts';
 export * from './peer-behind.ts';
+export * from './peer-keeps-source.ts';
 export * from './fetches.ts';
 export * from './final-reads.ts';
 export * from './members-behind.ts';

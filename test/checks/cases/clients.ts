@@ -16,6 +16,7 @@ import {
   WRITTEN,
 } from '../bugs.ts';
 import { type Bug, type Case, UNCHANGED } from '../case.ts';
+import { LOST_PROMOTION } from '../lost-promotion.ts';
 
 const READ = 'client 1 reads x from 0 without redirects';
 
@@ -202,6 +203,8 @@ export const CLIENTS = {
   },
   'member-behind': { given: LED, bug: misreads('append-request', () => ({ leaderCommit: 0 })) },
   'peer-behind': { given: `${LED}; attach 3 to 2`, bug: ignores('fetch-response') },
+  'blocked-majority': { given: LOST_PROMOTION },
+  'peer-keeps-source': { given: `${LED}; attach 3 to 2; tick 20; remove 2; tick 20` },
   'peer-starves': {
     given: `${LED}; set 2.snapshotChunk to 40; compact 2 to 1`,
     lines: 'attach 3 to 2; tick 40',

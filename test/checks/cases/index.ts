@@ -4,6 +4,7 @@ import { BLACK_BOXES } from './black-box.ts';
 import { BOUNDS } from './bounds.ts';
 import { CLIENTS } from './clients.ts';
 import { ELECTIONS } from './elections.ts';
+import { LOAD } from './load.ts';
 import { LOGS } from './logs.ts';
 import { MEMBERS } from './members.ts';
 import { STORAGE } from './storage.ts';
@@ -13,6 +14,7 @@ import { VIEWS } from './views.ts';
 export const CASES: Readonly<Record<RuleCode, Case>> = {
   ...ELECTIONS,
   ...LOGS,
+  ...LOAD,
   ...STORAGE,
   ...MEMBERS,
   ...CLIENTS,

@@ -4,6 +4,7 @@ const given = 'cluster of 3';
 
 export const VIEWS = {
   'cannot-recover': { given, lines: 'elect 0', server: { bug: 'overwrites in place' } },
+  'disk-differs': { given, lines: 'elect 0', server: { bug: 'stores another term' } },
   'store-differs': {
     given,
     lines: 'elect 0; client a; tick 20',

@@ -16,10 +16,12 @@ import type {
 } from '../../../linearizability/index.ts';
 import { leasesAllReads } from '../../../common/declared/implementation.ts';
 import type { Listener } from '../../../listener.ts';
+import type { Step } from '../../../server/service/step.ts';
 import type { World } from '../../../world.ts';
 import type { Breach } from '../../rule.ts';
 import { type HistoryRequest, staleReadHeadline } from '../report-texts.ts';
 import { withServerSemantics } from './server-history.ts';
+import { checkServiceHistory } from './service-history.ts';
 
 /** The budget of the linearizability search for one test. Beyond it, the history is reported as not checked. */
 const LINEARIZABILITY_STEPS_MAX = 2_000_000;
@@ -59,6 +61,8 @@ export class ClientHistory implements Listener {
   sendings = new Map<number, FirstSending>();
   /** By the name of a write: how often a server's handler has taken it, and where it was applied. */
   attempts = new Map<string, { readonly taken: number; readonly indexes: readonly LogIndex[] }>();
+  /** @internal For a user's service: the state after the last command that any node has applied. */
+  lastStep: Step | null = null;
   /** How many invocations and completions there have been. */
   private count = 0;
   private readonly world: World;
@@ -111,6 +115,7 @@ export class ClientHistory implements Listener {
     copy.records = this.records.slice();
     copy.sendings = new Map(this.sendings);
     copy.attempts = new Map(this.attempts);
+    copy.lastStep = this.lastStep;
     copy.count = this.count;
     return copy;
   }
@@ -269,6 +274,7 @@ function withoutMixedKeys(
 /** Checks, at the end of a test, that some order of all requests explains every response. */
 export function checkClientHistory(world: World): void {
   if (!world.checker.checks('linearizability') || world.halted) return;
+  if (world.setup.service !== undefined) return checkServiceHistory(world, world.setup.service);
   if (world.setup.machine !== undefined) {
     world.suspend('linearizability', 'the check knows only the built-in state machine', 'no-model');
     return;

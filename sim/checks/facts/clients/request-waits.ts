@@ -172,6 +172,16 @@ export function updateCommandWait(
     open.wait = waitEndedOnArrival(server, 'it leads, and did not append the command');
 }
 
+/** Lets a retry wait for an uncommitted entry of its request, if the leader has appended one. */
+export function awaitsEarlierAttempt(node: NodeView, open: UnansweredRequest): boolean {
+  const { log, commitIndex, currentTerm: term } = node;
+  const entry = log
+    .entriesFrom(Math.max(commitIndex, log.baseIndex) + 1)
+    .find((one) => one.term === term && isSameRequest(one.request, open.packet.request));
+  if (entry !== undefined) open.wait = { for: 'commit', index: entry.index, term };
+  return entry !== undefined;
+}
+
 export function leadsTerm({ role, currentTerm }: NodeView, term: Term): boolean {
   return role.kind === 'leader' && currentTerm === term;
 }

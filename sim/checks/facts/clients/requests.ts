@@ -17,6 +17,7 @@ import type { RuleBook } from '../../rule-book.ts';
 import { PROGRESS_CHECK_INTERVAL } from '../replication/clear-link.ts';
 import { currentHoldUpExemption, hasNegligibleApplyLag } from '../../hold-ups.ts';
 import {
+  awaitsEarlierAttempt,
   healthyLinksWait,
   waitEndedOnArrival,
   whyReadIsOverdueOnHealthyLinks,
@@ -262,9 +263,8 @@ export class UnansweredRequestTracker extends FactTracker {
       case 'commit':
         if (commitIndex >= wait.index) return `it has committed index ${wait.index}`;
         if (committedTerm > wait.term) return 'it has committed an entry of a later term';
-        return leadsTerm(core, wait.term) && core.log.lastIndex < wait.index
-          ? 'it did not append the command'
-          : undefined;
+        if (!leadsTerm(core, wait.term) || core.log.lastIndex >= wait.index) return undefined;
+        return awaitsEarlierAttempt(core, open) ? undefined : 'it did not append the command';
       case 'members':
         return hasCommitted(server, core, wait) ? 'it has committed the change' : undefined;
       case 'quorum': {

@@ -1,5 +1,6 @@
 // Adjusts the client history of a whole server to the guarantees that its adapter declares.
 
+import { isSentAsWritten } from '../../../common/declared/whole-server.ts';
 import { requestName } from '../../../common/endpoint.ts';
 import type { World } from '../../../world.ts';
 import type { HistoryRequest } from '../report-texts.ts';
@@ -24,8 +25,12 @@ export function withServerSemantics(
         ? { ...asked, operation: { ...operation, stale: true } }
         : asked;
     const { taken = 0, indexes = [] } = world.history.attempts.get(requestName(request)) ?? {};
-    // A delete's entry does not name its request, so every attempt may have taken effect.
-    const logged = operation.call.kind === 'delete' ? Infinity : indexes.length;
+    // If the entry does not name its request, every attempt may have taken effect.
+    const { call } = operation;
+    const isUnnamed =
+      call.kind === 'delete' ||
+      (call.kind === 'write' && isSentAsWritten(String(call.value), server.anyValues));
+    const logged = isUnnamed ? Infinity : indexes.length;
     const effects = Math.min(taken, logged, server.sessions ? 1 : Infinity);
     const others = Math.max(0, operation.outcome === 'fail' ? effects : effects - 1);
     return [asked, ...Array.from({ length: others }, () => withUnknownOutcome(asked))];

@@ -74,12 +74,20 @@ export function noteSentVote(checker: SafetyChecker, sender: Server, vote: VoteR
 /** Records and checks the term and vote on a node's disk after a write has become durable. */
 export function noteStored(checker: SafetyChecker, server: Server): void {
   const { id, disk } = server;
+  const known = checker.durable[id];
+  const earlierIndex = checker.storedIndex[id] ?? 0;
+  checker.storedIndex[id] = disk.lastIndex;
+  if (known.term !== disk.term || known.votedFor !== disk.votedFor)
+    noteStoredVote(checker, server, earlierIndex);
+}
+
+/** A write has changed the term or vote on a disk, whose log ended at `earlierIndex` before. */
+function noteStoredVote(checker: SafetyChecker, server: Server, earlierIndex: LogIndex): void {
+  const { id, disk } = server;
   const { term, votedFor, state } = disk;
   const known = checker.durable[id];
   // One write can both raise the term and truncate the log.
-  const lastIndex = Math.max(checker.storedIndex[id] ?? 0, disk.lastIndex);
-  checker.storedIndex[id] = disk.lastIndex;
-  if (known.term === term && known.votedFor === votedFor) return;
+  const lastIndex = Math.max(earlierIndex, disk.lastIndex);
   const left = known.term < term ? { term: known.term, lastIndex, before: known.left } : known.left;
   const ownVoteTerm = votedFor === id ? term : known.ownVoteTerm;
   checker.durable[id] = { term, votedFor, state, left, ownVoteTerm };

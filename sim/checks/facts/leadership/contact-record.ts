@@ -16,37 +16,48 @@ interface PreVoteStart {
 }
 
 /** What is known of the contact between a node and the leader. */
-export type LeaderContact = typeof NO_CONTACT;
+export type LeaderContact = ReturnType<typeof noContact>;
 
-export const NO_CONTACT = {
-  /** The tick since which the node has been in unbroken contact with the leader; `NEVER` without contact. */
-  since: NEVER,
-  /** The node's own clock when it last heard from the leader; -1 for never. */
-  heardAt: -1,
-  /**
-   * The node's own clock at the last request that `leaderRequestOutcome` found `rejected` or `unread`, and at
-   * the last request before `interruptContact`.
-   */
-  rejectedAt: -1,
-  unreadAt: -1,
-  interruptedAt: -1,
-  /** If the leader has sent the node a TimeoutNow: the term of its next campaign, or 0 before that. Otherwise -1. */
-  transferTerm: -1,
-  /** The leader's own clock when the node last answered it; -1 for never. */
-  answeredAt: -1,
-  /** The value of `answeredAt` before an `TestInterference` reset it, and which interference that was. */
-  voidedAnswer: null as { readonly at: number; readonly by: TestInterference } | null,
-  /**
-   * The leader's unanswered requests to the node, with its own clock at each. Tracked only for libraries with
-   * `rpcTimeout`.
-   */
-  requests: [] as readonly { readonly id: number; readonly at: number }[],
-  asked: null as PreVoteStart | null,
-  /** An earlier request whose pre-votes may still count, such as one from before a restart. */
-  askedEarlier: null as PreVoteStart | null,
-  /** Whether the node's timer may run out earlier than its options allow. */
-  hasShortTimer: false,
-};
+export function noContact() {
+  return {
+    /**
+     * The tick since which the node has been in unbroken contact with the leader; `NEVER` without
+     * contact.
+     */
+    since: NEVER,
+    /** The node's own clock when it last heard from the leader; -1 for never. */
+    heardAt: -1,
+    /**
+     * The node's own clock at the last request that `leaderRequestOutcome` found `rejected` or
+     * `unread`, and at the last request before `interruptContact`.
+     */
+    rejectedAt: -1,
+    unreadAt: -1,
+    interruptedAt: -1,
+    /**
+     * If the leader has sent the node a TimeoutNow: the term of its next campaign, or 0 before
+     * that. Otherwise -1.
+     */
+    transferTerm: -1,
+    /** The leader's own clock when the node last answered it; -1 for never. */
+    answeredAt: -1,
+    /**
+     * The value of `answeredAt` before an `TestInterference` reset it, and which interference that
+     * was.
+     */
+    voidedAnswer: null as { readonly at: number; readonly by: TestInterference } | null,
+    /**
+     * The leader's unanswered requests to the node, with its own clock at each. Tracked only for
+     * libraries with `rpcTimeout`.
+     */
+    requests: [] as readonly { readonly id: number; readonly at: number }[],
+    asked: null as PreVoteStart | null,
+    /** An earlier request whose pre-votes may still count, such as one from before a restart. */
+    askedEarlier: null as PreVoteStart | null,
+    /** Whether the node's timer may run out earlier than its options allow. */
+    hasShortTimer: false,
+  };
+}
 
 export function loseContact(contact: LeaderContact): void {
   contact.since = NEVER;

@@ -21,7 +21,7 @@ import {
   interruptContact,
   type ContactLapse,
   loseContact,
-  NO_CONTACT,
+  noContact,
   invalidateLastAnswer,
 } from './contact-record.ts';
 import { leaderRequestOutcome } from './request-was-read.ts';
@@ -49,7 +49,7 @@ export interface CandidateTermAdoption {
  */
 export class Contacts extends FactTracker {
   /** By node: its contact with the leader. */
-  private contacts: LeaderContact[] = this.world.nodes.map(() => ({ ...NO_CONTACT }));
+  private contacts: LeaderContact[] = this.world.nodes.map(() => noContact());
   /** The newest leader and its term. `NOBODY` once it was made to step down. */
   leader: NodeId = NOBODY;
   term: Term = 0;
@@ -70,7 +70,7 @@ export class Contacts extends FactTracker {
   readonly hasRpcs = designOf(this.world.raft.about).rpcTimeout > 0;
 
   nodeAdded(): void {
-    this.contacts.push({ ...NO_CONTACT });
+    this.contacts.push(noContact());
   }
 
   voteRequested(server: Server, node: NodeView, request: VoteRequest): void {

@@ -29,10 +29,21 @@ export function noteCommit(
   node: NodeView,
   before: Before,
 ): void {
+  checker.rules.commitIndexChanged(server, node, before);
+  const { commitIndex } = node;
+  if (commitIndex >= before.commitIndex && commitIndex > checker.committedIndex)
+    noteNewCommit(checker, server, node, before);
+}
+
+/** Checks and records a commit that the ledger first learns of from a node's status. */
+function noteNewCommit(
+  checker: SafetyChecker,
+  server: Server,
+  node: NodeView,
+  before: Before,
+): void {
   const { claim, rules } = checker;
-  rules.commitIndexChanged(server, node, before);
   const { commitIndex, role, log } = node;
-  if (commitIndex < before.commitIndex || commitIndex <= checker.committedIndex) return;
   if (!claim.isTrusted && !containsCommittedLog(checker, server)) return;
   const to = Math.min(commitIndex, log.lastIndex);
   const entry = log.entryAt(to);

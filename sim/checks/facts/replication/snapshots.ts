@@ -85,7 +85,10 @@ export class SnapshotTracker extends FactTracker {
     const excess = this.excess[id];
     if (excess?.limit !== limit) this.excess[id] = { from: lastApplied, limit };
     else if (lastApplied - excess.from < snapshotEvery) return;
-    else if (knowsMembers(server, excess.from)) this.rules.logStaysLong(server, node, limit);
+    else if (isKeptForTransfer(this.world, server, node)) {
+      this.rules.exempt('log-grows/transfer');
+      this.excess[id] = { from: lastApplied, limit };
+    } else if (knowsMembers(server, excess.from)) this.rules.logStaysLong(server, node, limit);
     else {
       this.rules.exempt('log-grows/unknown-configuration');
       this.excess[id] = { from: lastApplied, limit };
@@ -114,4 +117,21 @@ function knowsMembers({ configurations }: Server, upTo: LogIndex): boolean {
 export function logBaseAfterPendingWrites({ pending, base }: Server['disk']): LogBase {
   if (pending.length === 0) return base;
   return pending.findLast((write) => write.base !== null)?.base ?? base;
+}
+
+/** How many of the longest election timeouts a log may stay long for a receiver that is down. */
+const TRANSFER_TIMEOUTS_MAX = 60;
+
+/**
+ * Whether the host has kept the log at its last snapshot, and a node to which it has sent a
+ * snapshot may still need that. A clock that has been slow stretches every time limit.
+ */
+function isKeptForTransfer({ nodes, now }: World, server: Server, node: NodeView): boolean {
+  if (server.heldSnapshot !== node.snapshot?.index) return false;
+  const bound = TRANSFER_TIMEOUTS_MAX * server.options.electionTimeoutTicksMax;
+  const lostTicks = now - server.ownTicks - server.downTicks;
+  return server.sentSnapshots.some(({ to }) => {
+    const { core, since } = nodes[to];
+    return core !== null || now - since <= bound + Math.max(0, lostTicks);
+  });
 }
