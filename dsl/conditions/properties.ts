@@ -274,7 +274,14 @@ function committedConfigurationOf({ core }: Server): Configuration | undefined {
 /** The aliases, value type and help text of each Raft option. */
 const OPTIONS: Readonly<
   Record<
-    Exclude<keyof Options, 'memberAfterIndex' | 'memberAfterTerm'>,
+    Exclude<
+      keyof Options,
+      | 'memberAfterIndex'
+      | 'memberAfterTerm'
+      | 'nonVoterBarrier'
+      | 'leaveStaleSources'
+      | 'steadyTransfers'
+    >,
     readonly [aliases: readonly string[], sets: SettableValueKind, help: string]
   >
 > = {
@@ -322,6 +329,18 @@ const SIMULATOR_SETTINGS: readonly Omit<WorldProperty, 'aliases'>[] = [
     sets: 'ticks',
     help: 'the most messages in flight on each link between nodes; 0 for any number',
     set: (world, { min }) => faults.setQueue(world, min),
+  },
+  {
+    name: 'network.bandwidth',
+    sets: 'ticks',
+    help: 'characters per tick on each link between nodes; 0 for any number',
+    set: (world, { min }) => faults.setLinkBandwidth(world, min),
+  },
+  {
+    name: 'disk.bandwidth',
+    sets: 'ticks',
+    help: 'characters per tick that each disk writes; 0 for any number',
+    set: (world, { min }) => faults.setDiskBandwidth(world, min),
   },
   {
     name: 'disk.latency',

@@ -8,6 +8,8 @@ import type {
   MachineDefinition,
   RaftFactory,
   Stage,
+  StateMachineFactory,
+  Workload,
   World,
 } from '../../sim/index.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -79,6 +81,12 @@ export interface RunOptions {
   readonly invariants?: readonly Invariant[];
   /** A custom state machine for all nodes. */
   readonly stateMachine?: MachineDefinition | undefined;
+  /**
+   * Instead of `stateMachine`: creates each node's state machine, of the type that `Host` takes.
+   */
+  readonly service?: StateMachineFactory | undefined;
+  /** Draws the requests that random runs and busy clients send to a custom state machine. */
+  readonly workload?: Workload | undefined;
   /** @deprecated Use `stateMachine`. */
   readonly machine?: MachineDefinition;
   /** Keep every statement that is carried out, for `TestRun.recording`. */

@@ -13,6 +13,7 @@ import {
   findProperty,
   PROPERTIES,
   propertyOf,
+  Service,
   type TraceEvent,
   Unsupported,
   World,
@@ -65,8 +66,12 @@ export function runTest(test: TestCase, options: RunOptions = {}): TestResult {
   if (result.failure === undefined || options.trace === true) return result;
   const traced = runOnce(test, { ...options, trace: true });
   if (traced.hash === result.hash && traced.verdict === result.verdict) return traced;
-  const { raft } = options;
-  const culprit = raft === undefined ? 'the simulator' : `${nameOf(raft.about)}, or its adapter,`;
+  const { raft, service } = options;
+  const hasService = service !== undefined;
+  // A state machine that is not deterministic fails in another place each time, and says so itself.
+  if (hasService && result.verdict === 'broken') return result;
+  const own = hasService ? 'the state machine, or the simulator,' : 'the simulator';
+  const culprit = raft === undefined ? own : `${nameOf(raft.about)}, or its adapter,`;
   return {
     ...result,
     verdict: 'broken',
@@ -566,7 +571,9 @@ function seedOf(test: TestCase, options: RunOptions): string {
 }
 
 function initialRunState(test: TestCase, options: RunOptions, seed: string): RunState {
-  const { stateMachine = options.machine, raft, disabled = [] } = options;
+  const { stateMachine = options.machine, service, workload, raft, disabled = [] } = options;
+  if (service !== undefined && raft?.about.server !== undefined)
+    throw new RangeError(`${nameOf(raft.about)} is a whole server, with its own state machine`);
   const expected = test.expectedViolation?.name.toLowerCase();
   const world = new World({
     ...setupFor(test, raft?.about),
@@ -588,6 +595,8 @@ function initialRunState(test: TestCase, options: RunOptions, seed: string): Run
     needsWholeCalls: true,
     off: PROPERTIES.map(({ id }) => id).filter((id) => disabled.includes(id)),
     ...(stateMachine === undefined ? {} : { machine: stateMachine }),
+    ...(service === undefined ? {} : { service: new Service(service) }),
+    ...(workload === undefined ? {} : { workload }),
     ...(raft === undefined ? {} : { raft: raft.begin() }),
   });
   const frames = new FrameStack([frameOf(test.statements, test.file, test.variables)]);

@@ -38,6 +38,8 @@ export interface SessionSettings extends Pick<
   | 'raft'
   | 'invariants'
   | 'stateMachine'
+  | 'service'
+  | 'workload'
   | 'trace'
   | 'failOn'
   | 'waive'

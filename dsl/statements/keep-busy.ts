@@ -1,4 +1,4 @@
-import { faults } from '../../sim/index.ts';
+import { keepClientsBusy } from '../../sim/index.ts';
 import { noteFaultEnd } from '../run/actions/changes.ts';
 import { numberOf } from '../run/scope.ts';
 import { count, duration, statement } from '../syntax/index.ts';
@@ -21,5 +21,5 @@ export const keepBusy = statement({
     { key: 'load', undo: (world) => (world.busyClients = busyClients), note: noteFaultEnd },
   ],
   effect: ({ clients }, run) => clientLoadProbes(numberOf(clients, run)),
-  act: ({ clients }, run) => faults.keepClientsBusy(run.world, numberOf(clients, run)),
+  act: ({ clients }, run) => keepClientsBusy(run.world, numberOf(clients, run)),
 });

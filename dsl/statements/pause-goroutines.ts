@@ -11,7 +11,7 @@ import type { Problem } from '../run/results/result.ts';
 import type { Run } from '../run/run.ts';
 import { textOf } from '../run/scope.ts';
 import { nearest } from '../syntax/diagnostics.ts';
-import { duration, nodes, oneOf, statement, text } from '../syntax/index.ts';
+import { duration, flagAddedAfterRelease, nodes, oneOf, statement, text } from '../syntax/index.ts';
 import { DURATION_HELP } from './shared-options.ts';
 import { counterIncreaseProbe, uncoveredJoinerProbes } from '../warnings/effects/on-nodes.ts';
 import { neverTookEffect } from '../warnings/effects/probe.ts';
@@ -30,9 +30,14 @@ export const pauseGoroutines = statement({
     'on',
     { nodes },
     { duration },
+    { isOptional: flagAddedAfterRelease('if possible') },
   ],
-  help: 'Makes goroutines wait at a place in the code until the fault ends, while their node goes on. Only the adapter of `lab` has places.',
-  options: { 'next goroutine': 'pauses only one, and again after each restart', ...DURATION_HELP },
+  help: 'Makes goroutines wait at a place in the code until the fault ends, while their node goes on. Only Go servers and `lab` have places.',
+  options: {
+    'next goroutine': 'pauses only one, and again after each restart',
+    ...DURATION_HELP,
+    'if possible': 'only misses the test’s aim if the implementation has no such place',
+  },
   example: 'pause goroutines at "Start/1" on 0 for 5',
   changes: ({ place, nodes }, run) =>
     undoOnNodes(nodes, run, (server) => undoGoroutinePause(server, textOf(place, run))),
@@ -54,13 +59,17 @@ export const pauseGoroutines = statement({
       ...uncoveredJoinerProbes(nodes, run, holds),
     ];
   },
-  act: ({ which, place, nodes }, run) => {
+  act: ({ which, place, nodes, isOptional }, run) => {
     const { world } = run;
     const { places = [] } = world.raft.about;
     const name = textOf(place, run);
+    const isKnown = places.some((known) => known.name === name);
+    if (!isKnown && isOptional === true) {
+      const text = `there is no place "${name}" at which to pause goroutines`;
+      return world.noteGap({ kind: 'unchecked', code: 'state/no-such-place', text });
+    }
     if (places.length === 0) throw new Unsupported('it has no places at which to pause goroutines');
-    if (places.every((known) => known.name !== name))
-      return reportUnknownPausePoint(name, places, run);
+    if (!isKnown) return reportUnknownPausePoint(name, places, run);
     const goroutines = which === 'goroutines' ? 'all' : 'next';
     return actOnPresentAndFutureNodes(nodes, run, (id) =>
       faults.pauseGoroutines(world, id, name, goroutines),

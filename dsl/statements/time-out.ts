@@ -8,6 +8,8 @@ import { nodes, statement } from '../syntax/index.ts';
 
 /** How many maximum election timeouts `time out` may advance a clock. Some libraries first wait for a lease. */
 const TIMEOUTS_MAX = 10;
+const UNSEEN_PRE_VOTES =
+  'if it asks for pre-votes as a follower, that shows only if the adapter names its messages, or gives it the role `pre-candidate` meanwhile';
 
 export const timeOut = statement({
   family: 'nodes',
@@ -57,7 +59,9 @@ function expireElectionTimers(selectors: readonly Operand[], scope: Scope): Prob
     // A node that is down or is no voter is right not to campaign.
     if (observed === undefined || core === null || !mayVote(core.configuration, id)) return true;
     const message = `${name} did not ask for votes or pre-votes: ${observed}`;
-    idle ??= { message, expected: `${name} begins an election`, observed };
+    const mayPollUnseen = server.options.preVote && !isReported(world.raft.about, 'messages');
+    const why = mayPollUnseen ? { why: [UNSEEN_PRE_VOTES] } : {};
+    idle ??= { message, expected: `${name} begins an election`, observed, ...why };
     return true;
   });
   if (idle === undefined || world.halted) return problem;

@@ -30,6 +30,7 @@ const readNodeFaults = (world: World): unknown =>
 const readAllSettings = (world: World): unknown => [
   readNetworkState(world),
   world.settings,
+  world.diskBandwidth,
   world.nodes.map(({ options }) => options),
 ];
 const readRunProgress = (world: World): unknown => [world.hash.toString(), world.eventOrdinal];

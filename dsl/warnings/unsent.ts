@@ -51,7 +51,7 @@ function constantIfKeyUnused(
 ): ConstantTruth | undefined {
   if (predicate.kind !== 'compare' && predicate.kind !== 'among') return undefined;
   const key = /^stateMachine\.(?!data$)(.+)/i.exec(propertyText(predicate))?.[1];
-  if (key === undefined || scope.world.setup.machine !== undefined) return undefined;
+  if (key === undefined || hasCustomMachine(scope)) return undefined;
   if (predicate.kind === 'compare' && predicate.right.kind === 'path') return undefined;
   if (sent().split(/\s/).includes(key)) return undefined;
   return { value: holds(predicate, scope, 'always'), reason: `no client uses the key \`${key}\`` };
@@ -63,8 +63,7 @@ function constantIfValueUnsent(
   scope: Scope,
   sent: () => string,
 ): ConstantTruth | undefined {
-  const asked =
-    scope.world.setup.machine === undefined ? valuesAskedFor(predicate, scope) : undefined;
+  const asked = hasCustomMachine(scope) ? undefined : valuesAskedFor(predicate, scope);
   const texts = asked?.values.map((value) => textOf(value, scope)) ?? [];
   const mayOccur = (text: string): boolean =>
     !/^[\w-]+$/.test(text) ||
@@ -115,4 +114,8 @@ function mayHaveBeenWritten(text: string, sent: string): boolean {
     /\bappend\b|\+=/.test(sent) &&
     sent.split(/\s+/).some((word) => word !== '' && text.includes(word))
   );
+}
+
+function hasCustomMachine({ world: { setup } }: Scope): boolean {
+  return setup.machine !== undefined || setup.service !== undefined;
 }

@@ -113,6 +113,7 @@ slow.test.each([
 test.each([
   ['0.8', 1, [expect.stringContaining('ignores `snapshot.keep`')]],
   ['0.9', 1, []],
+  ['0.9', 2, [expect.stringContaining('n0 had no entry to drop')]],
   ['0.9', 5, [expect.stringContaining('never took effect')]],
 ])(
   '`compact` notes if it ignores `snapshot.keep` or drops nothing: edition %s, keeping %i',

@@ -1,8 +1,8 @@
 // Every mistake in fixtures/errors gets exactly the message in the file next to it.
-// To rewrite the expected texts after rewording: UPDATE_ERRORS=1 npx vitest run
-// test/dsl/errors.test.ts
+// Those files are snapshots, so `-u` rewrites them.
 
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parseFile, renderDiagnostic } from '../../dsl/index.ts';
 
@@ -29,11 +29,10 @@ describe('the invalid scenarios in fixtures/errors', () => {
     expect(names.length).toBeGreaterThanOrEqual(40);
   });
 
-  it.each(names)('%s gets exactly the message in its .error file', (name) => {
+  it.each(names)('%s gets exactly the message in its .error file', async (name) => {
     const place = `${FOLDER}/${name.replace(/\.raft$/, '.error')}`;
     const text = rendered(name);
-    if (process.env['UPDATE_ERRORS'] === '1') writeFileSync(place, text);
-    expect(text).toBe(readFileSync(place, 'utf8'));
+    await expect(text).toMatchFileSnapshot(resolve(place));
     expect(text).toContain('error:');
   });
 

@@ -132,6 +132,16 @@ test('after a partial write, a library restarts with the surviving entries and a
   expect(start).toMatchObject({ commit: 3, entries: [{}, {}, { index: 3 }] });
 });
 
+test.each([
+  ['term', { term: 2, vote: -1 }],
+  ['term, vote', { term: 2, vote: 1 }],
+])('`crash … keeping %s` leaves exactly that on the disk', (parts, kept) => {
+  const { raft, calls } = twisted({ writeOrder: 'any' });
+  const lines = `disk 1 full\ncampaign 1 by force\ncrash 1 keeping ${parts}\ndisk 1 works\nrestart 1`;
+  expect(outcomeOf(run(LED + lines, { raft }))).toBe('passed');
+  expect(calls.findLast((call) => call.call === 'start' && call.id === 1)).toMatchObject(kept);
+});
+
 test('a durable state machine is never ahead of the log on its disk', () => {
   const { raft, calls } = twisted({});
   const text = `${LED.replace('3', '3 with durable state machine')}disk 2 full\nclient b\ntick until 2 has applied b\ncrash 2\ndisk 2 works\nrestart 2\ncheck 2.data is a`;

@@ -175,3 +175,10 @@ describe('a warning about a line that tests nothing', () => {
     expect([verdict, doubts]).toEqual(['passed', undefined]);
   });
 });
+
+it('a strict run says that no node can be down only if the test stops none', () => {
+  const messageAfter = (line: string): string | undefined =>
+    run(`cluster of 3; ${line}; check 1.state is not down`, { strict: true }).failure?.message;
+  expect(messageAfter('elect 0')).toContain('nothing in this test stops a node');
+  expect(messageAfter('crash 1; restart 1')).toBeUndefined();
+});

@@ -18,6 +18,7 @@ import { describeUnexpectedValues, explainCondition, whyUnanswered } from '../..
 import type { Condition, Operand } from '../../syntax/ast.ts';
 import { ANSWER_WAIT_TICKS, DEFAULT_WAIT_TICKS } from '../../syntax/limits.ts';
 import type { Warnings } from '../../warnings/warnings.ts';
+import { forwardingOf } from '../results/legal-refusals.ts';
 import { errorOf } from './pending.ts';
 import type { AwaitedResponse } from './requests.ts';
 import { earlyEventHints } from '../results/early-events.ts';
@@ -90,11 +91,13 @@ export function untilRejected(error: string, awaited: AwaitedResponse): Wait {
     const hasLeft = asked?.condition === 'down' && asked.reason === STOPPED_AT_REMOVAL;
     if (error === 'not-leader' && refusal === 'timed-out' && hasLeft) return 'over';
     const wasRedirected = error === 'not-leader' && outcome.status === 'ok';
+    const lack = wasRedirected ? forwardingOf(answered, world) : undefined;
     return {
       message: `the request did not fail with ${error}`,
       expected: error,
       observed: requestOutcomeText(answered, world),
       why: wasRedirected ? [REDIRECT_HINT] : [],
+      ...(lack && { lack }),
       ...(refusal === undefined ? {} : { refusal }),
     };
   });

@@ -22,6 +22,7 @@ export function excludedFaultOf(
   about: Implementation,
 ): ExcludableFault | undefined {
   if (about.model?.excludes === undefined) return undefined;
+  if (about.server?.takesOnlyWriteErrors === true && isWriteError(action)) return undefined;
   const faults = Object.keys(STATEMENTS_BY_FAULT) as ExcludableFault[];
   return faults.find((fault) => isOutsideFaultModel(about, fault) && causesFault(action, fault));
 }
@@ -42,17 +43,26 @@ export function excludedFaultOfUserLine(
   return isFinal ? undefined : excludedFaultOf(action, about);
 }
 
+function isWriteError(action: Action): boolean {
+  if ('statement' in action) return isWriteError(action.statement.action);
+  return action.kind === 'diskErrs' && action.access === 'write';
+}
+
 /** Whether a statement, or the statement after its colon, causes `fault`. */
 export function causesFault(action: Action, fault: ExcludableFault): boolean {
   if ('statement' in action) return causesFault(action.statement.action, fault);
   return STATEMENTS_BY_FAULT[fault]?.test(faultLookupName(action)) === true;
 }
 
-/** The name to match against `STATEMENTS_BY_FAULT`: the statement's kind, except for torn writes and latency settings. */
+/**
+ * The name to match against `STATEMENTS_BY_FAULT`: the statement's kind, except for torn writes,
+ * and for latency settings, which include bandwidths.
+ */
 function faultLookupName(action: Action): string {
   if (action.kind === 'crash' && (action.kept || action.how === 'with torn tail')) return 'torn';
   if (action.kind !== 'set') return action.kind;
   const { selector, names } = action.target;
   const owner = selector?.kind === 'word' ? selector.text : '';
-  return names[0]?.text.toLowerCase() === 'latency' ? `${owner.toLowerCase()}.latency` : 'set';
+  const isSpeed = /^(latency|bandwidth)$/i.test(names[0]?.text ?? '');
+  return isSpeed ? `${owner.toLowerCase()}.latency` : 'set';
 }

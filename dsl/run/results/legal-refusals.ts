@@ -2,9 +2,9 @@
 // do not declare this, so it shows only in responses. A suite test that fails after such a rejection is
 // skipped.
 
-import type { Ask, MemberChange, Refusal } from '../../../core/client/index.ts';
+import type { Ask, Ended, MemberChange, Refusal } from '../../../core/client/index.ts';
 import type { NodeId } from '../../../core/index.ts';
-import type { Lack, World } from '../../../sim/index.ts';
+import { isServer, type Lack, type World } from '../../../sim/index.ts';
 
 /** A rejection that Raft allows: the leader that sent it, and the reason to give for skipping the test. */
 export interface LegalRejection {
@@ -44,6 +44,20 @@ export function legalRejectionOf(
   const target = ask.kind === 'transfer' ? world.nodes.at(ask.target)?.core : undefined;
   const isBehind = (target?.log.lastIndex ?? Infinity) < leader.log.lastIndex;
   return isBehind ? { by, lack: REJECTS_LAGGING_TARGET } : undefined;
+}
+
+/** A follower may pass a request on to its leader instead of rejecting it (thesis 6.2). */
+const FORWARDS_REQUESTS: Lack = {
+  code: 'forwards-requests',
+  reason: 'its followers forward requests to the leader',
+};
+
+/** Set if a server's follower has confirmed a request while another node leads. */
+export function forwardingOf({ outcome, answeredBy }: Ended, world: World): Lack | undefined {
+  if (outcome.status !== 'ok' || !isServer(world.raft.about)) return undefined;
+  const leaders = world.nodes.filter(({ state }) => state === 'leader');
+  const isForwarded = leaders.length > 0 && leaders.every(({ id }) => id !== answeredBy);
+  return isForwarded ? FORWARDS_REQUESTS : undefined;
 }
 
 /**

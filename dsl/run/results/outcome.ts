@@ -15,6 +15,7 @@ import {
   nameOf,
   openOperationNotes,
   OwnCodeFailure,
+  ServiceMistake,
   type PropertyId,
   propertyOf,
   type AdapterReport,
@@ -36,6 +37,7 @@ import { explanationOf } from './explained.ts';
 import type { StatementContext } from '../frames.ts';
 import { RandomTally } from '../random/random-tally.ts';
 import { firstDifference, goldenDifference, goldenUpdate } from './golden.ts';
+import { missedAimsOfFaults, unnamedRpcLack } from './missed-aims.ts';
 import { RequestTracker } from '../actions/operations.ts';
 import type { Failure, GoldenUpdate, Problem, TestResult, Unreached, Verdict } from './result.ts';
 import type { RunState } from '../run.ts';
@@ -50,7 +52,10 @@ import { firstUnreportedValue, unreportedValueIn } from './unreported-values.ts'
 import { hasAppliedWrite, suggestedStage } from './suggested-stage.ts';
 
 const ADAPTER_FAULT_HINT = 'this is a fault of the adapter, and says nothing about the library';
+const KIT_FAULT_HINT =
+  'this says nothing about your Raft: check what your adapter gives the kit, or get the newest kit with `whitewater init --update`; if it still fails, report it as a bug of Whitewater';
 const BUSY_LOOP_HINT = 'a Raft that polls in a busy loop cannot be simulated';
+const WALL_TIME_HINT = 'this is a limit in wall time, so it does not count as a bug of the Raft';
 const HUNG_ADAPTER_HINT =
   'if it loops or waits for ever, `run --debugger` lets a debugger hold it; if it is only slow, raise --adapter-timeout';
 
@@ -156,7 +161,10 @@ export class Outcome {
     const at = { file, line: span.line, statement: this.textOf(span, { file }) };
     const failing = { ...at, span, verdict: 'failed', id: undefined, problem } as const;
     const { finding } = classifyFailure(failing, test, world.tolerated);
-    const { lack } = this.operations;
+    // A user-visible outcome must be right whichever messages the faults have met.
+    const unnamed =
+      problem.evidence === 'outcome' ? undefined : unnamedRpcLack(test, world.raft.about);
+    const lack = problem.lack ?? this.operations.lack ?? unnamed;
     const consequence = consequenceOfFailedLine(this.state, problem, finding, lack);
     if (consequence === 'skips' && lack) this.skip({ ...lack, line: at.line });
     else if (consequence === 'warns') warnOfFailedAssertion(this.state, at, problem);
@@ -279,6 +287,7 @@ export class Outcome {
       message: isCustom ? observed : `the simulator failed: ${observed}`,
       expected: `no failure in ${isCustom ? 'the state machine' : 'Whitewater'}`,
       observed,
+      ...(error instanceof ServiceMistake && error.details),
     });
   }
 
@@ -290,8 +299,9 @@ export class Outcome {
     if (lastLines !== undefined) world.trace?.saidLast(lastLines.node, lastLines.lines);
     if (isOfAdapter) {
       this.failure = null;
-      const problem = { message, expected: '', observed: lastOutput, why: [ADAPTER_FAULT_HINT] };
-      const headline = 'Error in the adapter';
+      const why = [failure.isOfKit ? KIT_FAULT_HINT : ADAPTER_FAULT_HINT];
+      const problem = { message, expected: '', observed: lastOutput, why };
+      const headline = `Error in the ${failure.isOfKit ? 'kit' : 'adapter'}`;
       return this.fail('broken', this.state.frames.current(), { ...problem, headline });
     }
     if (failure.after !== undefined) world.tolerated = this.state.world.tolerated = failure.after;
@@ -310,7 +320,7 @@ export class Outcome {
     const silence = {
       ...problem,
       headline: 'No answer from the adapter',
-      why: [HUNG_ADAPTER_HINT, BUSY_LOOP_HINT],
+      why: [WALL_TIME_HINT, HUNG_ADAPTER_HINT, BUSY_LOOP_HINT],
     };
     if (isSilent) this.fail('stalled', this.state.frames.current(), silence);
     else this.violate('violated', 'assertion', { ...problem, ...(panic && { panic }) }, { world });
@@ -439,12 +449,16 @@ export class Outcome {
     const warned = world.warnings.filter(({ rule }) => rule !== this.failure?.finding?.rule);
     const { about } = world.raft;
     const hasSnapshot = world.nodes.some(({ disk }) => disk.snapshot !== null);
-    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.gaps]);
     const { waived } = world.checks.rules;
     const { unreached } = this;
     const verdict = unreached && this.verdict === 'passed' ? 'skipped' : this.verdict;
     const warnings = verdict === 'passed' ? this.warnings.list() : [];
     const noted = [...warnings, ...this.warnings.listNotes(verdict, warnings), ...this.idleNotes()];
+    const missed =
+      test.suite !== undefined && verdict === 'passed'
+        ? missedAimsOfFaults(test, about, noted)
+        : [];
+    const gaps = gapsOf(about, [...serverGaps(about, hasSnapshot), ...world.gaps, ...missed]);
     const random = this.randomTally.activity(world);
     return {
       file: test.file,

@@ -7,6 +7,7 @@ import type {
   EvidenceKind,
   Finding,
   Gap,
+  Lack,
   Level,
   NodeStack,
   Panic,
@@ -69,6 +70,8 @@ export interface Problem {
   readonly difference?: readonly string[];
   /** If an operation was rejected, the error as `expect error` names it. */
   readonly refusal?: string;
+  /** A legal design that explains the problem. The suite then skips the test. */
+  readonly lack?: Lack;
   /** The place to show, if it is not the statement. */
   readonly span?: Span;
   /** The request whose answer was wrong. */

@@ -24,6 +24,9 @@ export function suggestedStage(world: World, failure: Failure): StageSuggestion 
   // A server that is tested with power cuts does write files. If it loses data, it lacks an fsync, not
   // persistence.
   if (about.server !== undefined && about.unseenSyncs === undefined) return undefined;
+  // An injected error, and no missing code, may have kept a server from storing.
+  if (about.server !== undefined && world.nodes.some(({ disk }) => disk.errors.told.length > 0))
+    return undefined;
   if (isTopicBeyondStage(about, 'durability') || !involvesPersistence(world, failure))
     return undefined;
   const observed = isReported(about, 'writes')

@@ -16,7 +16,7 @@ type FailedLine = Pick<Unreached, 'file' | 'line' | 'statement'>;
 
 /**
  * Whether a failed line fails the test, skips it, gives a warning, or leaves out the lines below it. `lack` is
- * set if the library has legally rejected one of the test's requests.
+ * set if a legal design explains the failure, as when the library has rejected one of the requests.
  */
 export function consequenceOfFailedLine(
   { test, world }: RunState,
@@ -69,7 +69,8 @@ export function isInconclusive({ unreached, verdict }: TestResult): boolean {
  */
 export function dependsOnSuiteLeniency(result: TestResult): boolean {
   const { unreached, verdict, warnings = [], gaps = [] } = result;
-  if (gaps.some(({ code }) => /^test\/(refuses|model)-/.test(code))) return true;
+  if (gaps.some(({ code }) => /^test\/(refuses-|model-|forwards-|server-snapshot-rpc)/.test(code)))
+    return true;
   return warnings.some(isAssertionWarning) || (unreached !== undefined && verdict !== 'failed');
 }
 

@@ -24,7 +24,7 @@ it.each([
   ['tick 9; always 1 follows leader; crash 0; tick', 'failed', 'needs a leader'],
   ['tick 9; always 1.leader is leader; crash 0; tick', 'failed', 'needs a leader'],
   ['never not leader is 0; crash 0; tick', 'failed', 'needs a leader'],
-  ['always 0.settledConfig is {0 1 2}; crash 1 2; add 3; tick 5', 'failed', 'settled'],
+  ['tick 9; always 0.settledConfig is {0 1 2}; crash 1 2; add 3; tick 5', 'failed', 'settled'],
   ['crash 1 2; remove 2; tick 2; check not 0.settledConfig is {0 1 2}', 'passed', 'settled'],
   ['isolate 2; always not {1 2} has foo; client foo; tick 9', 'failed', 'one node of a group'],
   [
