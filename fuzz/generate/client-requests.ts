@@ -3,6 +3,7 @@
 import { quoted } from '../../dsl/index.ts';
 import { type GeneratorContext, ids, everStartedNodes, type GeneratorStep } from './context.ts';
 import { presumedLeader } from '../../sim/index.ts';
+import { needsWorkload } from './workload.ts';
 
 /** A request by a random client, sometimes sent to a random node. */
 function clientRequestLine(context: GeneratorContext, words: string): string {
@@ -62,7 +63,8 @@ export function cas(context: GeneratorContext): string {
       ? clientRequestLine(context, `deletes ${drawKey(context)}`)
       : drawWrite(context);
   const name = drawKey(context);
-  const value = presumedLeader(world)?.machine.valueOf(name) ?? '';
+  // A workload replaces this request, and the user's state machine must not see the key.
+  const value = needsWorkload(world) ? '' : (presumedLeader(world)?.machine.valueOf(name) ?? '');
   // Quote a value that the generator did not write: the scenario may have stored any text before `run random`.
   const current = /^v[\w-]+$/.test(value) ? value : quoted(value);
   const expected = value === '' || dice.chance(20) ? 'v0' : current;

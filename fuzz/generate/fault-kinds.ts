@@ -144,6 +144,9 @@ const FAULT_GENERATORS: Readonly<Record<RandomFault, FaultGenerator>> = {
   'own-operations': customOperationCalls,
   'interrupted-elections': sequences.electingLeaderFirst(sequences.interruptedElections),
   'silent-followers': sequences.electingLeaderFirst(sequences.silentFollowers),
+  'weak-sources': sequences.electingLeaderFirst(sequences.weakSources),
+  'lost-promotions': sequences.electingLeaderFirst(sequences.lostPromotions),
+  'large-states': sequences.otherBandwidth,
 };
 
 /** Whether the runs of an edition draw a kind. */
@@ -191,8 +194,12 @@ export function isInFaultModel(about: Implementation, fault: RandomFault): boole
   if (about.stage !== undefined && typeof needs !== 'function' && needs.some(isLater)) return false;
   // This fault changes options across a restart, so the stage must include restarts.
   if (fault === 'other-options' && isTopicBeyondStage(about, 'restarts')) return false;
+  if (about.server?.takesOnlyWriteErrors === true && WRITE_ERROR_FAULTS.includes(fault))
+    return !isTopicBeyondStage(about, 'disks');
   return !causes.some((caused) => excludesFault(about, caused));
 }
+
+const WRITE_ERROR_FAULTS: readonly RandomFault[] = ['storage-errors', 'errors-under-load'];
 
 const DEFAULT_CAUSES_BY_FAMILY: Partial<Record<FaultFamily, readonly ExcludableFault[]>> = {
   disks: ['disk-faults'],

@@ -29,7 +29,7 @@ import {
 import { type Dice, drawExponentialGap, streamsOf } from './dice.ts';
 import { fillerRequest } from './filler-request.ts';
 import { canDoFault } from './fault-kinds.ts';
-import { busyPhases } from './fault-sequences/index.ts';
+import { busyPhases, largeStatePhase } from './fault-sequences/index.ts';
 import { withLeaderAndOptionalRepair } from './fresh-start.ts';
 import { goroutinePause } from './goroutine-pauses.ts';
 import { avoidsInvalidRequests, validPartOf } from './invalid-requests.ts';
@@ -52,6 +52,7 @@ import {
 } from './unreported.ts';
 import { tuningOf } from './tuning.ts';
 import { diversifyNodes } from './unlike-nodes.ts';
+import { needsWorkload, WorkloadStream } from './workload.ts';
 
 /** How many kinds of faults to try when one is not possible now, before time passes instead. */
 const FAULT_DRAW_TRIES = 4;
@@ -68,6 +69,12 @@ const OVERLAPPABLE_WAIT = /^(settle|tick (?!1$)\d+)$/;
 
 /** While the leader is cut off, waits are split into steps of this many ticks, to notice a successor in time. */
 const SUCCESSOR_POLL_TICKS = 2;
+
+/** The phases of load without faults. A run begins with the first one that it has drawn. */
+const OPENING_PHASES = [
+  ['large-states', largeStatePhase],
+  ['busy-phases', busyPhases],
+] as const;
 
 /** Called with the kind of every fault and operation that a random run carries out. */
 export type FaultListener = (fault: RandomFault) => void;
@@ -90,11 +97,14 @@ export function createRandomPort(
       if (gap !== undefined) world.noteGap(gap);
       const possible = profileWithinFaultModel(
         about,
+        world.edition,
         withoutUnreportedFaults(profile, world, order.words),
         order.words,
       );
       const avoids = avoidsInvalidRequests(seed, order.words, world);
-      return new Generator(order, seed, { ...possible, avoidsInvalidRequests: avoids }, onFault);
+      const final = { ...possible, avoidsInvalidRequests: avoids };
+      const generator = new Generator(order, seed, final, onFault);
+      return needsWorkload(world) ? new WorkloadStream(generator, seed) : generator;
     },
   };
 }
@@ -178,7 +188,12 @@ export class Generator implements RandomStream {
    * that does not succeed.
    */
   private get isBusyPhase(): boolean {
-    return this.decisions === 1 && isFaultEnabled({ profile: this.profile }, 'busy-phases');
+    return this.decisions === 1 && this.openingPhase !== undefined;
+  }
+
+  /** The kind of the busy phase with which the run begins, if it has one. */
+  private get openingPhase(): (typeof OPENING_PHASES)[number] | undefined {
+    return OPENING_PHASES.find(([name]) => isFaultEnabled({ profile: this.profile }, name));
   }
 
   aimAt(event: NodeEvent, world: World): readonly Statement[] {
@@ -317,7 +332,7 @@ export class Generator implements RandomStream {
       // A steady load begins at once, so that it meets the first faults.
       if (this.decisions === 1 && isFaultEnabled({ profile: this.profile }, 'steady-load'))
         this.queue.push(steadyLoad);
-      const pause = goroutinePause(world, this.seed, this.order.words, this.decisions);
+      const pause = goroutinePause(world, this.seed, this.order.words, this.decisions, until);
       this.queue.push(pause, this.extraFault(world), this.fault(world), this.wait(world, until));
     } else if (this.order.until !== null && world.now < until) {
       if (this.order.mayIdle === undefined) this.idleSince = world.now;
@@ -421,10 +436,11 @@ export class Generator implements RandomStream {
     const context = this.context(world, this.steps.at(this.decisions));
     if (world.nodes.every(({ condition }) => condition === 'absent')) return null;
     // The busy phase comes first: it needs a healthy cluster, and some faults leave permanent damage.
-    if (this.isBusyPhase) {
-      this.onFault('busy-phases');
+    if (this.isBusyPhase && this.openingPhase !== undefined) {
+      const [name, phase] = this.openingPhase;
+      this.onFault(name);
       this.hasOverlapped = true;
-      return busyPhases;
+      return phase;
     }
     choice.at(this.decisions);
     if (choice.chance(profile.repairPercent)) {

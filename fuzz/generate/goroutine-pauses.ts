@@ -5,6 +5,7 @@ import { quoted } from '../../dsl/index.ts';
 import type { World } from '../../sim/index.ts';
 import { nodeSetText, ids, type GeneratorStep } from './context.ts';
 import { streamsOf } from './dice.ts';
+import { serverPauses } from './server-pauses.ts';
 
 /** The share of runs with pauses. The rest have none, so that the timing rules apply without an exemption. */
 const RUNS_WITH_PAUSES_PERCENT = 50;
@@ -19,10 +20,13 @@ export function goroutinePause(
   seed: string,
   words: readonly string[],
   decision: number,
+  until: number,
 ): GeneratorStep {
   const { places = [] } = raft.about;
   if (places.length === 0 || edition.pausesGoroutines !== true) return null;
   if (words.length > 0 && !words.includes('everything')) return null;
+  if (raft.about.server !== undefined)
+    return edition.pausesServers === true ? serverPauses(seed, decision, until) : null;
   const dice = streamsOf(seed, 'random run')('goroutine pauses');
   if (
     !dice.chance(RUNS_WITH_PAUSES_PERCENT) ||

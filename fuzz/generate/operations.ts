@@ -4,6 +4,7 @@
 import { membersOf, type NodeId } from '../../core/index.ts';
 import { newestConfiguration } from '../../sim/index.ts';
 import {
+  canLoseDisk,
   type GeneratorContext,
   ids,
   everStartedNodes,
@@ -117,10 +118,11 @@ export function initialReadOnlyPeer(context: GeneratorContext): GeneratorStep {
  * replaced.
  */
 function disturbSnapshotFetch(
-  { dice, newValue }: GeneratorContext,
+  context: GeneratorContext,
   peer: NodeId,
   sources: readonly NodeId[],
 ): GeneratorStep {
+  const { dice, newValue } = context;
   const [first, second = first] = dice.take(sources, 2);
   const compact =
     (id: NodeId): GeneratorStep =>
@@ -131,8 +133,18 @@ function disturbSnapshotFetch(
       );
     };
   const start = [`set ${first}.snapshotChunk to 30`, compact(first), `attach ${peer} to ${first}`];
-  if (dice.chance(50))
-    return [compact(second), start, 'tick 3', `attach ${peer} to ${second}`, 'tick 20'];
+  if (dice.chance(50)) {
+    // A peer that leaves unfit sources would find its way back to the first, or to a whole log.
+    const isLost = dice.chance(tuningOf(context.world).peerLosesSourcePercent);
+    return [
+      (isLost ? sources.filter((id) => id !== first) : [second]).map(compact),
+      start,
+      'tick 3',
+      isLost && canLoseDisk(context, first) && `wipe ${first}`,
+      `attach ${peer} to ${second}`,
+      'tick 20',
+    ];
+  }
   const load = Array.from({ length: 12 }, () => [
     `client 1 sends ${newValue()}`,
     'tick 4',

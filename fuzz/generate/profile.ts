@@ -88,9 +88,9 @@ export function drawProfile(
   const isQuiet = dice('quiet').chance(30);
   const pace = currentName(overrides.pace) ?? drawPace(seed);
   // A backlog makes the log long, which would slow down every later snapshot and copy of a long
-  // run.
-  const isAffordable = (name: RandomFault): boolean =>
-    name !== 'long-backlogs' || pace === 'stepwise' || words.includes(name);
+  // run. A transfer of a large state outlasts a stepwise run.
+  const tooCostly = pace === 'stepwise' ? 'large-states' : 'long-backlogs';
+  const isAffordable = (name: RandomFault): boolean => name !== tooCostly || words.includes(name);
   const faults = drawFaults(dice, words, edition, about).filter(([{ name }]) => isAffordable(name));
   const hasFaults = faults.some(([{ family }]) => family !== 'clients');
   return {

@@ -49,6 +49,7 @@ const TUNING_0_5 = {
   peerChainPercent: NEVER_DRAWN,
   peerJoinsPercent: NEVER_DRAWN,
   peerFetchesSnapshotPercent: NEVER_DRAWN,
+  peerLosesSourcePercent: NEVER_DRAWN,
   hastyDeparturePercent: NEVER_DRAWN,
   lastVoterLeavesPercent: NEVER_DRAWN,
   oldLeaderPercents: { catchesUp: 75, leadsAgain: 80, changesAgain: NEVER_DRAWN },
@@ -168,7 +169,12 @@ const TUNING_1_1: Tuning = {
   peerFetchesSnapshotPercent: 40,
 };
 
-const TUNING_1_2: Tuning = { ...TUNING_1_1, usesAllTicks: true };
+const TUNING_1_2: Tuning = {
+  ...TUNING_1_1,
+  usesAllTicks: true,
+  earlyPeerPercent: 6,
+  peerLosesSourcePercent: 70,
+};
 
 export const TUNINGS: Readonly<Record<EditionName, Tuning>> = {
   '0.1': TUNING_0_5,

@@ -8,6 +8,7 @@ import {
   type Statement,
 } from '../../dsl/index.ts';
 import {
+  asOfEdition,
   type Implementation,
   isTopicBeyondStage,
   isOutsideFaultModel,
@@ -20,10 +21,12 @@ import { statementOf } from './statements.ts';
 
 /** A profile without the kinds of faults that are outside the model, unless `words` name them. */
 export function profileWithinFaultModel(
-  about: Implementation,
+  given: Implementation,
+  edition: World['edition'],
   profile: Profile,
   words: readonly string[],
 ): Profile {
+  const about = asOfEdition(given, edition);
   const faults = profile.faults.filter(
     ([{ name }]) => words.includes(name) || isInFaultModel(about, name),
   );
@@ -40,7 +43,7 @@ export function isOutsideModelOrStage(
   world: World,
   words: readonly string[],
 ): boolean {
-  const { about } = world.raft;
+  const about = asOfEdition(world.raft.about, world.edition);
   if (isBeyondStage(action, world)) return true;
   if (excludedFaultOf(action, about) === undefined) return false;
   return words.every((word) => RANDOM_PROFILES.some((profile) => profile === word));

@@ -10,7 +10,13 @@ import {
   reachableStatements,
   withoutLacks,
 } from '../../dsl/index.ts';
-import { CORE, EDITIONS, type Implementation, NEWEST_EDITION } from '../../sim/index.ts';
+import {
+  asOfEdition,
+  CORE,
+  EDITIONS,
+  type Implementation,
+  NEWEST_EDITION,
+} from '../../sim/index.ts';
 import { type Dice, streamsOf } from '../generate/dice.ts';
 import { drawPace } from '../generate/profile.ts';
 import { specText } from '../run/spec.ts';
@@ -143,8 +149,8 @@ function countUnsupported(text: string, about: Implementation): number | undefin
   const edition = EDITIONS[test.edition ?? NEWEST_EDITION];
   const lacking = reachableStatements(test.statements, test.define).filter(
     ({ action }) =>
-      (whyGeneratedUnsupported(action, about, edition) ?? excludedFaultOf(action, about)) !==
-      undefined,
+      (whyGeneratedUnsupported(action, about, edition) ??
+        excludedFaultOf(action, asOfEdition(about, edition))) !== undefined,
   );
   const { options } = withoutLacks(test, about).cluster;
   return lacking.length + test.cluster.options.length - options.length;

@@ -20,6 +20,7 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
       'interrupted-changes',
       'crossed-operations',
       'missed-changes',
+      'lost-promotions',
       'bad-requests',
     ],
   ],
@@ -88,7 +89,7 @@ const FAULTS_BY_TOPIC: readonly (readonly [readonly string[], readonly RandomFau
     ['corruptions', 'damaged-records', 'wipes', 'lost-entries', 'torn-crashes'],
   ],
   [['callOperation'], ['own-operations']],
-  [['attach'], ['read-only-peers']],
+  [['attach'], ['read-only-peers', 'weak-sources']],
 ];
 
 /**

@@ -90,7 +90,7 @@ export class RandomRun {
       drawProfile(seed, [profile], 1, overrides, edition, raft.about),
       world,
     );
-    const lines = profileLines(profileWithinFaultModel(raft.about, drawn, [profile]));
+    const lines = profileLines(profileWithinFaultModel(raft.about, edition, drawn, [profile]));
     return recordingText(this.test, this.run.recording, { comments: [...comments, ...lines] });
   }
 }

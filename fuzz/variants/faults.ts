@@ -5,6 +5,7 @@
 import { excludedFaultOf, whyGeneratedUnsupported } from '../../dsl/index.ts';
 import {
   isClient,
+  asOfEdition,
   excludesFault,
   type Packet,
   type TraceEvent,
@@ -46,8 +47,11 @@ export class FaultFinder {
   faultsAt(step: NodeReaction): AddedFault[] {
     this.dice.at(step.at);
     const { about } = this.world.raft;
+    const hasErrors =
+      !excludesFault(about, 'disk-faults') ||
+      asOfEdition(about, this.world.edition).server?.takesOnlyWriteErrors === true;
     const all = [
-      ...(excludesFault(about, 'disk-faults') ? [] : this.storageErrors(step)),
+      ...(hasErrors ? this.storageErrors(step) : []),
       ...(excludesFault(about, 'crashes') ? [] : this.crashes(step)),
       this.cut(step),
       ...this.messageFaults(step),

@@ -8,8 +8,11 @@ import { BUGS, bugIds } from './planted.ts';
 const LEFT_OUT = {
   'read-only peers': [
     'contact-counts-as-fresh',
+    'fetch-makes-entries-durable',
+    'ro-peer-keeps-removed-source',
     'ro-peer-resumes-other-encoding',
     'ro-peer-transfer-restarts',
+    'ro-source-compacts-during-fetch',
     'ro-peer-ignores-upstream-truncation',
     'ro-peer-stuck-on-dead-or-looping-upstream',
     'ro-peer-trusts-upstream-last-index-as-commit',
@@ -19,6 +22,7 @@ const LEFT_OUT = {
     'promotion-needs-the-whole-log',
     'promotion-never-fires-after-snapshot-only-catchup',
   ],
+  'the barrier for non-voters': ['learner-outruns-first-commit'],
   'client sessions': ['expired-session-treated-as-new', 'response-discarded-too-early'],
   'the check of a disk': [
     'corrupt-snapshot-falls-back-silently',
@@ -37,6 +41,7 @@ const LEFT_OUT = {
     'applied-below-snapshot',
     'applied-over-stale-log',
   ],
+  'the option `steadyTransfers`': ['compaction-during-transfer', 'heartbeat-repeats-chunk'],
   'a client': ['repeated-change-reported-done'],
 };
 

@@ -22,3 +22,19 @@ it('the random fault `second-terms` catches a re-elected leader that resends a b
     new Set(['passed']),
   );
 });
+
+it.each([
+  ['lost-promotions', 'learner-outruns-first-commit', 'stalled'],
+  ['weak-sources', 'ro-peer-keeps-removed-source', 'stalled'],
+  ['weak-sources', 'fetch-makes-entries-durable', 'violated'],
+])('the random fault `%s` catches the planted bug %s', async (fault, id, verdict) => {
+  const planted = await plantBug(loadBug(`fixtures/bugs/${id}`));
+  const run = (engine: Parameters<typeof runText>[0], seed: number): string => {
+    const text = `edition 1.2\nseed ${seed}\ncluster of 3\nrun random 20 ticks with ${fault}`;
+    return runText(engine, text, { random: engine.createRandomPort(), lenient: true }).verdict;
+  };
+  const seeds = Array.from({ length: 30 }, (_, seed) => seed);
+  const found = seeds.find((seed) => run(planted, seed) === verdict);
+  expect(found).toBeDefined();
+  expect(run({ ...dsl, ...fuzz }, found!)).toBe('passed');
+});

@@ -79,3 +79,9 @@ test('a variable keeps its unit when a draft takes its value', () => {
   );
   expect(draft?.lines.map((line) => line.text)).toEqual(['tick 3 timeouts']);
 });
+
+test('a draft takes its seed from a variable', () => {
+  const { tests } = parseFile('a.raft', 'for $s in 7 8\nseed $s\ncluster of 1\ntick\n');
+  const language = cachingLineParser(parseFile, '1.0');
+  expect(tests.map((one) => flatten(one, language, '1')?.seed)).toEqual(['7', '8']);
+});

@@ -9,10 +9,12 @@ export { badRequests, stayInJointConfiguration, unappliedChanges } from './held-
 export { interruptedChanges } from './interrupted-changes.ts';
 export { interruptedElections } from './interrupted-elections.ts';
 export { laggingFollowers } from './lagging-follower.ts';
+export { largeStatePhase, otherBandwidth } from './large-states.ts';
 export { lateMessages } from './late-messages.ts';
 export { longAbsences } from './long-absences.ts';
 export { longBacklogs } from './long-backlogs.ts';
 export { lostAcknowledgements } from './lost-acknowledgements.ts';
+export { lostPromotions } from './lost-promotions.ts';
 export { midTickCuts } from './mid-tick-cuts.ts';
 export { missedChanges } from './missed-changes.ts';
 export { nearTimeouts } from './near-timeouts.ts';
@@ -28,3 +30,4 @@ export { soleVoters } from './sole-voter.ts';
 export { splitReconfigurations } from './split-reconfigurations.ts';
 export { staleLeaders } from './stale-leader.ts';
 export { leaseAttacks } from './strained-leases.ts';
+export { weakSources } from './weak-sources.ts';
