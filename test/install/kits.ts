@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { LANGUAGES, type Program } from '../../apps/cli/init/languages.ts';
-import { checksOf, GUIDE } from '../../apps/cli/init/project.ts';
+import { LANGUAGES, type ExampleAdapter } from '../../apps/cli/init/languages.ts';
+import { adapterTestCommands, GUIDE } from '../../apps/cli/init/project.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
 import { ADAPTER_REPORTS } from '../../sim/index.ts';
 import { oldProjects } from '../kits/old-projects.ts';
@@ -85,7 +85,7 @@ async function checkUpdates(language: string, shell: Shell): Promise<void> {
 
 interface Written {
   readonly next: string;
-  readonly programs: readonly Program[];
+  readonly programs: readonly ExampleAdapter[];
 }
 
 async function initIn(shell: Shell, language: string): Promise<Written & { project: Shell }> {
@@ -93,18 +93,21 @@ async function initIn(shell: Shell, language: string): Promise<Written & { proje
   return { ...(JSON.parse(said) as Written), project: shell.in('whitewater-adapter') };
 }
 
-function takeStep(project: Shell, { edit }: Program, report: string): void {
+function takeStep(project: Shell, { edit }: ExampleAdapter, report: string): void {
   const [adapter, readme] = [edit, 'README.md'].map((file) =>
     readFileSync(project.path(file), 'utf8'),
   );
   project.write(edit, afterStep(adapter, readme, report));
 }
 
-async function checkAdapter(project: Shell, program: Program): Promise<void> {
-  const line = `${program.build ?? 'true'} && whitewater ${checksOf(program)[0]}`;
+async function checkAdapter(project: Shell, program: ExampleAdapter): Promise<void> {
+  const line = `${program.build ?? 'true'} && whitewater ${adapterTestCommands(program)[0]}`;
   assert.match(await project.run(line), PASSED);
 }
 
-async function checkFirstTest(project: Shell, program: Program): Promise<void> {
-  assert.match(await project.run(`whitewater ${checksOf(program)[1]}`), /^1 passed on /m);
+async function checkFirstTest(project: Shell, program: ExampleAdapter): Promise<void> {
+  assert.match(
+    await project.run(`whitewater ${adapterTestCommands(program)[1]}`),
+    /^1 passed on /m,
+  );
 }

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { chmodSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { FindingItem, Item, Summary } from '../../apps/cli/lab/report.ts';
+import type { FindingItem, LabReportItem, Summary } from '../../apps/cli/lab/report.ts';
 import type { Change } from '../lab/changes.ts';
 import { type Layout, layOut } from '../lab/course.ts';
 import { LOCKING_HABITS } from '../lab/locking-habits.ts';
@@ -70,7 +70,7 @@ async function itemsOf(shell: Shell, options: string, status: number) {
   const items = out
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as Item);
+    .map((line) => JSON.parse(line) as LabReportItem);
   const findings = items.filter((item): item is FindingItem => item.type === 'finding');
   return { items, findings, summary: items.at(-1) as Summary };
 }

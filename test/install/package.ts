@@ -50,11 +50,16 @@ export function checkLinks({ paths }: Packed): void {
   const dead = paths
     .filter((path) => path.endsWith('.md'))
     .flatMap((page) =>
-      [...readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)#\s]+)/g)]
+      [...proseOf(page).matchAll(/\]\((?!https?:)([^)#\s]+)/g)]
         .filter(([, link]) => !isPacked(posix.join(posix.dirname(page), link)))
         .map(([, link]) => `${page}: ${link}`),
     );
   assert.deepEqual(dead, [], `add these to "files" in package.json:\n${dead.join('\n')}`);
+}
+
+/** A page without its code blocks, in which `list[0](argument)` is no link. */
+function proseOf(page: string): string {
+  return readFileSync(page, 'utf8').replace(/^```[^]*?^```$/gm, '');
 }
 
 /** npx runs `prepare` once for each clone, which must not build what is built. */

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Program } from '../../apps/cli/init/languages.ts';
+import type { ExampleAdapter } from '../../apps/cli/init/languages.ts';
 import { shellQuoted } from '../../sim/view/index.ts';
 import type { Shell } from './shell.ts';
 
@@ -71,7 +71,7 @@ export function plantThrow(project: Shell, language: string): void {
   );
 }
 
-export async function checkThrow(project: Shell, language: string, program: Program) {
+export async function checkThrow(project: Shell, language: string, program: ExampleAdapter) {
   const adapter = `--adapter ${shellQuoted(program.adapter)}`;
   const fuzz = `whitewater fuzz ${adapter} --seed 1 --runs 1 --jobs 1 --no-cause --shrink-runs 5`;
   project.write(SWITCH, '');

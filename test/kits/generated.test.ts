@@ -6,8 +6,15 @@ import { kitFiles } from '../../tools/kits/generated.ts';
 import { samples } from '../../tools/kits/samples.ts';
 import { ANSWER_SCHEMAS, CALL_SCHEMAS } from '../../tools/kits/schema.ts';
 
-test.each(await kitFiles())('%s is up to date; otherwise run `npm run docs`', (path, text) => {
+const files = await kitFiles();
+
+test.each(files)('%s is up to date; otherwise run `npm run docs`', (path, text) => {
   expect(readFileSync(path, 'utf8')).toBe(text);
+});
+
+test('.gitattributes marks each of them as generated', () => {
+  const lines = readFileSync('.gitattributes', 'utf8').split('\n');
+  for (const [path] of files) expect(lines).toContain(`${path} linguist-generated`);
 });
 
 test('the samples follow the schema, and have each of its words', () => {

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Addition } from '../../apps/cli/init/additions.ts';
+import type { LinesToAdd } from '../../apps/cli/init/additions.ts';
 import { LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { wordsOf } from '../../apps/system/adapter/command.ts';
 import { checkSources, sourceFiles } from '../../apps/system/code/sources.ts';
@@ -33,7 +33,7 @@ async function init(language: string, own: Files, folder = folderWith(own)) {
   expect(out, err).not.toBe('');
   for (const [file, text] of Object.entries(own))
     expect(readFileSync(join(folder, file), 'utf8')).toBe(text);
-  return JSON.parse(out) as { folder: string; files: string[]; additions: Addition[] };
+  return JSON.parse(out) as { folder: string; files: string[]; additions: LinesToAdd[] };
 }
 
 /** For each language: a build file, a source, and what a build leaves behind. */

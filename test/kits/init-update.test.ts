@@ -16,7 +16,7 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { checkKits } from '../../apps/cli/init/check-kits.ts';
-import { checksumOf, isKitPath, type Stamp } from '../../apps/cli/init/kit.ts';
+import { checksumOf, isKitPath, type KitStamp } from '../../apps/cli/init/kit.ts';
 import { languageForServer, LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { projectFiles } from '../../apps/cli/init/project.ts';
 import { PROJECT_FILE } from '../../apps/system/project-file.ts';
@@ -163,7 +163,7 @@ test('every package that the Go kit imports is part of the kit', () => {
 test('a stamp vouches for files that no table knows, and the user’s files in the kit stay', async () => {
   const files = { ...today('python'), 'kit/mine.py': 'mine', 'server/kit.py': 'mine' } as Files;
   const theirs = { 'kit/plain.py': 'older', 'kit/gone.py': 'gone' };
-  const stamp: Stamp = {
+  const stamp: KitStamp = {
     kit: 'python',
     release: '1.0.1',
     files: changed({ ...theirs, 'raft.py': files['raft.py'] }, checksumOf),

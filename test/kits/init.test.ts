@@ -175,3 +175,16 @@ test('without a project file, the first test and the suite name the newest editi
   for (const file of [FIRST_TEST, GUIDE, PUSH_WORKFLOW])
     expect(files.get(file), file).toMatch(new RegExp(`edition:? '?${NEWEST_EDITION}`));
 });
+
+test.each([
+  [{ 'go.mod': 'module x\n\ngo 1.27.5\n' }, 'go-version-file: go.mod'],
+  [{ 'go.mod': 'module x\ngo 1.22\ntoolchain go1.27.5\n' }, 'go-version-file: go.mod'],
+  [{ 'go.mod': 'module x\ngo 1.25\n', 'go.work': 'go 1.27\n' }, 'go-version-file: go.work'],
+  [{ 'go.mod': 'module x\ngo 1.21\n' }, "go-version: '1.26'"],
+])('the workflows of %j have %s', async (files, version) => {
+  install(GO);
+  const folder = folderWith(files);
+  await whitewater(folder, ['init', 'go', '.', '--config']);
+  for (const file of [PUSH_WORKFLOW, NIGHTLY_WORKFLOW])
+    expect(readFileSync(join(folder, file), 'utf8')).toContain(version);
+});

@@ -79,6 +79,12 @@ test('the example passes, with an adapter of at most 60 lines', async () => {
   expect(adapter.trimEnd().split('\n').length).toBeLessThanOrEqual(60);
 });
 
+test('a green summary says that data races were not checked', async () => {
+  const folder = project({});
+  const words = ['run', 'a.raft', '--adapter', `python3 "${folder}/adapter.py"`];
+  expect((await whitewater(folder, words)).out).toMatch(/^not checked: data races/m);
+});
+
 test.each(Object.entries(BUGS))('%s fails', async (_, [edits, rule]) => {
   await expectFailure(run(project({ 'server.py': edits })), rule);
 });

@@ -430,7 +430,7 @@ typedef struct ww_about {
   // Timing rules for which the library needs longer. They fail after that.
   const ww_bound *bounds;
   size_t bounds_count;
-  // Where `pause` can pause goroutines. Meant for a course's Raft.
+  // Where `pause` can pause goroutines. The kits for `lab` and for Go servers list them.
   const ww_places *places;
   size_t places_count;
   // The library reads the time of day, so `start` should have `clock`.

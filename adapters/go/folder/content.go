@@ -4,7 +4,10 @@ package folder
 
 import (
 	"bytes"
+	"errors"
 	"io"
+	"runtime"
+	"syscall"
 )
 
 // A disk writes a sector whole, or not at all.
@@ -22,19 +25,41 @@ func (file *inode) read() (c content, err error) {
 	for !file.info.IsDir() && err == nil {
 		var count int
 		count, err = file.handle.ReadAt(chunk[:], c.size)
-		if !bytes.Equal(chunk[:count], zeros[:count]) {
+		isEmpty := bytes.Equal(chunk[:count], zeros[:count])
+		if !isEmpty {
 			if c.size > dataBytesMax {
 				return c, errTooLarge
 			}
 			c.data = append(c.data, make([]byte, int(c.size)-len(c.data))...)
 			c.data = append(c.data, bytes.TrimRight(chunk[:count], "\x00")...)
 		}
-		c.size += int64(count)
+		if c.size += int64(count); isEmpty && err == nil {
+			c.size = file.endOfHole(c.size)
+		}
 	}
 	if err == io.EOF {
 		err = nil
 	}
 	return c, err
+}
+
+// endOfHole returns the start of the next chunk that may have data, or the file's size. Stores such
+// as Badger preallocate gigabytes, which would take seconds to read after each change.
+func (file *inode) endOfHole(offset int64) int64 {
+	seekData, ok := map[string]int{"linux": 3, "darwin": 4}[runtime.GOOS]
+	if !ok {
+		return offset
+	}
+	data, err := file.handle.Seek(offset, seekData)
+	if err == nil {
+		return max(offset, data-data%int64(len(chunk)))
+	}
+	if errors.Is(err, syscall.ENXIO) {
+		if size, err := file.handle.Seek(0, io.SeekEnd); err == nil {
+			return size
+		}
+	}
+	return offset
 }
 
 func (c content) equals(other content) bool {

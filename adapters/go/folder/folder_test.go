@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -118,6 +119,36 @@ func TestUnsyncedChangesAreNamed(t *testing.T) {
 	}
 	if image, err := f.Capture(); restored(t, image) != "a=2 c=1" {
 		t.Error(image, err)
+	}
+}
+
+// Reading the terabyte would take minutes.
+func TestAHoleIsSkippedAndKeepsItsSize(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the kit finds no holes there")
+	}
+	image, err := run(open(t, ""), "write a 1; resize a 1000000000000; sync a")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if info, err := os.Stat(filepath.Join(open(t, image).Path, "a")); err != nil || info.Size() != 1e12 {
+		t.Error(info, err)
+	}
+}
+
+func TestDataBehindAHoleIsKept(t *testing.T) {
+	f := open(t, "")
+	file, err := os.Create(filepath.Join(f.Path, "a"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	if _, err := file.WriteAt([]byte("x"), 300_001); err != nil {
+		t.Fatal(err)
+	}
+	image, err := run(f, "sync a")
+	if err != nil || !strings.HasSuffix(restored(t, image), "="+strings.Repeat("0", 300_001)+"x") {
+		t.Error("the file has changed", err)
 	}
 }
 

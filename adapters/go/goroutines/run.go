@@ -62,6 +62,7 @@ var sim struct {
 	setClock   func(ticks int64, tick *time.Duration, skew time.Duration)
 	wait       func() int
 	isStuck    func() bool
+	whyStuck   func() (goroutine uint64, isTooBig bool)
 	heap       func() uint64
 }
 

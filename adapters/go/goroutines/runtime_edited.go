@@ -21,4 +21,5 @@ func init() {
 	}
 	sim.begin, sim.wait, sim.end = runtime.SimBegin, runtime.SimWait, runtime.SimEnd
 	sim.isStuck, sim.heap, sim.jitter = runtime.SimIsStuck, runtime.SimHeap, runtime.SimJitter
+	sim.whyStuck = runtime.SimWhyStuck
 }

@@ -1,6 +1,6 @@
 package protocol
 
-// Whether a panic is the library's or the adapter's. If unsure, the library's.
+// Whether a panic is the library's, the adapter's or the kit's. If unsure, the library's.
 
 import (
 	"errors"
@@ -43,6 +43,10 @@ func Recovered(cause any, why string) Output {
 	}
 	listen(false) // the stack is not for the log
 	debug.PrintStack()
+	if frame, ok := accidentInKit(cause); ok && adapterFiles != nil {
+		place := path.Join(path.Base(path.Dir(frame.File)), path.Base(frame.File))
+		return Output{AdapterError: fmt.Sprintf("%s at %s:%d", why, place, frame.Line), InKit: true}
+	}
 	out.Stacks = StackAt("panic")
 	frames := userFrames()
 	if len(frames) == 0 || !isOfAdapter(frames[0]) {
@@ -57,6 +61,43 @@ func Recovered(cause any, why string) Output {
 	}
 	return Output{AdapterError: fmt.Sprintf("%s at %s:%d", why, path.Base(frames[0].File), frames[0].Line)}
 }
+
+// These packages panic only at a mistake of their caller.
+var primitives = []string{"runtime.", "internal/", "reflect.", "slices.", "strings.", "bytes.", "encoding/binary."}
+
+// accidentInKit returns the kit's line at which the goroutine's first panic began, if there is one.
+// A panic that the kit raises on purpose, or passes on, is none.
+func accidentInKit(cause any) (origin runtime.Frame, ok bool) {
+	counters := make([]uintptr, 256)
+	frames := runtime.CallersFrames(counters[:runtime.Callers(1, counters)])
+	_, isAccident := cause.(runtime.Error)
+	isBelowPanic := false
+	for hasMore := true; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		switch {
+		case frame.Function == "runtime.gopanic":
+			isBelowPanic = true
+		case !isBelowPanic:
+		case slices.ContainsFunc(primitives, func(name string) bool { return strings.HasPrefix(frame.Function, name) }):
+			isAccident = true
+		default:
+			origin, isBelowPanic = frame, false
+		}
+	}
+	// A library that calls the kit, as for its storage, may have given it a wrong index. A server
+	// reaches the package sockets only through functions that return errors.
+	isCallersFault := path.Base(path.Dir(origin.File)) != "sockets" && len(userFrames()) > 0
+	return origin, isAccident && isOfKit(origin) && !isCallersFault
+}
+
+func isOfKit(frame runtime.Frame) bool {
+	_, own, _, _ := runtime.Caller(0)
+	below := strings.TrimPrefix(path.Dir(frame.File), path.Dir(path.Dir(own)))
+	return slices.Contains(kitFolders, below) && !strings.HasSuffix(frame.File, "_test.go")
+}
+
+var kitFolders = []string{"/protocol", "/blocking", "/goroutines", "/folder", "/sockets"}
 
 func findAdapterFiles(about *About) {
 	adapterFiles = nil
@@ -104,16 +145,14 @@ func isOfAdapter(frame runtime.Frame) bool {
 func userFrames() (found []runtime.Frame) {
 	counters := make([]uintptr, 256)
 	frames := runtime.CallersFrames(counters[:runtime.Callers(1, counters)])
-	own, _ := frames.Next()
-	kit, modules := path.Dir(path.Dir(own.File)), modulePaths()
+	modules := modulePaths()
 	for {
 		frame, hasMore := frames.Next()
-		below := strings.TrimPrefix(path.Dir(frame.File), kit)
-		isOfKit := slices.Contains([]string{"/protocol", "/blocking", "/goroutines", "/folder", "/sockets"}, below) && !strings.HasSuffix(frame.File, "_test.go")
-		if !isOfKit && !isStandard(frame.Function, modules) {
+		isOwn := isOfKit(frame)
+		if !isOwn && !isStandard(frame.Function, modules) {
 			found = append(found, frame)
 		}
-		if !hasMore || isOfKit && strings.HasSuffix(frame.Function, ".(*running).run") {
+		if !hasMore || isOwn && strings.HasSuffix(frame.Function, ".(*running).run") {
 			return found
 		}
 	}

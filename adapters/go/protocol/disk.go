@@ -22,6 +22,9 @@ func (d Disk) Change(file os.FileInfo) {
 	f.fail(f.folder.Change(time.Now(), file))
 }
 
+// NoteInjectedError says that a test has made a write fail for lack of space.
+func (d Disk) NoteInjectedError() { d.files.hasInjectedError = true }
+
 // TimeOf returns the time of a file by the node's clock.
 func (d Disk) TimeOf(file os.FileInfo) time.Time { return d.files.folder.TimeOf(file) }
 
@@ -38,4 +41,13 @@ func (d Disk) Store() bool {
 	f.fail(err)
 	f.storeSync(image, "")
 	return image != ""
+}
+
+// ReportKillState reports the files as they are now, unless the last write has them already.
+func (d Disk) ReportKillState(after string) {
+	f := d.files
+	defer f.use()()
+	if image, digest := f.folder.Live(); image != "" {
+		f.out.KillStates = append(f.out.KillStates, KillState{image, digest, after})
+	}
 }

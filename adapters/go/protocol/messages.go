@@ -52,8 +52,9 @@ type About struct {
 	WantsChoices bool `json:"wantsChoices,omitempty"`
 	// Added needs Protocol 5 too.
 	Added []Addition `json:"added,omitempty"`
-	// Server is set by the kit for sockets.
-	Server *Server `json:"server,omitempty"`
+	// Server and Threads are set by the kit for sockets.
+	Threads bool    `json:"threads,omitempty"`
+	Server  *Server `json:"server,omitempty"`
 }
 
 // Addition is a setting or a capability that random runs draw only from this Edition on, such as "0.9".
@@ -413,6 +414,7 @@ type Output struct {
 	Restored     *[]string `json:"restored,omitempty"`
 	Confirmed    []string  `json:"confirmed,omitempty"` // It needs Protocol 5.
 	AdapterError string    `json:"adapterError,omitempty"`
+	InKit        bool      `json:"inKit,omitempty"` // The AdapterError is a bug of the kit.
 	// These need Protocol 4.
 	Stacks        []Stack        `json:"stacks,omitempty"`
 	Diagnosis     *Diagnosis     `json:"diagnosis,omitempty"`
@@ -432,8 +434,9 @@ type Output struct {
 	Violations []Violation `json:"violations,omitempty"`
 
 	// These need About.Server.
-	Raft    *Raft    `json:"raft,omitempty"`
-	Answers []Answer `json:"answers,omitempty"`
+	Raft       *Raft       `json:"raft,omitempty"`
+	Answers    []Answer    `json:"answers,omitempty"`
+	KillStates []KillState `json:"killStates,omitempty"`
 
 	earlier []Output // what came before each StoreSync, with its write
 }

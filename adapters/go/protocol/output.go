@@ -59,6 +59,7 @@ func (o *Output) add(later *Output) {
 	o.Applied = append(o.Applied, later.Applied...)
 	o.Confirmed = append(o.Confirmed, later.Confirmed...)
 	o.Raft, o.Answers = cmp.Or(later.Raft, o.Raft), append(o.Answers, later.Answers...)
+	o.KillStates = append(o.KillStates, later.KillStates...)
 	o.Reads = append(o.Reads, later.Reads...)
 	o.Failed = append(o.Failed, later.Failed...)
 	o.Log = append(o.Log, later.Log...)
@@ -111,7 +112,7 @@ func (o *Output) isEmpty() bool {
 		len(o.Messages)+len(o.MessagesAfterWrite)+len(o.Committed)+len(o.Reads)+len(o.Confirmed) == 0 &&
 		len(o.Failed)+len(o.Progress)+len(o.Log)+len(o.Applied)+len(o.Stacks)+len(o.Paused) == 0 &&
 		len(o.Memory)+len(o.Raised)+len(o.Own)+len(o.Returned)+len(o.Violations) == 0 &&
-		o.StoredMembers == nil && o.ShutDown == nil && o.Raft == nil && len(o.Answers) == 0
+		o.StoredMembers == nil && o.ShutDown == nil && o.Raft == nil && len(o.Answers)+len(o.KillStates) == 0
 }
 
 func clone[T any](pointer *T) *T {

@@ -13,6 +13,7 @@ type Server struct {
 	Functions  []string                     `json:"functions"`
 	Sessions   bool                         `json:"sessions,omitempty"`
 	InMemory   bool                         `json:"inMemory,omitempty"`
+	AnyValues  bool                         `json:"anyValues,omitempty"`
 	FirstIndex int                          `json:"firstIndex"`
 	IDs        [][]string                   `json:"ids"`
 	RPCs       map[string]map[string]string `json:"rpcs,omitempty"`
@@ -46,6 +47,13 @@ type Answer struct {
 	Request string `json:"request"`
 	Value   string `json:"value,omitempty"`
 	Error   string `json:"error,omitempty"`
+}
+
+// KillState is what kill -9 leaves of a node's files, right After one of their changes.
+type KillState struct {
+	State  string `json:"state"`
+	Digest string `json:"digest"`
+	After  string `json:"after"`
 }
 
 // RPC describes a message that is a whole request or response. Fields is a JSON object.

@@ -33,6 +33,7 @@ func (l line) output(o *Output) line {
 		l = l.value(`"raft":`, o.Raft)
 	}
 	l = list(l, `"answers":[`, o.Answers, func(l line, a *Answer) line { return l.value("", a) })
+	l = list(l, `"killStates":[`, o.KillStates, func(l line, k *KillState) line { return l.value("", k) })
 	l = list(l, `"messages":[`, o.Messages, line.message)
 	l = list(l, `"messagesAfterWrite":[`, o.MessagesAfterWrite, line.message)
 	l = list(l, `"committed":[`, o.Committed, line.entry)

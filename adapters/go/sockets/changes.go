@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// changes counts them. A copy of the files after each would be slow, so the seed picks at most one
-// in a call. For example, os.WriteFile makes two changes, and a kill between them leaves an empty file.
+// changes counts them. A write that a test can crash in is slow, so the seed picks at most one
+// change in a call for that. For example, os.WriteFile makes two changes, and a kill between them leaves an empty file.
 type changes struct {
 	inCall, inCallMax int
 	storeAfter        int
@@ -27,7 +27,7 @@ func (system) Change(file *os.File, isSync bool) {
 		if isSync {
 			n.fileWaits.maybeWait(n.choices)
 		} else {
-			n.beforeChange(file)
+			n.beforeChange(file, change{verbOfOpenFile(), pathOfDescriptor(int(file.Fd()))})
 		}
 	}
 }
@@ -38,6 +38,7 @@ func (system) WriteError(file *os.File) error {
 		return nil
 	}
 	current.changes.failsNextWrite = false
+	current.files.disk.NoteInjectedError()
 	return syscall.ENOSPC
 }
 
@@ -64,8 +65,9 @@ func (n *node) watches(file *os.File) bool {
 }
 
 // beforeChange takes nil for a change by name.
-func (n *node) beforeChange(file *os.File) {
+func (n *node) beforeChange(file *os.File, next change) {
 	n.fileWaits.maybeWait(n.choices)
+	n.noteKillState(next)
 	c := &n.changes
 	if c.inCall == 0 {
 		c.storeAfter = 1 + n.choices.below(2*max(c.inCallMax-1, 2))
@@ -84,6 +86,11 @@ func (n *node) beforeChange(file *os.File) {
 // in an election timeout.
 func (n *node) finishChanges() {
 	n.fileWaits.finish()
+	if n.server.PowerCuts {
+		n.reportKillState()
+	} else if n.kills != nil {
+		n.kills.untried = change{} // The call ends with a write of all files.
+	}
 	c := &n.changes
 	if c.inCall > 0 && n.calls > 0 {
 		c.inCallMax = max(c.inCallMax, c.inCall)

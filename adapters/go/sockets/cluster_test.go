@@ -120,6 +120,9 @@ func (c *cluster) ask(id int, call any) {
 	for _, out := range append(answer.Outputs, answer.Output) {
 		c.flying, c.results = append(c.flying, out.Messages...), append(c.results, out.Applied...)
 		c.log = append(c.log, out.Log...)
+		if out.InKit {
+			out.AdapterError = "in the kit: " + out.AdapterError
+		}
 		for kind, text := range map[string]string{"panic": out.Panic, "mistake": out.AdapterError, "refused": out.Refused} {
 			if text != "" {
 				c.results = append(c.results, kind+": "+text)

@@ -68,11 +68,16 @@ func decodeProtobuf(data []byte, into reflect.Value) bool {
 			return false
 		}
 		if at := slices.IndexFunc(tags, func(tag protobufTag) bool { return tag.number == key>>3 }); at >= 0 {
-			tags[at].set(into.Field(tags[at].index), number, content)
+			tags[at].set(writable(into.Field(tags[at].index)), number, content)
 		}
 		data = rest
 	}
 	return true
+}
+
+// writable also opens a private field, as in the structs of protobuf's opaque API.
+func writable(field reflect.Value) reflect.Value {
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
 }
 
 func cutProtobufValue(data []byte, wire uint64) (number uint64, content, rest []byte, ok bool) {
@@ -117,7 +122,10 @@ func protobufTags(structure reflect.Type) []protobufTag {
 func (tag protobufTag) set(field reflect.Value, number uint64, content []byte) {
 	switch kind := field.Kind(); {
 	case kind == reflect.Pointer:
-		field.Set(reflect.New(field.Type().Elem()))
+		// The opaque API keeps a list behind a pointer, and each item comes by itself.
+		if field.IsNil() {
+			field.Set(reflect.New(field.Type().Elem()))
+		}
 		tag.set(field.Elem(), number, content)
 	case field.CanInt() && strings.HasPrefix(tag.encoding, "zigzag"):
 		field.SetInt(int64(number>>1) ^ -int64(number&1))

@@ -13,6 +13,9 @@ import (
 
 const fieldDepthMax = 3
 
+// Protobuf's opaque API, the default from its edition 2024 on, hides each field behind this prefix.
+const opaquePrefix = "xxx_hidden_"
+
 // fieldsOf returns nil unless the value is a struct, or points to one.
 func fieldsOf(value reflect.Value) []byte {
 	if fields := appendField(make([]byte, 0, 128), value, 0); fields[0] == '{' {
@@ -46,14 +49,16 @@ func appendField(text []byte, value reflect.Value, depth int) []byte {
 
 func appendMembers(text []byte, value reflect.Value, depth int) []byte {
 	for i := range value.NumField() {
-		switch field := value.Type().Field(i); {
+		field := value.Type().Field(i)
+		name, isOpaque := strings.CutPrefix(field.Name, opaquePrefix)
+		switch {
 		case field.Anonymous && field.Type.Kind() == reflect.Struct:
 			text = appendMembers(text, value.Field(i), depth)
-		case field.IsExported() && !strings.HasPrefix(field.Name, "XXX_"):
+		case isOpaque || field.IsExported() && !strings.HasPrefix(name, "XXX_"):
 			if text[len(text)-1] != '{' {
 				text = append(text, ',')
 			}
-			text = appendField(append(text, `"`+field.Name+`":`...), value.Field(i), depth+1)
+			text = appendField(append(text, `"`+name+`":`...), value.Field(i), depth+1)
 		}
 	}
 	return text

@@ -60,6 +60,10 @@ export class Clock {
   delays = {};
   /** @type {Map<number, Timer>} */
   timers = new Map();
+  /** Hears the delay of each new timer. @type {((delay: number) => void) | undefined} */
+  onSet;
+  /** Hears the delay of each timer that fires. @type {((delay: number) => void) | undefined} */
+  onFire;
 
   /**
    * Moves to the first timer that is due by some time, and returns its callback. Without one, it
@@ -75,6 +79,7 @@ export class Clock {
     this.now = first?.due ?? end;
     if (first?.repeats) first.refresh();
     else if (first) this.timers.delete(first.id);
+    if (first) this.onFire?.(first.delay);
     return first?.callback;
   }
 }

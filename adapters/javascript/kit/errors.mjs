@@ -4,7 +4,7 @@
 
 import { basename } from 'node:path';
 import { sourceOf } from './source-maps.mjs';
-import { foreignFramesOf, isOfAdapter, stackAt } from './stacks.mjs';
+import { foreignFramesOf, isOfAdapter, placeInKit, stackAt } from './stacks.mjs';
 
 /** Throw it while a node starts, if the library cannot run with these options. */
 export class Refusal extends Error {}
@@ -39,6 +39,8 @@ export function answerToError(error, files, protocol) {
     if (root instanceof Mistake) return { adapterError: root.message };
     const place = placeInAdapter(root, files);
     if (place !== undefined) return { adapterError: `${String(root)} at ${place}` };
+    const inKit = ACCIDENTS.some((kind) => root instanceof kind) && placeInKit(root);
+    if (inKit) return /** @type {Output} */ ({ adapterError: `${root} at ${inKit}`, inKit: true });
   }
   const text = (error instanceof Error && error.stack) || String(error);
   // The root cause is the most exact, unless only the adapter or Node has a part in it.

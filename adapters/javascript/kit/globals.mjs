@@ -74,6 +74,7 @@ for (const kind of ['Timeout', 'Interval']) {
   replace([globalThis, timers], `set${kind}`, ({ clock, choices }, callback, delay, ...values) => {
     const asked = Math.max(1, Math.trunc(clock.delays[delay] ?? delay) || 1);
     const whole = choices && asked > DELAY_MAX ? 1 : asked;
+    clock.onSet?.(whole);
     /** @type {Timer} */
     const timer = new Timer(
       clock,
@@ -122,6 +123,17 @@ Object.defineProperty(formats, 'format', {
 formats.formatToParts = function (date = Date.now()) {
   return formatToParts.value?.call(this, date) ?? [];
 };
+const Temporal = Reflect.get(globalThis, 'Temporal');
+if (Temporal !== undefined) {
+  const { Now, Instant } = Temporal;
+  replace([Now], 'instant', () => Instant.fromEpochMilliseconds(Date.now()));
+  replace([Now], 'zonedDateTimeISO', (_, zone) =>
+    Now.instant().toZonedDateTimeISO(zone ?? Now.timeZoneId?.() ?? Now.timeZone()),
+  );
+  for (const kind of ['DateTime', 'Date', 'Time'])
+    replace([Now], `plain${kind}ISO`, (_, zone) => Now.zonedDateTimeISO(zone)[`toPlain${kind}`]());
+}
+replace([process], 'uptime', ({ clock }) => clock.now / 1000);
 replace([performance], 'now', ({ clock }) => clock.now);
 replace([process.hrtime], 'bigint', ({ clock }) => BigInt(Math.round(clock.now * 1e6)));
 replace([process], 'hrtime', ({ clock }, [seconds, nanoseconds] = [0, 0]) => {
@@ -146,6 +158,13 @@ replace([crypto, globalThis.crypto], 'randomUUID', () => {
   const digits = fill(Buffer.alloc(15)).toString('hex');
   return digits.replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-4$3-8$4-');
 });
+if ('randomUUIDv7' in crypto) {
+  replace([crypto], 'randomUUIDv7', () => {
+    const digits =
+      Date.now().toString(16).padStart(12, '0') + fill(Buffer.alloc(9)).toString('hex');
+    return digits.replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-7$3-8$4-');
+  });
+}
 syncBuiltinESMExports();
 
 /**

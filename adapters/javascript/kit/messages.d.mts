@@ -619,7 +619,7 @@ export interface About {
   waivers?: Waiver[];
   /** Timing rules for which the library needs longer. They fail after that. */
   bounds?: Bound[];
-  /** Where `pause` can pause goroutines. Meant for a course’s Raft. */
+  /** Where `pause` can pause goroutines. The kits for `lab` and for Go servers list them. */
   places?: Places[];
   /** The library reads the time of day, so `start` should have `clock`. */
   wantsClock?: boolean;

@@ -19,6 +19,7 @@ import './server/http-client.mjs';
 import { Leader } from './server/leader.mjs';
 import './server/limits.mjs';
 import { guardRealFiles } from './server/outside.mjs';
+import { Polling } from './server/polling.mjs';
 import { Program } from './server/program.mjs';
 import { programFor } from './server/running.mjs';
 import './server/stores.mjs';
@@ -84,7 +85,11 @@ export function connect(declared, start) {
       leader.note(next);
       io.note(next);
     };
-    node.onParts = (parts) => leader.addTo(parts);
+    const polling = new Polling(node.clock, host.tickMilliseconds);
+    node.onParts = (parts) => {
+      leader.addTo(parts);
+      polling.addTo(parts);
+    };
     const started = await start(commands.host, call);
     if (typeof started !== 'object')
       throw new Mistake(

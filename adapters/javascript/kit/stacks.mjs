@@ -44,6 +44,22 @@ export function foreignFramesOf(error) {
 }
 
 /**
+ * The line of an error whose stack has only the kit's frames. If the library has called the kit,
+ * Node's own function might have thrown the same error.
+ * @param {Error} error
+ */
+export function placeInKit(error) {
+  const frames = framesOf(error);
+  const count = error.stack?.match(/^ +at /gm)?.length ?? 0;
+  const isWhole = count > 0 && count < Error.stackTraceLimit;
+  if (!isWhole || !frames.every(({ file }) => isOfKit(file))) return undefined;
+  // A system error has a code, and the kit makes those on purpose.
+  return 'code' in error || !frames[0]
+    ? undefined
+    : `${basename(frames[0].file)}:${frames[0].line}`;
+}
+
+/**
  * For `stacks`. Undefined if no frame is the library's.
  * @param {Stack['at']} at
  * @param {string[]} files Those of the adapter.

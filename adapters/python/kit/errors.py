@@ -1,4 +1,4 @@
-"""What an exception means: a refusal, a storage error, a panic, or a bug in the adapter."""
+"""What an exception means: a refusal, a storage error, a panic, or a bug in the adapter or the kit."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from collections.abc import Collection
 from types import TracebackType
 from typing import Any
 
-from .stacks import is_foreign, stack_at
+from .stacks import KIT, is_foreign, stack_at
 
 # What Python raises at a mistake in a line. Other errors may come from a library in native code,
 # which leaves no frame.
@@ -42,6 +42,8 @@ def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> di
         return {"adapterError": str(root)}
     if adapter_files is not None and is_of_adapter(causes, adapter_files):
         return {"adapterError": described(root, foreign_frames_of(root))}
+    if adapter_files is not None and is_of_kit(causes):
+        return {"adapterError": described(root, frames_of(root)), "inKit": True}
     answer = {"panic": described(error, frames_of(error))}
     # The root cause is the most exact, unless only the adapter or Python has a part in it.
     for cause in reversed(causes):
@@ -49,6 +51,22 @@ def answer_to(error: BaseException, adapter_files: Collection[str] | None) -> di
         if stacks := stack_at("panic", places):
             return {**answer, "stacks": stacks}
     return answer
+
+
+def is_of_kit(causes: list[BaseException]) -> bool:
+    """Whether the root cause is an accident in the kit, with no other code involved.
+
+    If the server has called the kit, the real function might have raised the same error.
+    """
+    frames = frames_of(causes[-1])
+    if not frames or any(map(foreign_frames_of, causes)) or not isinstance(causes[-1], MISTAKES):
+        return False
+    return file_of(frames[-1]).startswith(KIT) and not is_raised_at(frames[-1])
+
+
+def is_raised_at(frame: TracebackType) -> bool:
+    """Whether the frame is at a `raise` statement."""
+    return frame.tb_frame.f_code.co_code[frame.tb_lasti] == dis.opmap["RAISE_VARARGS"]
 
 
 def is_of_adapter(causes: list[BaseException], files: Collection[str]) -> bool:
@@ -61,7 +79,7 @@ def is_of_adapter(causes: list[BaseException], files: Collection[str]) -> bool:
     if handled and file_of(handled[-1]) not in files:
         return False  # It failed while it handled an exception of the library.
     last = frames[-1]
-    if last.tb_frame.f_code.co_code[last.tb_lasti] == dis.opmap["RAISE_VARARGS"]:
+    if is_raised_at(last):
         # A callback that raises on purpose tells the library something, such as "no such entry".
         return all(file_of(one) in files for cause in causes for one in foreign_frames_of(cause))
     return last.tb_next is not None or isinstance(root, MISTAKES)

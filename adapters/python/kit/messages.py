@@ -598,7 +598,7 @@ class About(_About, total=False):
     waivers: list[Waiver]
     # Timing rules for which the library needs longer. They fail after that.
     bounds: list[Bound]
-    # Where `pause` can pause goroutines. Meant for a course’s Raft.
+    # Where `pause` can pause goroutines. The kits for `lab` and for Go servers list them.
     places: list[Places]
     # The library reads the time of day, so `start` should have `clock`.
     wantsClock: bool

@@ -109,6 +109,13 @@ export const PROGRAM: Program = {
       'initial-values',
       'initializers',
     ),
+    row(
+      'grpc-streams-max',
+      'Counts the handlers that three calls run at once, with `MaxConcurrentStreams(1)`.',
+      ['1'],
+    ),
+    row('grpc-wait-for-ready', 'Calls with `WaitForReady` before the port opens.', ['OK']),
+    row('grpc-cancel', "Cancels a call, and watches its handler's context.", ['told']),
     row('random-seeded', 'Draws from two generators with fixed seeds.', ['5 60']),
     row('random-device', 'Opens `/dev/urandom`.', ['opened']),
   ],
@@ -124,10 +131,18 @@ export const PROGRAM: Program = {
     'interfaces',
     'random-device',
   ],
-  differs: { 'real-earlier-run': ['missing'], 'dial-just-crashed': ['connected'] },
+  differs: {
+    'real-earlier-run': ['missing'],
+    'dial-just-crashed': ['connected'],
+    'grpc-streams-max': ['3'],
+    'grpc-wait-for-ready': ['Unavailable'],
+    'grpc-cancel': ['not told'],
+  },
   prepare(folder) {
-    // SQLite takes a minute to compile. Without it, its rows are `unavailable`.
-    const tags = process.env.WITHOUT_GO_SQLITE === '1' ? '' : 'sqlite';
+    // SQLite and gRPC each take a minute to compile. Without them, their rows are `unavailable`.
+    const tags = ['sqlite', 'grpc']
+      .filter((tag) => process.env[`WITHOUT_GO_${tag.toUpperCase()}`] !== '1')
+      .join();
     const native = join(folder, 'native');
     const adapter = join(folder, 'adapter');
     go('build', '-tags', tags, '-o', native);

@@ -68,6 +68,12 @@ export const PROGRAM: Program = {
     row('other-clocks', 'Compares `Date()`, `Intl` and `performance.timeOrigin` with `Date.now`.', [
       'true true true',
     ]),
+    row('temporal', 'Compares `Temporal.Now` with `Date`, where Node has it.', ['0 true true']),
+    row('uuid-v7', 'Compares the time in `randomUUIDv7` with `Date`, where Node has it.', [
+      'true 7',
+    ]),
+    row('uptime', 'Sleeps for 500 ms, and sees whether `process.uptime` gains 450.', ['true']),
+    row('zstd', 'Compresses with `zstdCompress`, on another thread.', ['done']),
     row('zlib-stream', 'Compresses with a stream, on another thread.', ['done']),
     row('web-crypto', 'Hashes with `crypto.subtle`, on another thread.', ['done']),
     row('random-callback', 'Calls `crypto.randomInt` with a callback.', ['5']),
@@ -79,6 +85,7 @@ export const PROGRAM: Program = {
     'real-earlier-run',
     'sqlite-file',
     'child-process',
+    'zstd',
     'zlib-stream',
     'web-crypto',
   ],

@@ -62,6 +62,7 @@ export const PROGRAM: Program = {
     row('rotating-log', 'Logs through a `RotatingFileHandler`.', ['logged']),
     row('pickled-time', 'Pickles `datetime.now()`.', ['True']),
     row('today', 'Compares `date.today()` with `datetime.now()`.', ['True']),
+    row('path-copy', 'Uses `Path.copy` and `Path.move`, from Python 3.14 on.', ['old']),
     row('task-group', 'Sends a request within `TaskGroup` and `asyncio.timeout`.', ['answered']),
     row('wait-coroutines', 'Gives `asyncio.wait` a coroutine, from Python 3.11 on.', ['TypeError']),
   ],

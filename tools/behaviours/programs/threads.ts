@@ -154,6 +154,27 @@ const GRPC = [
     'Calls handlers of `grpc.aio` that answer, abort, raise, and are cancelled.',
     ['answered NOT_FOUND UNKNOWN cancelled'],
   ),
+  row('grpc-aio-cancelled', 'Calls a handler of `grpc.aio` that awaits a cancelled future.', [
+    'DEADLINE_EXCEEDED',
+  ]),
+  row('grpc-callback-waits', 'Waits in a done-callback for another future of its channel.', [
+    'FutureTimeoutError',
+  ]),
+  row('grpc-callback-overlap', 'Counts the slow done-callbacks of one channel that run at once.', [
+    '1 1 1',
+  ]),
+  row('grpc-callback-raises', 'Adds a done-callback after one that raises.', ['ran']),
+  row(
+    'grpc-call-limit',
+    "Calls with `maximum_concurrent_rpcs=1` while a cancelled call's handler runs.",
+    ['RESOURCE_EXHAUSTED'],
+  ),
+  row('grpc-headers', 'Sends 20 kB of metadata and a line end in it, and gets 20 kB of details.', [
+    'RESOURCE_EXHAUSTED INTERNAL RESOURCE_EXHAUSTED',
+  ]),
+  row('grpc-user-agent', "Looks for `user-agent` in a call's metadata.", ['True']),
+  row('grpc-start-twice', 'Starts a server again.', ['ValueError']),
+  row('grpc-server-dropped', 'Calls a server to which no reference is left.', ['UNAVAILABLE']),
   row('grpc-stream', 'Reads a stream of two messages.', ['2']),
   row('grpc-tls', 'Makes a secure channel.', ['made']),
 ];
@@ -167,7 +188,12 @@ export const PROGRAM: Program = {
   ],
   own: [...THREADS, ...SOCKETS, ...GRPC],
   refused: ['unix-socket', 'socket-tls', 'grpc-stream', 'grpc-tls'],
-  differs: { 'thread-no-lock': ['1'], 'grpc-backoff': ['answered'] },
+  differs: {
+    'thread-no-lock': ['1'],
+    'grpc-backoff': ['answered'],
+    'grpc-user-agent': ['False'],
+    'grpc-server-dropped': ['answered'],
+  },
   prepare() {
     const install = inProject('fixtures/threaded-raft/python.sh');
     const python = execFileSync('bash', [install], { encoding: 'utf8' }).trim();

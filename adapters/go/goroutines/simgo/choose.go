@@ -9,8 +9,8 @@ import (
 	"slices"
 )
 
-// offered is the release that simgo offers to download.
-var offered = "go1.26.8"
+// offered is the release that simgo offers to download. As the newest one, it builds most modules.
+var offered = "go1.27.5"
 
 // A choice is a toolchain that works, with its edited files by path.
 type choice struct {

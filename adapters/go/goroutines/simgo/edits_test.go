@@ -17,7 +17,7 @@ func TestEveryVersionFixesTheHashKeysInItsOwnFile(t *testing.T) {
 	} {
 		root := t.TempDir()
 		texts := map[string]string{}
-		for _, e := range slices.Concat(fixedHashKeys(file), edits, socketEdits, rpcEdits, pathEdits) {
+		for _, e := range slices.Concat(fixedHashKeys(file), edits, socketEdits, rpcEdits, pathEdits, pauseEdits) {
 			texts[filepath.Join(root, "src", e.file)] += e.old + "\n"
 		}
 		for path, text := range texts {

@@ -45,6 +45,11 @@ func run(arguments []string) error {
 	if arguments[0] == "edits" && len(arguments) == 2 {
 		return writeTree(arguments[1], chosen.GOROOT, chosen.files)
 	}
+	if arguments[0] == "build" {
+		if err := chosen.addPlaces(chosen.files, arguments[1:]); err != nil {
+			return err
+		}
+	}
 	folder, err := os.MkdirTemp("", "simgo")
 	if err != nil {
 		return err

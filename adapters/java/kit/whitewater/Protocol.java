@@ -885,7 +885,10 @@ public final class Protocol {
     /** Timing rules for which the library needs longer. They fail after that. */
     public List<Bound> bounds;
 
-    /** Where {@code pause} can pause goroutines. Meant for a course's Raft. */
+    /**
+     * Where {@code pause} can pause goroutines. The kits for {@code lab} and for Go servers list
+     * them.
+     */
     public List<Places> places;
 
     /** The library reads the time of day, so {@code start} should have {@code clock}. */

@@ -3,10 +3,12 @@
 
 /** @import { Node } from '../node.mjs' */
 /** @import { Settings } from '../server.mjs' */
+/** @import { Verb } from './kill-states.mjs' */
 
 import fs from 'node:fs';
 import { posix, resolve } from 'node:path';
 import { digestOf, imageOf, itemsIn } from './disk-image.mjs';
+import { KillStates } from './kill-states.mjs';
 import { isInAdapter, readOutside } from './outside.mjs';
 import { PowerCuts } from './power-cuts.mjs';
 import { fail, isOfPackage, outsideNode, placeOf, shown, systemError } from './running.mjs';
@@ -62,6 +64,8 @@ export class Disk {
   #last = { count: 0 };
   /** @type {PowerCuts | undefined} */
   #cuts;
+  /** @type {KillStates | undefined} */
+  #kills;
   /** Whether the stored image is older than a change that is not synced. */
   #isStale = false;
   #node;
@@ -73,8 +77,9 @@ export class Disk {
    * @param {Node} node
    * @param {string | undefined} state
    * @param {Settings} settings
+   * @param {boolean} isTwin
    */
-  constructor(node, state = '[]\n', settings) {
+  constructor(node, state = '[]\n', settings, isTwin = false) {
     const { host } = node;
     /** Up to edition 1.0, files have no times or modes of access, and names need no sync. */
     this.isPosix = node.choices !== undefined;
@@ -89,6 +94,7 @@ export class Disk {
         host.log(`(${path} is empty after the crash)`);
     }
     if (settings.powerCuts && this.isPosix) this.#cuts = new PowerCuts(this.#changed, node.draw);
+    if (settings.powerCuts && settings.hasView && !isTwin) this.#kills = new KillStates();
     for (const [path, place] of readOutside)
       host.log(`(${place} has read ${shown(path)} from the real disk)`);
   }
@@ -216,6 +222,19 @@ export class Disk {
     if (this.#temporary.has(path) && file === this.find(path) && !this.#settings.powerCuts)
       this.#host.withdrawWrites(count);
     this.#temporary.add(path);
+  }
+
+  /**
+   * Follows each change, and comes before its `save` or `sync`.
+   * @param {Verb} verb
+   * @param {string} path
+   */
+  noteChange(verb, path) {
+    const item = this.findOwn(path);
+    if ((typeof item === 'object' && item.isLog) || !this.#kills?.isDue(verb, path)) return;
+    const state = imageOf(this.#changed);
+    const out = /** @type {{ killStates?: object[] }} */ (this.#host.out);
+    (out.killStates ??= []).push({ state, digest: digestOf(state), after: `${verb} ${path}` });
   }
 
   /**

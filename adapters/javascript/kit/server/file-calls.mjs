@@ -33,8 +33,10 @@ export const CALLS = {
     if (flags & (WRITES | O_CREAT)) {
       if (item === 'folder') throw fileError('EISDIR', 'open', path);
       const mayOnlyRead = disk.isPosix && !(flags & (O_CREAT | O_TRUNC));
+      const verb = item === 'missing' ? 'creating' : flags & O_TRUNC && 'truncating';
       if (item === 'missing' || (item.real !== undefined && !mayOnlyRead)) item = disk.create(path);
       if (flags & O_TRUNC) disk.change(item, '');
+      if (verb) disk.noteChange(verb, path);
       disk.save(item);
     }
     disk.opened.set((disk.lastDescriptor += 1), { path, item, flags, position: 0 });
@@ -76,6 +78,7 @@ export const CALLS = {
       resized(content, start) + bytes.toString('latin1') + content.slice(start + bytes.length),
     );
     if (position === undefined) open.position = start + bytes.length;
+    disk.noteChange('writing to', open.path);
     if (open.flags & SYNCS) disk.sync(open, file);
     else disk.save(file);
     return bytes.length;
@@ -91,6 +94,7 @@ export const CALLS = {
     if (disk.isPosix && !(open.flags & WRITES)) throw fileError('EINVAL', 'ftruncate', open.path);
     const file = fileToChange(disk, open, 'ftruncate');
     disk.change(file, resized(file.content, size));
+    disk.noteChange('truncating', open.path);
     disk.save();
   },
   truncate: (disk, name, size) =>
@@ -131,7 +135,7 @@ export const CALLS = {
     const paths = treeAt(disk, from);
     for (const path of paths) disk.put(to + path.slice(from.length), disk.find(path), 'rename');
     disk.skipTemporary(from);
-    remove(disk, paths);
+    remove(disk, paths, 'renaming');
   },
   unlink: (disk, name) => CALLS.rm(disk, name),
   rm(disk, name, { force = false, recursive = false } = {}) {
@@ -152,6 +156,7 @@ export const CALLS = {
     if (disk.find(path) !== 'missing') throw fileError('EEXIST', 'mkdir', path);
     if (options?.recursive) CALLS.mkdir(disk, posix.dirname(path), options);
     disk.put(path, 'folder', 'mkdir');
+    disk.noteChange('creating', path);
     disk.save();
   },
   mkdtemp(disk, prefix) {
@@ -331,9 +336,10 @@ function treeAt(disk, path) {
   return [path, ...names.flatMap((name) => treeAt(disk, posix.join(path, name)))];
 }
 
-/** @type {(disk: Disk, tree: string[]) => void} */
-function remove(disk, tree) {
+/** @type {(disk: Disk, tree: string[], verb?: 'removing' | 'renaming') => void} */
+function remove(disk, tree, verb = 'removing') {
   for (const path of [...tree].reverse()) disk.put(path, 'missing', 'unlink');
+  disk.noteChange(verb, tree[0]);
   disk.save();
 }
 

@@ -36,17 +36,27 @@ forbid(process, /^execve$/, '`process.execve`', ONE_THREAD);
 forbid(v8, /^writeHeapSnapshot$/, 'a heap snapshot', ONLY_FS);
 forbid(process.report, /^writeReport$/, 'a diagnostic report', ONLY_FS);
 forbid(workerThreads, /^Worker$/, 'a worker thread', ONE_THREAD);
-forbid(zlib, /^(gzip|gunzip|unzip|(de|in)flate(Raw)?|brotli\w+press)$/, 'asynchronous zlib', POOL);
+forbid(
+  zlib,
+  /^(gzip|gunzip|unzip|(de|in)flate(Raw)?|(brotli|zstd)\w+press)$/,
+  'asynchronous zlib',
+  POOL,
+);
 for (const name of Object.keys(zlib).filter((key) => key.startsWith('create')))
   Object.defineProperty(zlib, name, { writable: true });
 forbid(zlib, /^create/, 'a stream of zlib', POOL);
 forbid(
   Object.getPrototypeOf(crypto.subtle),
-  /^(digest|sign|verify|(en|de)crypt|derive\w+|generateKey)$/,
+  /^(digest|sign|verify|(en|de)crypt|derive\w+|generateKey|(un)?wrapKey|(en|de)capsulate\w+)$/,
   '`crypto.subtle`',
   'it runs on another thread, unlike `crypto.createHash` and the like',
 );
-forbid(crypto, /^(pbkdf2|scrypt|hkdf|generateKeyPair|randomFill)$/, 'asynchronous crypto', POOL);
+forbid(
+  crypto,
+  /^(argon2|pbkdf2|scrypt|hkdf|generate(Key|KeyPair|Prime)|checkPrime|randomFill)$/,
+  'asynchronous crypto',
+  POOL,
+);
 
 /**
  * @param {object} owner

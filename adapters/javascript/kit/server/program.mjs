@@ -33,7 +33,7 @@ export class Program {
    */
   constructor(node, call, settings) {
     this.node = node;
-    this.disk = new Disk(node, call.state, settings);
+    this.disk = new Disk(node, call.state, settings, 'twin' in call);
     this.io = new Io(node);
     const { address = String } = settings;
     const ids = settings.changesMembers

@@ -3,7 +3,7 @@
 /** @import { Node } from '../node.mjs' */
 /** @import { About, Output } from '../messages.mjs' */
 
-import { Buffer } from 'node:buffer';
+import { Buffer, isUtf8 } from 'node:buffer';
 import { answerToError, Mistake } from '../errors.mjs';
 import { placeOf } from './running.mjs';
 
@@ -49,6 +49,7 @@ import { placeOf } from './running.mjs';
  * @property {Record<string, string | Record<string, string>>} [rpcs]
  * @property {boolean} [sessions]
  * @property {boolean} [inMemory]
+ * @property {boolean} [anyValues] `put` passes on any text as a value.
  * @property {0 | 1} [firstIndex]
  * @property {(id: number) => unknown} [id] The server's name for a node, unless that is its number or address.
  */
@@ -72,6 +73,7 @@ export function withView(declared, address) {
     reads,
     sessions,
     inMemory,
+    anyValues,
     firstIndex,
     id: nameOf,
     rpcs = {},
@@ -89,7 +91,7 @@ export function withView(declared, address) {
   const ids = IDS.map((id) =>
     namesOf(id).flatMap((name) => (name === undefined ? [] : String(name))),
   );
-  const server = { reads, sessions, inMemory, firstIndex, functions: can, ids };
+  const server = { reads, sessions, inMemory, anyValues, firstIndex, functions: can, ids };
   return { ...about, reports: [], server: { ...server, rpcs: Object.fromEntries(named) } };
 }
 
@@ -257,6 +259,7 @@ function isSame(one, other) {
 /** @param {unknown} value */
 function textOf(value) {
   if (value === undefined || value === null || value === false) return undefined;
-  if (value instanceof Uint8Array) return Buffer.from(value).toString('latin1');
+  if (value instanceof Uint8Array)
+    return Buffer.from(value).toString(isUtf8(value) ? 'utf8' : 'latin1');
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }

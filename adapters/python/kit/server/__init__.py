@@ -155,6 +155,7 @@ def hello_of(about: Mapping[str, Any], settings: Settings, heartbeat_seconds: fl
         "reports": ["status"],
         "options": [],
         "wantsChoices": True,
+        "threads": True,
         **({} if settings.power_cuts else {"unseenSyncs": "the node's own files"}),
         **about,
         "can": sorted({*about.get("can", []), "lost-messages"}),

@@ -34,7 +34,7 @@ class Pending:
     def __init__(self, body: Json, end: Callable[[Json], None], sent_at: int) -> None:
         self.body = body
         self.end = end
-        self.probed_at = sent_at
+        self.sent_at = self.probed_at = sent_at
         self.probes = 0
 
 
@@ -47,6 +47,8 @@ class Calls:
         self.pending: dict[str, Pending] = {}
         # The requests that have arrived. While one is being served, it has the function to cancel it.
         self.served: dict[str, Callable[[], None] | None] = {}
+        # The requests whose responses were lost.
+        self.broken: set[str] = set()
         # For each address, what waits until it accepts a connection.
         self.connecting: dict[Address, list[Callable[[], None]]] = {}
         # Gets each request or successful response that leaves the node, with its objects:
@@ -116,6 +118,10 @@ class Calls:
     def receive(self, body: Json) -> None:
         name = body["call"]
         if "code" in body:
+            if name not in self.pending and body["grpc"] != CONNECT:
+                self.network.host.log(
+                    f"network: the call {label_of(body)} has ended, so its response is ignored"
+                )
             self.end(name, body)
         elif "cancels" in body:
             if cancel := self.served.get(name):
@@ -124,10 +130,7 @@ class Calls:
             if name in self.pending:
                 self.pending[name].probes = 0
         elif "probe" in body:
-            if self.served.get(name):
-                self.send({**body, "to": body["from"], "alive": True}, "gRPC acknowledgement")
-            else:
-                self.respond(body, failure("UNAVAILABLE", "Socket closed"))
+            self.answer_probe(body)
         elif name not in self.served:
             self.served[name] = None
             if body["port"] not in self.servers:
@@ -140,9 +143,23 @@ class Calls:
             else:
                 self.servers[body["port"]](body)
 
+    def answer_probe(self, probe: Json) -> None:
+        """On a real connection, a keep-alive overtakes neither the request nor the response.
+
+        So while one of them may still be under way, a probe gets no answer.
+        """
+        name = probe["call"]
+        has_restarted = name not in self.served and self.network.ticks <= probe["age"]
+        if self.served.get(name):
+            self.send({**probe, "to": probe["from"], "alive": True}, "gRPC acknowledgement")
+        elif has_restarted or name in self.broken:
+            self.respond(probe, failure("UNAVAILABLE", "Socket closed"))
+
     def lose(self, body: Json, is_refused: bool) -> None:
         """If it was a response, the caller learns of that by its deadline or its next probe."""
-        if is_refused and "probe" not in body:
+        if "code" in body:
+            self.broken.add(body["call"])
+        elif is_refused and "probe" not in body:
             self.end(body["call"], unreachable("Connection refused"))
         else:
             self.end(body["call"], failure("UNAVAILABLE", "Connection reset by peer"))
@@ -163,9 +180,8 @@ class Calls:
                 if call.probes > PROBES_MAX:
                     self.end(name, failure("UNAVAILABLE", "Connection timed out"))
                 elif method != CONNECT:
-                    self.send(
-                        {"grpc": method, "call": name, "to": to, "probe": True}, "gRPC keep-alive"
-                    )
+                    probe = {"grpc": method, "call": name, "to": to, "probe": True}
+                    self.send({**probe, "age": ticks - call.sent_at}, "gRPC keep-alive")
 
 
 def label_of(body: Json) -> str:

@@ -12,7 +12,7 @@ from .addresses import NODES_MAX
 from .view import text_of
 
 FUNCTIONS = ("delete", "snapshot", "save", "change", "transfer")
-FIELDS = ("reads", "sessions", "inMemory", "firstIndex", "rpcs", "id")
+FIELDS = ("reads", "sessions", "inMemory", "anyValues", "firstIndex", "rpcs", "id")
 NEEDS_READS = 'add `reads` to `about`, which is "quorum", "lease", "log" or "local"'
 
 

@@ -20,6 +20,7 @@ from .content import Change, Content, changed, decoded, encoded
 from .earlier import EarlierData
 from .host import Host
 from .journal import Journal, Paths, recover
+from .kill_states import KillStates, Verb
 from .running import ignore, os_error
 
 FOLDER, REMOVED = True, False
@@ -56,6 +57,9 @@ class Disk:
         self.transactions = self.changes = 0
         self.fails_next_write = False  # Set by the call `failStorage`.
         self.before_write: Callable[[Write], None] = ignore
+        # Set for a node with a view. It gets a state, and the change that has led to it.
+        self.on_kill_state: Callable[[str, str], None] | None = None
+        self.kills = KillStates() if power_cuts and not is_twin else None
         self.open_files: dict[int, OpenFile] = {}
         # Far above the descriptors of real files.
         self.numbers = itertools.count(1 << 28)
@@ -86,6 +90,16 @@ class Disk:
             self.is_dirty = True
         elif self.write():
             self.last = file, (self.last[1] + 1 if file is self.last[0] else 1)
+
+    def note_kill_state(self, verb: Verb, key: str) -> None:
+        """Follows each change, and comes before its `store`."""
+        report, kills = self.on_kill_state, self.kills
+        if report and kills and not self.transactions and kills.is_due(verb, key):
+            live = {
+                path: one if isinstance(one, bool) else one.data.decode("latin-1")
+                for path, one in self.paths.items()
+            }
+            report(self.state_of((live, {})), f"{verb} {key}")
 
     def flush(self) -> None:
         """Ends a call."""
@@ -223,6 +237,7 @@ class Disk:
                 self.change(content, (0, None))
                 if not self.journal:
                     content.synced = b""
+                self.note_kill_state("truncating" if found else "creating", key_of(path))
             self.store(content)
         number = next(self.numbers)
         self.open_files[number] = OpenFile(self, number, key_of(path), content, flags)
@@ -232,6 +247,7 @@ class Disk:
         if self.find(path):
             raise os_error(errno.EEXIST, os.fspath(path))
         self.put(path, FOLDER)
+        self.note_kill_state("creating", key_of(path))
         self.store()
 
     def listdir(self, path: Any = ".") -> list[str]:
@@ -248,12 +264,14 @@ class Disk:
         if self.get(path) is FOLDER:
             raise os_error(errno.EISDIR, os.fspath(path))
         self.drop(key_of(path))
+        self.note_kill_state("removing", key_of(path))
         self.store()
 
     def rmdir(self, path: Any) -> None:
         if self.listdir(path):
             raise os_error(errno.ENOTEMPTY, os.fspath(path))
         self.drop(key_of(path))
+        self.note_kill_state("removing", key_of(path))
         self.store()
 
     def rename(self, src: Any, dst: Any) -> None:
@@ -265,6 +283,7 @@ class Disk:
                 raise os_error(errno.ENOTEMPTY, os.fspath(dst))
             self.skip_temporary(key_of(src))
             self.move(key_of(src), key_of(dst))
+            self.note_kill_state("renaming", key_of(src))
             self.store()
 
     def move(self, old: str, new: str) -> None:
@@ -330,6 +349,7 @@ class OpenFile(io.RawIOBase):
             kept = changed(file.data, change)[: len(file.data)]
             disk.earlier.inherit(self.key, file.real_key, kept)
         disk.change(file, change)
+        disk.note_kill_state("truncating" if change[1] is None else "writing to", self.key)
         disk.store(file)
         if self.flags & (getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)):
             self.sync()

@@ -243,6 +243,8 @@ def install() -> None:
     replace(builtins, "open", open_file)
     replace(io, "open", open_file)
     replace(shutil, "rmtree", rmtree)
+    # From Python 3.14 on, `Path.copy` would give the descriptors to the system.
+    replace(pathlib, "copyfileobj", shutil.copyfileobj)
     for table, wrap in ((BY_PATH, by_path), (BY_DESCRIPTOR, by_descriptor)):
         for names, function in table.items():
             for name in names.split():

@@ -21,6 +21,9 @@ from .main_thread import MainThread
 from .network import Network
 from .running import SOCKETS, THREADS, ignore, program, refuse
 from .scheduler import Scheduler, lets_time_pass
+from .slowness import Slowness
+
+END_OF_SLEEP = vars(asyncio.futures)["_set_result_unless_cancelled"]
 
 
 def stable_hash(self: Any) -> int:
@@ -75,6 +78,7 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         super().__init__(Selector(self, network.readable))
         self.dialing = network.dialing
         self.delays = delays
+        self.slowness = Slowness(network)
         self.numbers = itertools.count(1)
         self.threads = Scheduler(self, network)
         self.main = MainThread(self.threads)
@@ -161,8 +165,12 @@ class ServerLoop(BaseSelectorEventLoop, Loop):
         return Future(loop=self)
 
     def call_at(self, when: float, callback: Any, *args: Any, **named: Any) -> asyncio.TimerHandle:  # type: ignore[override]
-        if self.delays and (delay := round(when - self.now, 6)) in self.delays:
+        if (delay := round(when - self.now, 6)) in self.delays:
             when = self.now + self.delays[delay]
+        else:
+            self.slowness.note_timer(delay)
+            if callback is END_OF_SLEEP:
+                self.slowness.note_sleep(self.now, delay)
         return super().call_at(when, callback, *args, **named)
 
     def run_in_executor(self, executor: Any, func: Any, *args: Any) -> Any:  # type: ignore[override]

@@ -109,6 +109,11 @@ class ServerNode(tasks.Node):
         self.program.interleaving.ended_at = -1
         self.program.disk.flush()
         self.program.network.end_call()
+        out: Any = self.host.out
+        warnings = self.program.loop.slowness.unsent
+        # It waits for other output, so that it adds no answer to the run.
+        if warnings and ("messages" in out or "answers" in out):
+            out["slow"] = warnings.pop(0)
 
     def output(self) -> Output:
         self.end_call()

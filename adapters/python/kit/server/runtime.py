@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import atexit
 import datetime
+import gc
 import io
 import logging
 import os
@@ -115,3 +116,12 @@ def install_calendar() -> None:
     replace(time, "strftime", lambda form, at=None: strftime(form, at or time.gmtime()))
     replace(time, "ctime", lambda at=None: time.asctime(time.gmtime(at)))
     vars(datetime)["datetime"] = Datetime
+    if sys.version_info >= (3, 15):
+        replace_today()
+
+
+def replace_today() -> None:
+    """It no longer asks `time.time`. A subclass in the place of `date` would break pickling."""
+    (attributes,) = gc.get_referents(vars(datetime.date))
+    attributes["today"] = classmethod(lambda kind: kind.fromtimestamp(time.time()))
+    vars(sys)["_clear_internal_caches"]()

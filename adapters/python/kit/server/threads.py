@@ -57,6 +57,8 @@ def sleep(seconds: float) -> Any:
         if threads.is_threaded and scheduler.active:
             wait_until(never, threads.loop.now)  # The other threads go on until they wait.
     elif seconds:
+        if (asked := round(seconds, 6)) not in threads.loop.delays:
+            threads.loop.slowness.note_sleep(threads.loop.now, asked)
         wait(never, seconds)
     else:
         blocking_strand().step_aside()

@@ -80,6 +80,8 @@ def text_of(value: object) -> str:
     if value is None or isinstance(value, str):
         return value or ""
     if isinstance(value, (bytes, bytearray)):
+        with contextlib.suppress(UnicodeDecodeError):
+            return value.decode()
         return value.decode("latin-1")
     with contextlib.suppress(TypeError, ValueError):
         return json.dumps(value, default=contents_of)

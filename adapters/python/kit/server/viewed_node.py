@@ -42,6 +42,7 @@ class ViewedNode(ServerNode):
     def __init__(self, start: Callable[[Host, StartCall], Any], program: Program) -> None:
         self.declared = program.settings.server
         program.disk.before_write = self.note_write
+        program.disk.on_kill_state = self.note_kill_state
         program.calls.describe = protobuf_fields.describe
         super().__init__(start, program)
 
@@ -55,9 +56,13 @@ class ViewedNode(ServerNode):
             if hasattr(library, name) and name not in listed:
                 raise Misuse(f'`start` returns a function `{name}`: add "{name}" to `can`')
 
+    def note_kill_state(self, state: str, after: str) -> None:
+        out: Any = self.host.out
+        killed = {"state": state, "digest": digest_of(state), "after": after}
+        out.setdefault("killStates", []).append(killed)
+
     def note_write(self, write: Any) -> None:
-        durable = write["state"].rpartition(MORE)[0]
-        write["digest"] = hashlib.sha256(durable.encode()).hexdigest()[:32]
+        write["digest"] = digest_of(write["state"])
         # No thread may run or wait while the view is read.
         strand, scheduler.active = scheduler.active, None
         out: Any = self.host.out
@@ -95,6 +100,7 @@ class ViewedNode(ServerNode):
         if name in WRITES and self.declared.get("sessions"):
             fields += ("client", "sequence")
         function, values = getattr(self.library, name), [call[one] for one in fields]
+        began = self.program.loop.now
         try:
             result = await tasks.result_of(await self.program.loop.threads.call(function, *values))
         except (Exception, asyncio.CancelledError) as error:  # noqa: BLE001
@@ -105,10 +111,17 @@ class ViewedNode(ServerNode):
                     f"`{name}` returns {result!r:.100}: "
                     "return nothing if the server confirms the write, and otherwise raise `Refusal`"
                 )
+            if name in WRITES:
+                self.program.loop.slowness.note_write(began, self.program.loop.now)
             if name == "get" and result is not None:
                 answer["value"] = text_of(result)
         out: Any = self.host.out
         out.setdefault("answers", []).append(answer)
+
+
+def digest_of(state: str) -> str:
+    """A twin finds only the durable files."""
+    return hashlib.sha256(state.rpartition(MORE)[0].encode()).hexdigest()[:32]
 
 
 def reason_for(error: BaseException, signature: str) -> str:

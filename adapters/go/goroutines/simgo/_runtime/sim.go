@@ -24,6 +24,8 @@ var sim struct {
 	spentMax  int64
 	memoryMax uint64
 	isStuck   atomic.Bool
+	isTooBig  bool   // the call is stuck for its memory, and not for its time
+	last      uint64 // the goroutine of a node that has run last
 }
 
 type simState struct {
@@ -139,6 +141,10 @@ func SimWait() int {
 // SimIsStuck reports whether a call has passed a limit.
 func SimIsStuck() bool { return sim.isStuck.Load() }
 
+// SimWhyStuck returns the goroutine that ran when a call passed a limit, and whether that is the
+// limit on memory.
+func SimWhyStuck() (goroutine uint64, isTooBig bool) { return sim.last, sim.isTooBig }
+
 // SimHeap returns the bytes in use, with garbage.
 func SimHeap() uint64 { return gcController.heapLive.Load() }
 
@@ -206,7 +212,11 @@ func simGet() *g {
 	if sim.isStuck.Load() {
 		return nil
 	}
-	return sim.ready.pop()
+	gp := sim.ready.pop()
+	if gp != nil {
+		sim.last = gp.goid
+	}
+	return gp
 }
 
 // simWatch runs in the runtime's monitor, and reports whether goroutines must not be interrupted.
@@ -216,7 +226,9 @@ func simWatch(now int64) bool {
 	} else {
 		// A longer gap means that the whole program stood still, as it does in a debugger.
 		sim.spent += min(now-sim.seenAt, 50e6)
-		if sim.spent > sim.spentMax || gcController.mappedReady.Load() > sim.memory+sim.memoryMax {
+		isTooBig := gcController.mappedReady.Load() > sim.memory+sim.memoryMax
+		if (isTooBig || sim.spent > sim.spentMax) && !sim.isStuck.Load() {
+			sim.isTooBig = isTooBig
 			sim.isStuck.Store(true)
 		}
 	}
@@ -249,8 +261,14 @@ func simWoken(gp *g) {
 		unlock(&root.lock)
 	}
 	for s := gp.waiting; s != nil; s = s.waitlink {
-		s.elem = sudog{}.elem // it points into the stack
+		simClear(&s.elem) // it points into the stack
 	}
 	gp.waiting, gp.activeStackChans = nil, false
 	goexit1()
+}
+
+// simClear needs no name for the type, which differs between versions of Go.
+func simClear[T any](value *T) {
+	var zero T
+	*value = zero
 }

@@ -11,6 +11,7 @@ from typing import Any
 from ...plain import Json
 from ..calls import failure
 from ..scheduler import Strand, wait, wake
+from .completions import Callbacks
 from .link import Exchange, Link
 from .real import channels, common, grpc
 from .wire import refuse_stream, text_of, unpacked
@@ -93,14 +94,16 @@ class Method(grpc.UnaryUnaryMultiCallable):  # type: ignore[misc]
     def future(self, request: Any, timeout: float | None = None, *values: Any, **named: Any) -> Any:
         state = channels._RPCState((), None, None, None, None)
 
-        def end(response: Json) -> None:
+        def complete(response: Json) -> Callbacks:
             with state.condition:
                 if state.code is None:
                     fill(state, self.decoded(response))
                 callbacks, state.callbacks = state.callbacks, None
                 state.condition.notify_all()
-            if callbacks:
-                in_background(lambda: [callback() for callback in callbacks])
+            return callbacks or ()
+
+        def end(response: Json) -> None:
+            self.link.completions.add(functools.partial(complete, response))
 
         exchange = self.start(end, request, timeout, *values, **named)
         deadline = None if timeout is None else time.time() + timeout

@@ -10,7 +10,8 @@ from .. import running
 from ..calls import failure
 from ..running import SOCKETS, refuse
 from ..scheduler import Timer, deadline_after
-from .wire import METADATA_KEY, address_of, calls_of_node, packed, size_failure
+from .completions import Completions
+from .wire import address_of, calls_of_node, headers_failure, is_valid, packed, size_failure
 
 
 class Link:
@@ -27,6 +28,7 @@ class Link:
         self.is_connecting = False
         self.watchers: list[Callable[[], None]] = []
         self.exchanges: dict[Exchange, None] = {}
+        self.completions = Completions()
 
     def change_to(self, state: str) -> None:
         if self.state not in (state, "SHUTDOWN"):
@@ -76,9 +78,7 @@ class Exchange:
             self.fields["metadata"] = packed(metadata)
         if too_large := size_failure(self.fields["payload"], self.link.options, "send"):
             self.end(too_large)
-        elif metadata and not all(
-            METADATA_KEY.fullmatch(key) for key, _ in self.fields["metadata"]
-        ):
+        elif metadata and not all(is_valid(*pair) for pair in self.fields["metadata"]):
             self.end(failure("INTERNAL", "Invalid metadata"))
         elif timeout is not None and timeout <= 0:
             self.expire()
@@ -103,7 +103,13 @@ class Exchange:
             self.send()
         else:
             payload = response.get("payload", "")
-            self.end(size_failure(payload, self.link.options, "receive") or response)
+            trailers = [*(response.get("trailing") or ()), ["", response.get("details", "")]]
+            self.end(
+                headers_failure(response.get("initial") or (), self.link.options)
+                or headers_failure(trailers, self.link.options)
+                or size_failure(payload, self.link.options, "receive")
+                or response
+            )
 
     def expire(self) -> None:
         self.end(failure("DEADLINE_EXCEEDED", "Deadline Exceeded"))

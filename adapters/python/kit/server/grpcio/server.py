@@ -17,7 +17,7 @@ from ..running import SOCKETS, refuse
 from ..scheduler import deadline_after
 from .context import AioContext, Context
 from .real import common, grpc, native, servers
-from .wire import address_of, calls_of_node, size_failure, text_of
+from .wire import address_of, calls_of_node, headers_failure, size_failure, text_of
 
 
 class Listener:
@@ -41,7 +41,9 @@ class Listener:
         self.calls_max = calls_max
         self.ports: list[int] = []
         self.serving: dict[Context, None] = {}
-        self.is_stopping = False
+        # A handler counts against `calls_max` until it returns, even if its call has ended.
+        self.handlers = 0
+        self.has_started = self.is_stopping = False
         self.stopped: Any = threading.Event()
 
     def add_generic_rpc_handlers(self, generic_rpc_handlers: Any) -> None:
@@ -64,15 +66,17 @@ class Listener:
         self.calls.servers.update(dict.fromkeys(self.ports, self.admit))
 
     def admit(self, body: Json) -> None:
-        if too_large := size_failure(body["payload"], self.options, "receive"):
+        too_large = headers_failure(body.get("metadata", ()), self.options)
+        if too_large := too_large or size_failure(body["payload"], self.options, "receive"):
             self.calls.respond(body, too_large)
-        elif self.calls_max is not None and len(self.serving) >= self.calls_max:
+        elif self.calls_max is not None and self.handlers >= self.calls_max:
             self.calls.respond(
                 body, failure("RESOURCE_EXHAUSTED", "Concurrent RPC limit exceeded!")
             )
         else:
             context = (AioContext if self.loop else Context)(self, body)
             self.serving[context] = None
+            self.handlers += 1
             self.dispatch(context)
 
     def dispatch(self, context: Context) -> None:
@@ -119,7 +123,11 @@ class Server(Listener, grpc.Server):  # type: ignore[misc]
         for name, handler in method_handlers.items():
             self.methods[f"/{service_name}/{name}"] = handler
 
-    start = Listener.listen
+    def start(self) -> None:
+        if self.has_started:
+            raise ValueError("Cannot start already-started server!")
+        self.has_started = True
+        self.listen()
 
     def stop(self, grace: float | None) -> Any:
         self.close(grace)
@@ -133,14 +141,16 @@ class Server(Listener, grpc.Server):  # type: ignore[misc]
         self.pool.submit(contextvars.Context().run, self.serve, context)
 
     def serve(self, context: Context) -> None:
-        if not context.is_active():
-            return
         try:
+            if not context.is_active():
+                return
             handler = self.intercepted(self.find, context)
             request = context.request_for(handler)
             context.answer(handler, request, handler.unary_unary(request, context))
         except Exception as error:  # noqa: BLE001
             context.fail(error, f"Exception calling application: {error}")
+        finally:
+            self.handlers -= 1
 
 
 class AioServer(Listener):
@@ -178,20 +188,24 @@ class AioServer(Listener):
         return self.find(details)
 
     async def serve(self, context: Any) -> None:
-        if not context.is_active():
-            return
-        context.task = asyncio.current_task()
         try:
+            if not context.is_active():
+                return
+            context.task = asyncio.current_task()
             handler = await self.intercepted(self.find_async, context)
             request, handle = context.request_for(handler), handler.unary_unary
             if not inspect.iscoroutinefunction(handle):
                 context.is_plain = True
                 handle = functools.partial(self.loop.run_in_executor, self.pool, handle)
-            context.answer(handler, request, await handle(request, context))
+            response = await handle(request, context)
+            is_empty = response is None and handler.response_serializer is None
+            context.answer(handler, request, b"" if is_empty else response)
         except asyncio.CancelledError:
-            context.cancel()
+            pass  # grpcio takes it for the end of the call, and sends no status.
         except Exception as error:  # noqa: BLE001
             context.fail(error, f"Unexpected {type(error)}: {error}")
+        finally:
+            self.handlers -= 1
 
 
 def install() -> None:

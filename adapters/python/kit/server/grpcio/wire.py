@@ -13,8 +13,11 @@ from ..running import SOCKETS, refuse
 
 TARGET = re.compile(r"(?:dns:(?://[^/]*/)?|ipv[46]:)?(?:\[([\w:.]+)\]|([\w.-]*))(?::(\d+))?")
 METADATA_KEY = re.compile(r"[0-9a-z_.-]+")
+METADATA_TEXT = re.compile(r"[ -~]*")
 DEFAULT_PORT = 443
 RECEIVED_BYTES_MAX = 4 << 20
+# grpcio rejects all headers above this size. It also rejects some above half of it, at random.
+HEADER_BYTES_MAX = 16 << 10
 
 
 class Metadatum(NamedTuple):
@@ -53,6 +56,22 @@ def packed(metadata: Any) -> list[list[str]]:
             raise TypeError(f"the metadata {key} cannot have the type {type(value)}")
         pairs.append([key, value.decode("latin-1") if isinstance(value, bytes) else value])
     return pairs
+
+
+def is_valid(key: str, value: str) -> bool:
+    is_binary = key.endswith("-bin")
+    return bool(METADATA_KEY.fullmatch(key) and (is_binary or METADATA_TEXT.fullmatch(value)))
+
+
+def headers_failure(pairs: Any, options: Json) -> Json | None:
+    size = sum(len(key) + len(value) for key, value in pairs)
+    usual = max(HEADER_BYTES_MAX, options.get("grpc.max_metadata_size", 0) * 5 // 4)
+    limit = options.get("grpc.absolute_max_metadata_size", usual)
+    if size <= limit:
+        return None
+    return failure(
+        "RESOURCE_EXHAUSTED", f"received metadata size exceeds hard limit ({size} vs. {limit})"
+    )
 
 
 def unpacked(pairs: Any) -> tuple[Metadatum, ...]:

@@ -1,0 +1,265 @@
+// The example servers with bugs in how they store and return data, and with legal habits that look alike.
+
+export type Language = 'go' | 'javascript' | 'python';
+
+/** The first match of `old` in a file of the example is replaced. `$&` stands for the match. */
+export type Edit = readonly [file: 'server' | 'adapter' | 'disk', old: string, replacement: string];
+
+export interface Variant {
+  readonly edits: Partial<Record<Language, readonly Edit[]>>;
+  /** The files of the suite that decide. */
+  readonly tests: string;
+  /** The positions of `powerCuts` to try. Default: on. */
+  readonly powerCuts?: readonly boolean[];
+}
+
+export interface Bug extends Variant {
+  /** Matches the JSON report. */
+  readonly finds: RegExp;
+}
+
+const EITHER = [true, false];
+
+export const POWER_CUTS_OFF: Record<Language, Edit> = {
+  go: ['adapter', 'runtime.GOOS == "linux"', 'runtime.GOOS == ""'],
+  javascript: ['adapter', 'powerCuts: true', 'powerCuts: false'],
+  python: ['adapter', 'power_cuts=True', 'power_cuts=False'],
+};
+
+/** The files keep the entries that a conflict has removed. `count`: how many new ones they hide. */
+const replaysWrongly = (count: string): readonly Edit[] => [
+  ['server', 'let progress = [];', '$& let removed = [], removedAt = 0;'],
+  [
+    'server',
+    'log.splice(prevLogIndex + offset - snapshot.index,',
+    'const at = prevLogIndex + offset - snapshot.index; if (at < log.length) [removed, removedAt] = [log.slice(at), at]; log.splice(at,',
+  ],
+  [
+    'server',
+    'vote, snapshot, log })',
+    `vote, snapshot, log: log.toSpliced(removedAt, ${count}, ...removed) })`,
+  ],
+];
+
+const NEWEST_IN_LOG =
+  '(log.findLast((entry) => entry.key === key) ?? { value: values.get(key) }).value';
+
+export const BUGS: Record<string, Bug> = {
+  'write errors are ignored': {
+    tests: 'storage/failed-write-is-not-acknowledged.raft',
+    powerCuts: EITHER,
+    finds: /"rule":"entries-not-durable"/,
+    edits: {
+      javascript: [
+        [
+          'server',
+          'function save() {',
+          '$& try { replaceFile(); } catch {} }\nfunction replaceFile() {',
+        ],
+      ],
+      python: [['server', 'sys.exit(f"cannot save: {error}")', 'pass']],
+      go: [
+        [
+          'disk',
+          'check(errors.Join(json.NewEncoder(file).Encode(s), file.Sync(), file.Close()))',
+          'if errors.Join(json.NewEncoder(file).Encode(s), file.Sync(), file.Close()) != nil { return }',
+        ],
+      ],
+    },
+  },
+  'a compaction removes the file before it renames the new one': {
+    tests: 'clients/deletes-last.raft',
+    powerCuts: EITHER,
+    finds: /"rule":"cannot-recover"/,
+    edits: {
+      javascript: [
+        [
+          'server',
+          'fs.renameSync(',
+          'if (snapshot.index > 0 && log.length === 0) fs.rmSync(file); $&',
+        ],
+      ],
+      python: [
+        [
+          'server',
+          'os.replace(',
+          'if self.snapshot["index"] and not self.log:\n            os.remove(self.file)\n        $&',
+        ],
+      ],
+      go: [
+        [
+          'disk',
+          'check(os.Rename(',
+          'if s.SnapshotIndex > 0 && len(s.Log) == 1 { os.Remove(name) }; $&',
+        ],
+      ],
+    },
+  },
+  'the replay of the log skips a truncation': {
+    tests: 'replication/extra-tail-is-replaced.raft',
+    powerCuts: EITHER,
+    finds: /"rule":"disk-differs"/,
+    edits: { javascript: replaysWrongly('0') },
+  },
+  'the replay of the log keeps the first entry for each index': {
+    tests: 'replication/extra-tail-is-replaced.raft',
+    finds: /"rule":"entries-not-durable".*its disk has an entry of term/,
+    edits: { javascript: replaysWrongly('removed.length') },
+  },
+  'a snapshot’s second chunk is dropped': {
+    tests: 'snapshots/large-snapshot.raft',
+    finds: /"rule":"store-differs"/,
+    edits: {
+      go: [
+        [
+          'server',
+          'if r.has(request.LastIncludedIndex,',
+          'if len(fmt.Sprint(request.Data)) > 32<<10 { request.Data = nil }; $&',
+        ],
+      ],
+    },
+  },
+  'a snapshot is read back only up to 64 kB': {
+    tests: 'snapshots/large-snapshot.raft',
+    finds: /"rule":"store-differs"/,
+    edits: {
+      javascript: [
+        [
+          'server',
+          'new Map(snapshot.values)',
+          'new Map(snapshot.values.filter((_, at, all) => JSON.stringify(all.slice(0, at)).length < 65536))',
+        ],
+      ],
+    },
+  },
+  'a get returns the newest put in the log': {
+    tests: 'reads/write-that-is-lost.raft',
+    finds: /"property":"linearizability"/,
+    edits: { javascript: [['server', 'value: values.get(key)', `value: ${NEWEST_IN_LOG}`]] },
+  },
+  'a local get returns the newest put in the log': {
+    tests: 'reads/write-that-is-lost.raft',
+    finds: /stale from 0 expecting kept/,
+    edits: {
+      javascript: [
+        ['adapter', "reads: 'log'", "reads: 'local'"],
+        [
+          'server',
+          'if (command === undefined)',
+          `if (path === '/get') return [200, { value: ${NEWEST_IN_LOG} }]; $&`,
+        ],
+      ],
+    },
+  },
+  'a put is confirmed if the store already has its value': {
+    tests: 'clients/repeated-values.raft',
+    finds: /"property":"linearizability"/,
+    edits: {
+      javascript: [
+        [
+          'server',
+          'const isApplied =',
+          "if (path === '/set' && values.get(key) === value) return [200, {}]; $&",
+        ],
+      ],
+    },
+  },
+  'a put that the log already has counts as a duplicate': {
+    tests: 'clients/repeated-values.raft',
+    finds: /reads x expecting \\"on_call/,
+    edits: {
+      javascript: [
+        [
+          'server',
+          'const isApplied =',
+          "if (path === '/set' && log.some((entry) => entry.value === value)) return [200, {}]; $&",
+        ],
+      ],
+    },
+  },
+  'a value is cut at its first space': {
+    tests: 'clients/untidy-values.raft',
+    finds: /"rule":"store-differs".*changed by the server/,
+    edits: {
+      python: [['server', '= entry["value"]', '$&.split(" ")[0]']],
+      go: [
+        [
+          'server',
+          'r.store[entry.Key] = entry.Value',
+          'var word string; fmt.Sscan(entry.Value, &word); r.store[entry.Key] = word',
+        ],
+      ],
+    },
+  },
+  'the file is read in another encoding': {
+    tests: 'clients/untidy-values.raft',
+    finds: /changed by the server/,
+    edits: {
+      javascript: [['server', "readFileSync(file, 'utf8')", "readFileSync(file, 'latin1')"]],
+    },
+  },
+  'a line end in a value breaks the file': {
+    tests: 'clients/untidy-values.raft',
+    finds: /"rule":"cannot-recover"/,
+    edits: { javascript: [['server', 'snapshot, log })', "$&.replaceAll('\\\\n', '\\n')"]] },
+  },
+};
+
+export const LEGAL: Record<string, Variant> = {
+  'the example': {
+    tests: 'clients/untidy-values.raft clients/repeated-values.raft reads/write-that-is-lost.raft',
+    edits: { javascript: [], python: [], go: [] },
+  },
+  'a server that never syncs': {
+    tests: 'storage persistence',
+    powerCuts: [false],
+    edits: {
+      javascript: [
+        ['server', ', { flush: true }', ''],
+        ['server', 'fs.fsyncSync(folder);', ''],
+      ],
+      python: [
+        ['server', 'os.fsync(file)', 'pass'],
+        ['server', 'os.fsync(folder)', 'pass'],
+      ],
+      go: [
+        ['disk', 'file.Sync(), ', ''],
+        ['disk', 'folder.Sync(), ', ''],
+      ],
+    },
+  },
+  'a server that panics at a write error': {
+    tests: 'storage/failed-write-is-not-acknowledged.raft',
+    powerCuts: EITHER,
+    edits: {
+      go: [
+        [
+          'disk',
+          'check(errors.Join(json.NewEncoder(file).Encode(s), ',
+          'if err := json.NewEncoder(file).Encode(s); err != nil { panic(err) }; check(errors.Join(',
+        ],
+      ],
+    },
+  },
+  'a server that rejects untidy values': {
+    tests: 'clients/untidy-values.raft clients/repeated-values.raft',
+    edits: {
+      javascript: [
+        [
+          'server',
+          'const isApplied =',
+          "if (/[^\\w-]/.test(value)) return [400, { error: 'bad value' }]; $&",
+        ],
+      ],
+    },
+  },
+  'a get that returns bytes': {
+    tests: 'clients/untidy-values.raft',
+    edits: {
+      javascript: [
+        ['adapter', "post('/get', { key })", '$&.then((text) => text && Buffer.from(text))'],
+      ],
+      python: [['adapter', 'response["value"] if', '(response["value"] or "").encode() if']],
+    },
+  },
+};
