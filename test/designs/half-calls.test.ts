@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { createCluster, RaftFailure } from '../../api/index.ts';
 import type { TestOutcome } from '../../apps/cli/report/reporter.ts';
-import { sweep } from '../../apps/cli/run/sweep.ts';
+import { runSeedRange } from '../../apps/cli/run/sweep.ts';
 import { AssertionFailure } from '../../core/index.ts';
 import { parseFile, type RunOptions, runTest, Session, type TestResult } from '../../dsl/index.ts';
 import * as language from '../../dsl/index.ts';
@@ -183,7 +183,7 @@ slow.test(
 );
 
 test('a sweep over seeds does not count a skipped run as passed, and tries the other seeds', async () => {
-  const { seeds, result } = await sweep({ first: 1, last: 3 }, (seed) => {
+  const { seeds, result } = await runSeedRange({ first: 1, last: 3 }, (seed) => {
     const result = run(seed === 2 ? `${LED}; crash 1` : LED, { seed: String(seed) });
     return Promise.resolve({ result } as TestOutcome);
   });

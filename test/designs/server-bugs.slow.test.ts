@@ -42,6 +42,12 @@ test.each<[string, string, Edit, string]>([
     'crash',
   ],
   [
+    'a rejection lowers nextIndex to matchIndex',
+    'replication/rejection-before-any-match',
+    goesBackIf('serial === 0 && (peer.next = peer.match + 1) > 0'),
+    'crash',
+  ],
+  [
     'each later term restarts the timer',
     'elections/later-terms-restart-no-timer',
     ['node.ts', "if (hasChanged || role.kind !== 'follower') this", 'this'],
@@ -49,6 +55,36 @@ test.each<[string, string, Edit, string]>([
   ],
 ])('the suite finds the bug that %s, and passes without it', async (_, file, edit, rule) => {
   expect(findings(await edited('hobby', [edit]), file)).toContain(rule);
+  expect(findings(() => createDesign('hobby'), file)).toEqual([]);
+});
+
+test('the suite finds a node whose own timeout renews its trust in a lost leader', async () => {
+  const file = 'elections/own-timeout-ends-stickiness';
+  const asks = "node.become({ kind: 'pre-candidate', votes: new Set([node.id]) });";
+  const renews = `const { leader } = node; ${asks} [node.leader, node.heardAt] = [leader, node.now];`;
+  const faulty = await edited('always-pre-vote', [['election.ts', asks, renews]]);
+  expect(findings(faulty, file)).toEqual([expect.stringContaining('eventually client 9 got ok')]);
+  expect(findings(() => createDesign('always-pre-vote'), file)).toEqual([]);
+});
+
+test('the suite finds a follower that hides a replaced tail, and matches it later', async () => {
+  const file = 'replication/replaced-tail-stays-gone';
+  const faulty = await edited('hobby', [
+    [
+      'follower.ts',
+      'node.log.truncateFrom(index);',
+      'node.hidden = node.log.after(index); node.log.truncateFrom(index);',
+    ],
+    [
+      'follower.ts',
+      'const { log, on } = node;',
+      `const { log, on } = node;
+       const hidden = (node.hidden ?? []).filter((one) => one.index > log.last.index);
+       if (hidden.some((one) => one.index === previous.index && one.term === previous.term))
+         node.append(hidden);`,
+    ],
+  ]);
+  expect(findings(faulty, file)).toEqual(['term-falls-along-log']);
   expect(findings(() => createDesign('hobby'), file)).toEqual([]);
 });
 

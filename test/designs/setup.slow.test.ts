@@ -1,6 +1,8 @@
 // The suite's setup asks for nothing that a slow but correct Raft cannot do.
 
 import { expect, test } from 'vitest';
+import { missedAimsOf } from '../../apps/cli/suite/score.ts';
+import { parseFile } from '../../dsl/index.ts';
 import { createDesign } from '../../tools/designs/designs.ts';
 import { failureLine, inSuite, runSuite, suiteTests } from '../../tools/designs/suite.ts';
 import { SENDS_ON_HEARTBEATS } from './slow-leader.ts';
@@ -26,4 +28,16 @@ test('a torn write that cannot be set up fails a user’s test, but is only list
   expect(ofUser.verdict).toBe('failed');
   expect(ofSuite.verdict).toBe('passed');
   expect(ofSuite.gaps?.map(({ code }) => code)).toContain('state/no-such-write');
+});
+
+test.each([
+  ['hold pre-vote-request', ['`hold pre-vote-request` changed nothing: it caught no message']],
+  ['hold pre-vote-request  # keep: for other designs', []],
+  ['hold vote-request for 2', []],
+])('without pre-vote, a test of the suite with `%s` misses these aims: %j', (line, aims) => {
+  const { tests } = parseFile('a.raft', `cluster of 3\n${line}\ntime out 0\ntick 5\n`);
+  const [ofUser, ofSuite] = runSuite(() => createDesign('hobby'), [tests[0], inSuite(tests[0])]);
+  expect(ofSuite.verdict).toBe('passed');
+  expect(missedAimsOf(ofSuite)).toEqual(aims);
+  expect(missedAimsOf(ofUser)).toEqual([]);
 });

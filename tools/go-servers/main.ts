@@ -1,15 +1,17 @@
 // Tests the Go kit's RPCs on one correct Raft with each transport:
 //
-//   npm run go-servers -- [--whole] [--runs N] [VARIANT...]
+//   npm run go-servers -- [--whole] [--runs N] [VARIANT... | pauses | habits]
 //
 // Each variant must pass a few tests, or with --whole the suite, and some random runs. A new process must
 // give the same hashes, and three planted bugs must be red. The projects stay in .whitewater/go-servers.
+// `pauses` and `habits` are no variants: see pauses.ts and habits.ts.
 
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { buildProject, COMMAND, FIXTURES, simgo } from './project.ts';
+import { checkHabits } from './habits.ts';
+import { checkPauses } from './pauses.ts';
+import { buildProject, FIXTURES, simgo, whitewater } from './project.ts';
 import { BUGS, type Variant, VARIANTS } from './variants.ts';
 
 const { values, positionals } = parseArgs({
@@ -17,7 +19,17 @@ const { values, positionals } = parseArgs({
   options: { whole: { type: 'boolean', default: false }, runs: { type: 'string' } },
 });
 
-for (const name of positionals.length > 0 ? positionals : Object.keys(VARIANTS)) {
+for (const name of positionals.length > 0
+  ? positionals
+  : [...Object.keys(VARIANTS), 'pauses', 'habits']) {
+  if (name === 'pauses') {
+    checkPauses(values.whole);
+    continue;
+  }
+  if (name === 'habits') {
+    checkHabits(values.whole, values.runs);
+    continue;
+  }
   const variant = VARIANTS[name];
   assert(variant, `there is no variant ${name}, only ${Object.keys(VARIANTS).join(', ')}`);
   check(name, variant);
@@ -49,21 +61,4 @@ function check(name: string, variant: Variant): void {
       `${name}: ${/^.* on server\.go.*/m.exec(whitewater(folder, `${line} --jobs 1`))?.[0] ?? ''}`,
     );
   }
-}
-
-/** Returns the report. The command must fail with a bug, and pass without one. */
-function whitewater(cwd: string, line: string, bug = ''): string {
-  const words = [COMMAND, ...line.split(' '), '--adapter', 'bin/adapter'];
-  const env = { ...process.env, BUG: bug };
-  const { status, stdout, stderr } = spawnSync(process.execPath, words, {
-    cwd,
-    env,
-    encoding: 'utf8',
-  });
-  assert.equal(
-    status,
-    bug === '' ? 0 : 1,
-    `in ${cwd}: BUG=${bug} whitewater ${line}\n${stdout}${stderr}`,
-  );
-  return stdout;
 }

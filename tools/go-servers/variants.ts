@@ -1,5 +1,7 @@
 // The Go example server with other transports, with more features, and with bugs.
 
+import { FIELD_LOCKS } from './field-locks.ts';
+
 export type Edit = readonly [file: string, old: string, replacement: string];
 
 export interface Variant {
@@ -22,6 +24,17 @@ function grpc(version: string): Variant {
       fields('InstallSnapshot', 'lastIncluded'),
     ],
   };
+}
+
+/** With the code that protoc generates for protobuf's edition 2024: see generated/generate.sh. */
+function opaqueGrpc(): Variant {
+  const { files, edits } = grpc('current');
+  const generated = {
+    'server/peer.go': 'opaque-grpc.go',
+    'server/raft.pb.go': 'generated/raft.pb.go',
+    'server/raft_grpc.pb.go': 'generated/raft_grpc.pb.go',
+  };
+  return { files: { ...files, ...generated }, edits };
 }
 
 const MEMBERS: readonly Edit[] = [
@@ -73,7 +86,9 @@ export const VARIANTS: Readonly<Record<string, Variant | undefined>> = {
   http: { files: { 'server/peer.go': 'http.go' }, edits: [] },
   grpc: grpc('current'),
   'old-grpc': grpc('old'),
+  'opaque-grpc': opaqueGrpc(),
   members: { files: { 'server/members.go': 'members.go' }, edits: MEMBERS },
+  'field-locks': FIELD_LOCKS,
 };
 
 /** One build has all bugs, and the variable BUG turns one on. */

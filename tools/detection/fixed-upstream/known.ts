@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { SINCE } from '../../../apps/system/known/format.ts';
+import { FIELD_SINCE_VERSION } from '../../../apps/system/known/format.ts';
 import type { Finding } from '../../../sim/index.ts';
 import { LIBRARIES } from './libraries.ts';
 import type { Bug } from './list.ts';
@@ -23,7 +23,7 @@ export function knownFindingsFor(
     join(root, `adapters/known/${library}-${version}.json`);
   const path = existsSync(pathOf(after)) ? pathOf(after) : pathOf(LIBRARIES[library].newest);
   const list = JSON.parse(readFileSync(path, 'utf8'), (key, value: unknown) => {
-    if (Object.hasOwn(SINCE, key)) return undefined;
+    if (Object.hasOwn(FIELD_SINCE_VERSION, key)) return undefined;
     const isPath = key === 'scenario' && typeof value === 'string';
     return isPath && !value.startsWith('whitewater:') ? resolve(dirname(path), value) : value;
   }) as { implementation: { name: string }; findings: { cases: Case[] }[] };

@@ -3,7 +3,7 @@
 import { join, resolve } from 'node:path';
 import { Option } from '@commander-js/extra-typings';
 import { newProgram, nonEmpty, wholeNumber } from '../../../apps/cli/commander.ts';
-import { explain } from '../../../apps/cli/mistakes.ts';
+import { printErrorForUser } from '../../../apps/cli/mistakes.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
 import type { Host } from '../../../apps/system/host.ts';
 import { packageRoot } from '../../../apps/system/version.ts';
@@ -67,7 +67,7 @@ async function measureAll(options: Options, host: Host): Promise<ExitStatus> {
   for (const bugs of byPair(chosenBugs(options, root, host))) {
     const catches = await measure(bugs, { searches, root, host, onOther }).catch(async (error) => {
       if (host.interrupted.aborted || !(error instanceof UsageError)) throw error;
-      await explain(error, (text) => host.err.write(text));
+      await printErrorForUser(error, (text) => host.err.write(text));
       return undefined;
     });
     for (const bug of bugs) {

@@ -54,8 +54,8 @@ export async function search(
 /** The rule that broke, with its facts. A line that failed means nothing outside its file, so that is the file. */
 export function symptomOf({ trial, finding }: Failure): string | undefined {
   if (finding === undefined) return undefined;
-  const isOfLine = finding.property === 'statement' && 'scenario' in trial;
-  return isOfLine ? trial.scenario : findingName(finding);
+  const isFailedStatement = finding.property === 'statement' && 'scenario' in trial;
+  return isFailedStatement ? trial.scenario : findingName(finding);
 }
 
 /** `elections/split-vote.raft`, or `run 1.47`. */

@@ -6,7 +6,7 @@ import { checkedText } from '../../../apps/system/failures/verdict-words.ts';
 import { titleOf } from '../../../apps/system/known/cases.ts';
 import { readKnownFile } from '../../../apps/system/known/format.ts';
 import { Scenarios } from '../../../apps/system/known/scenarios.ts';
-import { standingOf } from '../../../apps/system/known/standing.ts';
+import { entryVerdictsOf } from '../../../apps/system/known/standing.ts';
 import { Verifier } from '../../../apps/system/known/verifier.ts';
 import type { LibraryCopy } from '../planting-go/copy.ts';
 import { type Fix, only, without } from './fix.ts';
@@ -77,7 +77,7 @@ async function verdictOn(fix: Fix, modules: Modules, job: VerdictJob): Promise<V
   const isShown = (): boolean => verifier.shown.size > 0;
   await verifier.verify((listed) => listed.entry === entry && !isShown(), signal);
   signal.throwIfAborted();
-  const { fixed, unfixed, undecided } = standingOf(file, verifier, {
+  const { fixed, unfixed, undecided } = entryVerdictsOf(file, verifier, {
     met: [],
     runs: {},
     commandOf: ({ kind }) => kind,

@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import { typedLine } from '../../../apps/cli/command-line.ts';
+import { commandLineWithOptions } from '../../../apps/cli/command-line.ts';
 import {
   decimal,
   newProgram,
@@ -10,7 +10,7 @@ import {
   runProgram,
   wholeNumber,
 } from '../../../apps/cli/commander.ts';
-import { drawnSeed } from '../../../apps/cli/run/seed.ts';
+import { resolveSeedOption } from '../../../apps/cli/run/seed.ts';
 import { isTicketSeed } from '../../../fuzz/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../../apps/system/exit.ts';
 import { replaceFile } from '../../../apps/system/files/replace.ts';
@@ -88,7 +88,7 @@ export async function runPlantedBuiltIn(
       shrink: typed.shrink && undefined,
     };
     return runBenchmark(
-      { ...typed, command: typedLine('npm run planted-built-in --', options) },
+      { ...typed, command: commandLineWithOptions('npm run planted-built-in --', options) },
       host,
       threads,
     );
@@ -113,7 +113,7 @@ interface Options {
 
 async function runBenchmark(options: Options, host: Host, threads: Threads): Promise<ExitStatus> {
   const { bugs, only, out, known: knownFiles, seeds, jobs = availableParallelism() } = options;
-  const { seed } = drawnSeed(options.seed);
+  const { seed } = resolveSeedOption(options.seed);
   if (!isTicketSeed(seed) || seed.length > SEED_LENGTH_MAX) {
     throw new UsageError(
       `${JSON.stringify(seed)} cannot be the start of a seed`,

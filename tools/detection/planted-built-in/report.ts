@@ -1,6 +1,6 @@
 // What the benchmark prints: a table that grows, or one JSON object per line.
 
-import { paintFor } from '../../../apps/cli/paint.ts';
+import { textStylesFor } from '../../../apps/cli/paint.ts';
 import { type Host, lineWidth, sentenceWidth, writeJson } from '../../../apps/system/host.ts';
 import { printable, renderTable, wrapped } from '../../../sim/view/index.ts';
 import type { BugCollection, UnusableBug } from './bugs.ts';
@@ -22,7 +22,7 @@ export interface Reporter {
 
 /** A table for people. */
 export function textReporter({ out }: Host, { targets, unusableBugs }: BugCollection): Reporter {
-  const style = paintFor(out);
+  const style = textStylesFor(out);
   const columns = columnsFor(targets, lineWidth(out));
   let isBegun = false;
   return {

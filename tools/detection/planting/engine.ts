@@ -45,6 +45,12 @@ export async function plantInCore(bug: Bug, sourceRoot = findSourceRoot()): Prom
   return build(['core/index.ts'], sourceRoot, plantedSources(bug, sourceRoot), bug.id);
 }
 
+/** Only the file `entry` and its imports, with `bug` in them. Errors: as `plantBug`. */
+export async function plantIn<Exports>(entry: string, bug: Bug): Promise<Exports> {
+  const sourceRoot = findSourceRoot();
+  return build([entry], sourceRoot, plantedSources(bug, sourceRoot), bug.id);
+}
+
 /** The files that differ in an engine with `bug`, by their path from the root. Errors: as `editSources`. */
 export function plantedSources(bug: Bug, sourceRoot: string): ReadonlyMap<string, string> {
   const edited = editSources(bug, (file) => readSource(sourceRoot, file));

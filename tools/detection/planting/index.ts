@@ -11,5 +11,6 @@ export {
   plantBug,
   type PlantedEngine,
   plantedSources,
+  plantIn,
   plantInCore,
 } from './engine.ts';

@@ -6,8 +6,8 @@ import { globSync } from 'tinyglobby';
 import { isInSuite } from '../../../apps/cli/suite/score.ts';
 import { engineOf, type Modules, type RunningTest } from '../../../apps/system/engine-loader.ts';
 import { runToEnd } from '../../../apps/system/execute.ts';
-import { portFor } from '../../../apps/system/files/port.ts';
-import { breathe } from '../../../apps/system/host.ts';
+import { fileReaderFor } from '../../../apps/system/files/port.ts';
+import { yieldToEventLoop } from '../../../apps/system/host.ts';
 import { testAt } from '../../../apps/system/known/suite-tests.ts';
 import type { ParsedFile, RandomProfile, TestCase, TestResult } from '../../../dsl/index.ts';
 import {
@@ -45,7 +45,7 @@ export function readScenario(
   root: string,
 ): ParsedFile {
   const path = resolve(root, file);
-  return parseFile(file, readFileSync(path, 'utf8'), portFor({ path }, root));
+  return parseFile(file, readFileSync(path, 'utf8'), fileReaderFor({ path }, root));
 }
 
 /** A test with the default seed. */
@@ -92,8 +92,8 @@ export async function runTrial(
 ): Promise<TrialResult> {
   const result = await runToEnd(start(modules), signal, {});
   // Ctrl-C also ends the adapter, which is no finding. One turn may end before signals are read.
-  await breathe();
-  await breathe();
+  await yieldToEventLoop();
+  await yieldToEventLoop();
   signal.throwIfAborted();
   const place = path === undefined ? undefined : testAt(path, result.test);
   const { isAccepted } = matchKnownBugs(modules.patterns ?? [], result, place);

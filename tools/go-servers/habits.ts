@@ -1,0 +1,44 @@
+// Correct Go servers with the habits of other people's servers. One build of
+// fixtures/go-servers/habits has them all, and its habits.go says what each habit means.
+
+import { readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { compile, FIXTURES, whitewater, writeProject } from './project.ts';
+import type { Edit } from './variants.ts';
+
+export const SERVERS = {
+  polling: ['applies-by-timer', 'repeats-snapshots', 'forwards'],
+  workers: ['applies-by-goroutine', 'saves-by-goroutine', 'read-index', 'batches'],
+  chunked: ['sends-chunks', 'field-locks', 'read-index', 'batches', 'steps-back'],
+} as const;
+
+export type Habit = (typeof SERVERS)[keyof typeof SERVERS][number];
+
+export const HABITS_FOLDER = resolve('.whitewater/go-servers/habits');
+
+const ADAPTER: readonly Edit[] = [
+  ['adapter.go', 'sockets.Run(', 'run('],
+  ['adapter.go', 'Commit: r.commit,', '$& Applied: r.applied,'],
+];
+
+export function buildHabits(): void {
+  const own = readdirSync(join(FIXTURES, 'habits'));
+  const files = Object.fromEntries(own.map((file) => [`server/${file}`, `habits/${file}`]));
+  writeProject(HABITS_FOLDER, {
+    files: { ...files, 'server/field-locks.go': 'field-locks.go' },
+    edits: ADAPTER,
+  });
+  compile(HABITS_FOLDER);
+}
+
+/** Each server must pass random runs, and with `isWhole` the suite. */
+export function checkHabits(isWhole: boolean, runs = '3'): void {
+  buildHabits();
+  const lines = [...(isWhole ? ['suite'] : []), `fuzz --seed 1 --runs ${runs}`];
+  for (const [name, habits] of Object.entries(SERVERS)) {
+    for (const line of lines) {
+      const report = whitewater(HABITS_FOLDER, `${line} --jobs 1`, '', habits.join());
+      console.log(`${name}: ${/^.* on server\.go.*/m.exec(report)?.[0] ?? ''}`);
+    }
+  }
+}
