@@ -29,6 +29,15 @@ it('a library that rejects each attempt at a command has answered them all', () 
   expect(failureOf(RETRIED)).toBe('passed');
 });
 
+it('a retry may share an entry, but not that of another command', () => {
+  const dropping = (): ReturnType<typeof createAnswerer> => {
+    const answer = createAnswerer();
+    return (call) => (call.call === 'propose' && call.data.endsWith(' b') ? {} : answer(call));
+  };
+  const text = RETRIED.replace('tick 30', 'tick 10; client 2 sends b to 0; tick 30');
+  expect(failureOf(text, dropping)).toContain('neither answers nor rejects the command c2.1');
+});
+
 it('one that drops all attempts and rejects only one of them still fails', () => {
   const dropping = (): ReturnType<typeof createAnswerer> => {
     const answer = createAnswerer();
@@ -64,4 +73,9 @@ it('`if possible` allows for a Raft that merges writes, but not for a node that 
   expect(after('disk 0 completes 3 writes if possible; check 0.commitIndex is 4')).toBe('passed');
   expect(after('disk 0 completes 3 writes')).toContain('so many writes');
   expect(after('crash 0; disk 0 completes 1 write if possible')).toContain('a node that runs');
+});
+
+it('the heartbeats of a host probe for missing entries, as its adapter declares', () => {
+  const text = 'cluster of 3; elect 0; tick 9; drop all append-request with entries for 60';
+  expect(failureOf(`${text}; client 1 sends foo; tick 70`)).toBe('passed');
 });

@@ -103,6 +103,10 @@ it('the state machine bounds each list and the whole state, also after a snapsho
   expect([...'aabcdefghijklmn'].filter(fits).join('')).toBe('abcdefghijklm');
   machine = Machine.ofText(machine.toText());
   expect(fits('z')).toBe(false);
+  // Only the commands of earlier releases have that lower limit.
+  const fitsNow = (length: number): boolean =>
+    machine.apply({ command: JSON.stringify(['z', 'x'.repeat(length), 2]) }).outcome === 'done';
+  expect([300_000, 199_994, 199_993, 0].map(fitsNow)).toEqual([true, false, true, false]);
 });
 
 it('a client ignores what is not a response', async () => {

@@ -128,6 +128,7 @@ describe('requests', () => {
     { kind: 'change', change: { kind: 'set', voters: new Set([0]) } },
     change({ kind: 'add', node: 65_536 }),
     change({ kind: 'set', voters: [0, -1] }),
+    change({ kind: 'set', voters: [0], learners: [-1] }),
     change({ kind: 'replace', node: 0, by: 0 }),
   ])('%j throws, and the host goes on', (ask) => {
     const cluster = new Hosts({ founders: [0] }).tick(30);

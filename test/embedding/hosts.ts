@@ -1,7 +1,14 @@
 // Hosts in one process, driven only through their public calls. Records and messages pass through JSON.
 
 import seedrandom from 'seedrandom';
-import type { Answer, Ask } from '../../core/client/index.ts';
+import {
+  type Answer,
+  type Ask,
+  type Outcome,
+  type SessionAsk,
+  SessionClient,
+  type SessionOutbox,
+} from '../../core/client/index.ts';
 import {
   FIRST_RECORD,
   Host,
@@ -9,7 +16,7 @@ import {
   type StateMachine,
   type StoredRecord,
 } from '../../core/host/index.ts';
-import { type Entry, type Message, NO_REQUEST } from '../../core/index.ts';
+import { type CoreEvent, type Entry, type Message, NO_REQUEST } from '../../core/index.ts';
 
 export const copyOf = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
 export const command = (text: string): Ask => ({ kind: 'command', command: text });
@@ -48,9 +55,13 @@ export class Hosts {
   readonly random: () => number;
   wire: { message: Message; deliver: () => void }[] = [];
   sent = 0;
+  now = 0;
   /** Other messages are lost, and other disks stall. */
   passes: (message: Message) => boolean = () => true;
   syncs: (id: number) => boolean = () => true;
+  /** How much longer than usual a write takes. */
+  writeTicks: (record: StoredRecord, id: number) => number = () => 0;
+  readonly events: (CoreEvent & { id: number; at: number })[] = [];
   private readonly settings: Partial<HostSettings>;
 
   constructor(settings: Partial<HostSettings> = {}, durable: number[] = [], seed = 1) {
@@ -75,11 +86,14 @@ export class Hosts {
       id,
       founders: [0, 1, 2],
       random: this.random,
+      onEvent: (event) => this.events.push({ ...event, id, at: this.now }),
       machine: this.machines[id],
       store: {
         read: () => copyOf(disk),
         write: (record, done) => {
+          const due = this.now + this.writeTicks(record, id);
           this.writes[id] = () => {
+            if (this.now < due) return;
             this.writes[id] = undefined;
             if (record.kind === 'checkpoint') disk.length = 0;
             disk.push(copyOf(record));
@@ -108,6 +122,7 @@ export class Hosts {
   /** A message and a write each take one tick. */
   tick(count = 1): this {
     for (let ticks = 0; ticks < count; ticks++) {
+      this.now += 1;
       for (const { message, deliver } of this.wire.splice(0)) if (this.passes(message)) deliver();
       this.writes.forEach((write, id) => this.syncs(id) && write?.());
       this.hosts.forEach((host) => host.tick());
@@ -115,12 +130,17 @@ export class Hosts {
     return this;
   }
 
+  count(kind: CoreEvent['kind'], id?: number): number {
+    return this.events.filter((event) => event.kind === kind && event.id === (id ?? event.id))
+      .length;
+  }
+
   isolate(id: number): void {
     this.passes = ({ from, to }) => from !== id && to !== id;
   }
 
   /** The list that gets the answers. */
-  send(ask: Ask, request = NO_REQUEST, to = this.leader): (Answer | null)[] {
+  send(ask: Ask | SessionAsk, request = NO_REQUEST, to = this.leader): (Answer | null)[] {
     const answers: (Answer | null)[] = [];
     this.hosts[to].serve(request, ask, (answer) => answers.push(answer));
     return answers;
@@ -130,6 +150,46 @@ export class Hosts {
     const answers = this.send(...parameters);
     while (answers.length === 0) this.tick();
     return answers[0];
+  }
+
+  /** A client with an issued session. `run` carries out one operation. */
+  client(patience = { timeout: 300, retry: 20, pause: 2 }) {
+    const client = new SessionClient();
+    const inbox: ((out: SessionOutbox) => void)[] = [];
+    const outcomes: Outcome[] = [];
+    const nodes = [0, 1, 2].filter((id) => id in this.hosts);
+    const driver = {
+      client,
+      outcomes,
+      /** The delivery of each request so far, to repeat it. */
+      sent: [] as (() => void)[],
+      hears: true,
+      submit: (ask: Ask) => client.submit({ ask, to: null, redirects: true }, this.now),
+      step: (): void => {
+        const out: SessionOutbox = { requests: [], ended: [] };
+        for (const take of inbox.splice(0)) if (driver.hears) take(out);
+        client.advance(this.now, nodes, patience, out);
+        outcomes.push(...out.ended.map(({ outcome }) => outcome));
+        for (const { to, request, ask } of copyOf(out.requests)) {
+          const deliver = (): void =>
+            this.hosts[to].serve(request, ask, (answer) => {
+              if (answer === null) return;
+              inbox.push((own) =>
+                client.receive(to, request, answer, this.now, nodes, patience, own),
+              );
+            });
+          driver.sent.push(deliver);
+          deliver();
+        }
+      },
+      finish: (): Outcome => {
+        const { length } = outcomes;
+        for (driver.step(); outcomes.length === length; driver.step()) this.tick();
+        return outcomes[length];
+      },
+      run: (ask: Ask): Outcome => (driver.submit(ask), driver.finish()),
+    };
+    return driver;
   }
 
   private post(message: Message, take: (copy: Message) => void): void {

@@ -9,13 +9,13 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { Redis } from 'ioredis';
-import { type Job, JOB_RUNS_MAX, queueOf, VERSION } from '../../apps/cli/fleet/jobs.ts';
-import type { Summary } from '../../apps/cli/fuzz/schemas.ts';
+import { type Job, JOB_RUNS_MAX, queueNameOf, VERSION } from '../../apps/cli/fleet/jobs.ts';
+import type { RangeSummary } from '../../apps/cli/fuzz/schemas.ts';
 import { identityOf } from '../../apps/cli/fuzz/subject.ts';
 import { TASKS } from '../../apps/cli/fuzz/threads/tasks.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { Address } from '../../apps/system/queue/address.ts';
-import { consume, type Done } from '../../apps/system/queue/consumer.ts';
+import { consume, type JobResult } from '../../apps/system/queue/consumer.ts';
 import { Heartbeat } from '../../apps/system/workers/index.ts';
 import { grouped } from '../../sim/view/index.ts';
 import { progress, root, wholeNumber } from './processes.ts';
@@ -103,15 +103,19 @@ async function compareWorkers(runs: number, rounds: number): Promise<void> {
 async function simulateWorkers(signal: AbortSignal): Promise<void> {
   const modules = await loadModules();
   const identity = await identityOf({ modules, tested: {}, names: { bug: null } });
-  let sample: Summary['totals'] | undefined;
-  const work = (data: unknown): Promise<Done> => {
+  let sample: RangeSummary['totals'] | undefined;
+  const work = (data: unknown): Promise<JobResult> => {
     const job = data as Extract<Job, { range: unknown }>;
     sample ??= TASKS.batch(modules, { ...job, from: 0, to: JOB_RUNS_MAX }, new Heartbeat())?.totals;
     const totals = { ...sample, runs: job.range.to - job.range.from };
     return Promise.resolve({ answer: { version: VERSION, summary: { totals, different: [] } } });
   };
   const card = { name: 'simulated', jobs: SIMULATED_JOBS, tests: identity.name };
-  const queue = { address: new Address(server.url), name: queueOf(identity), patienceMs: 60_000 };
+  const queue = {
+    address: new Address(server.url),
+    name: queueNameOf(identity),
+    patienceMs: 60_000,
+  };
   await consume({ ...queue, card, signal, note: progress, onReady: () => undefined }, work);
 }
 

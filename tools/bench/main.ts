@@ -17,6 +17,7 @@ const BENCHMARKS = new Map([
   ['repeats', ['tools/bench/repeats.ts']],
   ['editor', [BUILD, 'tools/bench/editor.ts']],
   ['fleet', [BUILD, 'tools/bench/fleet.ts']],
+  ['service', [BUILD, 'tools/bench/service/main.ts']],
   ['page', [BUILD, 'apps/web/build/main.ts', 'apps/web/check/scale.ts']],
 ]);
 

@@ -44,6 +44,15 @@ const HELLO: HelloAnswer = {
     'leaseReads',
     'leaseDriftPercent',
   ],
+  settings: [
+    // 0 stands for the default policy, which the next setting makes reachable for a short run.
+    { name: 'snapshotEvery', min: 0, max: 100, usual: 0 },
+    { name: 'snapshotLogSizeMin', min: 300, max: 5000, usual: 5000 },
+    { name: 'snapshotKeep', min: 0, max: 100, usual: 2 },
+    { name: 'issuedSessions', min: 0, max: 1, usual: 0, shared: true },
+    // Many tests of the suite make such a change on purpose.
+    { name: 'refusesUnsafeChanges', min: 0, max: 1, usual: 0 },
+  ],
   contract: {
     configuration: 'append',
     applies: 'during-write',

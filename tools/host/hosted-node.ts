@@ -5,8 +5,9 @@ import type { Answer, Ask } from '../../core/client/index.ts';
 import { Host, type StateMachine, type StoredRecord } from '../../core/host/index.ts';
 import * as core from '../../core/index.ts';
 import type { AdapterOutput, Call } from '../../sim/protocol/index.ts';
+import { inSession, issuedIn } from './issued-sessions.ts';
 import { LogWatcher } from './log-watcher.ts';
-import { durableFrom, entryTo, messageTo, requestIn, snapshotTo } from './translate.ts';
+import { durableFrom, entryTo, messageTo, requestIn, settingsOf, snapshotTo } from './translate.ts';
 
 type Status = NonNullable<AdapterOutput['status']>;
 
@@ -19,10 +20,15 @@ export class HostedNode {
   private readonly unanswered = new Map<core.MessageId, core.OnResponse>();
   private output: AdapterOutput = {};
   private lastMessageId = 0;
+  private ticks = 0;
   private onWritten: (() => void) | undefined;
   private failsWrite = false;
   /** The simulator's state machine, as it was last offered. */
-  private offered = '';
+  private offered = { index: 0, data: '' };
+  /** Whether the host's own policy wants a snapshot now. */
+  private readonly isSnapshotDue: () => boolean;
+  private readonly usesIssuedSessions: boolean;
+  private isOpeningSession = false;
   /** What was reported last. */
   private status = '';
   private applied: core.LogIndex;
@@ -34,6 +40,13 @@ export class HostedNode {
     this.memory = new LogWatcher(state);
     this.disk = new LogWatcher(state);
     this.storedSnapshot = state.snapshot?.index ?? 0;
+    const {
+      snapshotEvery = 0,
+      issuedSessions,
+      refusesUnsafeChanges,
+      ...policy
+    } = settingsOf(start);
+    this.usesIssuedSessions = issuedSessions === 1;
     let seed = start.seed;
     this.host = new Host({
       id: start.id,
@@ -55,25 +68,39 @@ export class HostedNode {
         cancel: (id) => this.unanswered.delete(id),
       },
       random: () => (seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0) / 2 ** 32,
-      snapshotEvery: 0,
+      clock: () => this.ticks,
+      ...policy,
+      ...(snapshotEvery > 0 && { snapshotEvery }),
+      refusesUnsafeChanges: refusesUnsafeChanges === 1,
       onEvent: ({ kind }) => {
         if (kind === 'snapshot-installed') this.installed = this.host['node'].snapshot;
         if (kind === 'transfer-aborted') this.output.transferAborted = true;
       },
     });
     this.applied = this.host.status.lastApplied;
+    const snapshots = this.host['snapshots'];
+    this.isSnapshotDue = snapshots['isDue'].bind(snapshots);
+    snapshots['isDue'] = () => this.isSnapshotDue() && this.hasState();
+  }
+
+  /** Only the simulator has the state, so a snapshot that is due waits for the call `snapshot`. */
+  private hasState(): boolean {
+    if (this.offered.index === this.host.status.lastApplied) return true;
+    this.output.wantsSnapshot = true;
+    return false;
   }
 
   answer(call: Call): AdapterOutput {
     if (this.host.status.role === 'stopped') return {};
     this.output = {};
+    const { storedSnapshot } = this;
     try {
       this.pass(call);
     } catch (error) {
       const { message, cause } = error as Error;
       return cause === WRITE_ERROR ? { stopped: message } : { panic: message };
     }
-    this.reportState();
+    this.reportState(storedSnapshot);
     return this.output;
   }
 
@@ -81,6 +108,7 @@ export class HostedNode {
     const { host } = this;
     switch (call.call) {
       case 'tick':
+        this.ticks += 1;
         return host.tick();
       case 'step': {
         const message = call.body as core.Message;
@@ -99,7 +127,7 @@ export class HostedNode {
         this.failsWrite = true;
         return;
       case 'propose':
-        return this.serve('propose', call.data, { kind: 'command', command: call.data });
+        return this.propose(call.data);
       case 'read': {
         const manner = call.lease === true ? 'lease' : 'index';
         return this.serve('read', call.request, { kind: 'read', query: '', manner });
@@ -124,7 +152,7 @@ export class HostedNode {
     }
   }
 
-  /** Tests choose when elections and snapshots happen. The host carries out the output as usual. */
+  /** Tests can also order elections and snapshots. The host carries out the output as usual. */
   private steer(call: Call, node: core.Node, out: core.Output): void {
     if (call.call === 'timeout') core.setElectionTimeout(node, call.ticks);
     if (call.call === 'compact') core.compactLog(node, call.index, out);
@@ -133,14 +161,33 @@ export class HostedNode {
       core.campaign(node, { preVote: node.options.preVote && !force, force }, out);
     }
     if (call.call === 'snapshot' && call.snapshot.index === this.host.status.lastApplied) {
-      this.offered = call.snapshot.data;
+      this.offered = call.snapshot;
+      if (this.isSnapshotDue()) return;
       core.takeSnapshot(node, this.host['applier'].snapshot(), out);
+      this.host['snapshots'].restart();
     }
   }
 
-  private serve(call: 'propose' | 'read' | 'change', request: string, ask: Ask): void {
+  /** A client without its session is refused, and tries again once the cluster has issued it. */
+  private propose(command: string): void {
+    const own = requestIn(command);
+    const { sessions } = this.host['applier'];
+    const id = this.usesIssuedSessions ? inSession(own, issuedIn(sessions.stored())) : own;
+    if (id !== undefined) return this.serve('propose', command, { kind: 'command', command }, id);
+    this.output.refused = 'no session yet';
+    if (this.isOpeningSession) return;
+    this.isOpeningSession = true;
+    this.host.serve(core.NO_REQUEST, { kind: 'session' }, () => (this.isOpeningSession = false));
+  }
+
+  private serve(
+    call: 'propose' | 'read' | 'change',
+    request: string,
+    ask: Ask,
+    id = requestIn(request),
+  ): void {
     const first = this.output;
-    this.host.serve(requestIn(request), ask, (answer: Answer | null) => {
+    this.host.serve(id, ask, (answer: Answer | null) => {
       const { output } = this;
       if (answer === null) {
         // The outcome of any other request is unknown, for which the protocol has no report.
@@ -169,7 +216,7 @@ export class HostedNode {
         return { outcome: 'done', value };
       },
       read: () => '',
-      snapshot: () => this.offered,
+      snapshot: () => this.offered.data,
       restore: () => undefined,
       ...(applied && {
         applied: { index: applied.index, term: this.disk.log.termAt(applied.index) ?? 0 },
@@ -210,11 +257,17 @@ export class HostedNode {
     const isNew = snapshot !== null && snapshot.index > this.storedSnapshot;
     this.storedSnapshot = snapshot?.index ?? 0;
     const log = new core.Log(entries, base);
-    if (!this.disk.log.holds(base.index, base.term)) return this.disk.changeTo(log, snapshot);
-    return { ...this.disk.changeTo(log, null), ...(isNew && { taken: snapshotTo(snapshot) }) };
+    // The node's own snapshot replaces the stored log too, if it covers entries that were not
+    // written.
+    const replacement = this.disk.log.holds(base.index, base.term) ? null : snapshot;
+    return {
+      ...this.disk.changeTo(log, replacement),
+      ...(isNew && { taken: snapshotTo(snapshot) }),
+    };
   }
 
-  private reportState(): void {
+  /** The simulator learns of a snapshot from its write, and only then of the compaction. */
+  private reportState(knownSnapshot: core.LogIndex): void {
     const { output, installed } = this;
     const { log, votedFor: vote } = this.host['node'];
     const { role, term, leader, commitIndex: commit, lastApplied } = this.host.status;
@@ -222,7 +275,7 @@ export class HostedNode {
     if (status !== this.status)
       output.status = { role: role as Status['role'], term, vote, leader, commit };
     this.status = status;
-    const change = this.memory.changeTo(log, installed);
+    const change = this.memory.changeTo(log, installed, knownSnapshot);
     if (Object.keys(change).length > 0) output.memory = [change];
     this.installed = null;
     this.applied = installed?.index ?? this.applied;

@@ -13,8 +13,11 @@ export class LogWatcher {
     this.log = new Log(entries, base);
   }
 
-  /** `installed` is a snapshot that has replaced the log since the last call. */
-  changeTo(now: Log, installed: Snapshot | null): LogChange {
+  /**
+   * `installed` is a snapshot that has replaced the log since the last call. A compaction beyond
+   * `covered` is left to a later call.
+   */
+  changeTo(now: Log, installed: Snapshot | null, covered = Infinity): LogChange {
     const { log } = this;
     const change: LogChange = {};
     if (installed !== null) {
@@ -22,7 +25,8 @@ export class LogWatcher {
       log.resetTo(installed);
     }
     let same = Math.min(log.lastIndex, now.lastIndex);
-    while (same > log.baseIndex && log.checksumAt(same) !== now.checksumAt(same)) same--;
+    const base = Math.max(log.baseIndex, now.baseIndex);
+    while (same > base && log.checksumAt(same) !== now.checksumAt(same)) same--;
     if (same < log.lastIndex) {
       change.truncate = same + 1;
       log.truncateFrom(same + 1);
@@ -32,7 +36,7 @@ export class LogWatcher {
       change.entries = entries.map(entryTo);
       for (const entry of entries) log.append(entry);
     }
-    if (now.baseIndex > log.baseIndex) {
+    if (now.baseIndex > log.baseIndex && now.baseIndex <= covered) {
       change.compact = now.baseIndex;
       log.compactTo(now.baseIndex);
     }

@@ -6,11 +6,13 @@ import { type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort, RandomRun } from '../../fuzz/index.ts';
 import { grouped, NEWEST_EDITION as edition } from '../../sim/index.ts';
 import { Adapter, connectionTo } from '../../sim/protocol/index.ts';
-import { failureLine, suiteTests } from '../designs/suite.ts';
+import { suiteTests } from '../designs/suite.ts';
 import { failedConformanceChecks } from '../designs/trial.ts';
 import { createAnswerer } from './answerer.ts';
+import { problemOf, runUnderLoad } from './under-load.ts';
 
 const ADAPTER = '"node .whitewater/host/adapter.js"';
+const LOAD_SEEDS = ['1', '2', '3'];
 const OUT = 'whitewater-out/host';
 
 const { runs, first, suite } = new Command('npm run host --')
@@ -25,6 +27,7 @@ if (suite) {
   for (const failure of failedConformanceChecks(createAnswerer))
     fail(failure, `check-adapter ${ADAPTER}`);
   summarize('tests of the suite', suiteResults());
+  summarize('tests under load', loadResults());
 }
 summarize('random runs', randomResults());
 const { user, system } = process.cpuUsage();
@@ -36,11 +39,23 @@ function* suiteResults(): Iterable<TestResult> {
     run.scope.world.settings.hostsHelp = false;
     while (!run.advance(1000));
     const result = run.result();
-    if (result.verdict !== 'passed' && result.verdict !== 'skipped') {
+    const problem = result.verdict === 'skipped' ? undefined : problemOf(result);
+    if (problem !== undefined) {
       const words = `run ${result.file}:${result.line} --seed 1 --edition ${edition}`;
-      fail(failureLine(result) ?? result.verdict, `${words} --adapter ${ADAPTER}`);
+      fail(problem, `${words} --adapter ${ADAPTER}`);
     }
     yield result;
+  }
+}
+
+function* loadResults(): Iterable<TestResult> {
+  for (const seed of LOAD_SEEDS) {
+    for (const result of runUnderLoad(createAnswerer, seed)) {
+      const problem = problemOf(result);
+      const words = `run ${result.file}:${result.line} --seed ${seed} --adapter ${ADAPTER}`;
+      if (problem !== undefined) fail(problem, words);
+      yield result;
+    }
   }
 }
 
@@ -54,13 +69,11 @@ function* randomResults(): Iterable<TestResult> {
     run['run'].scope.world.settings.hostsHelp = false;
     while (!run.advance(1000));
     const result = run.result();
-    if (result.verdict !== 'passed') {
+    const problem = problemOf(result);
+    if (problem !== undefined) {
       mkdirSync(OUT, { recursive: true });
       writeFileSync(`${OUT}/${seed}.raft`, run.planText());
-      fail(
-        `${seed} ${failureLine(result) ?? result.verdict}`,
-        `run ${OUT}/${seed}.raft --adapter ${ADAPTER}`,
-      );
+      fail(`${seed} ${problem}`, `run ${OUT}/${seed}.raft --adapter ${ADAPTER}`);
     }
     yield result;
   }

@@ -1,5 +1,6 @@
 // Between the data of the built-in Raft and that of the adapter protocol.
 
+import type { StoredSessions } from '../../core/host/index.ts';
 import {
   type Configuration,
   configurationOf,
@@ -14,6 +15,7 @@ import {
   type Snapshot,
 } from '../../core/index.ts';
 import type { AdapterOutput, Call } from '../../sim/protocol/index.ts';
+import { inSession, issuedIn } from './issued-sessions.ts';
 
 type Start = Call<'start'>;
 type Members = Start['members'];
@@ -21,11 +23,19 @@ type ProtocolEntry = Start['entries'][number];
 type ProtocolSnapshot = NonNullable<Start['snapshot']>;
 type ProtocolMessage = NonNullable<AdapterOutput['messages']>[number];
 
+/** The values of the settings that the adapter declares, by name. */
+export function settingsOf({ settings = [] }: Start): Partial<Record<string, number>> {
+  return Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+}
+
 /** The disk of a node. `state` has the base of its log. */
-export function durableFrom({ term, vote, state, snapshot, entries: given }: Start): DurableState {
+export function durableFrom(start: Start): DurableState {
+  const { term, vote, state, snapshot, entries: given } = start;
+  const issued = settingsOf(start).issuedSessions === 1 ? issuedOnDisk(start) : undefined;
   const base = state === undefined ? LOG_START : (JSON.parse(state) as LogBase);
   const entries: Entry[] = [];
-  for (const entry of given) entries.push(entryFrom((entries.at(-1) ?? base).checksum, entry));
+  for (const entry of given)
+    entries.push(entryFrom((entries.at(-1) ?? base).checksum, entry, issued));
   return {
     term,
     votedFor: vote,
@@ -35,26 +45,42 @@ export function durableFrom({ term, vote, state, snapshot, entries: given }: Sta
   };
 }
 
+function issuedOnDisk({ snapshot, entries }: Start): number[] {
+  const header = snapshot ? snapshotFrom({ ...snapshot, data: '' }).data : '{}';
+  const log = entries.map(
+    ({ index, kind, data = '' }) => ({ index, kind: kind ?? 'command', command: data }) as const,
+  );
+  return issuedIn(JSON.parse(header) as StoredSessions, log);
+}
+
 /** A command begins with its request id, as in `3.17 foo`. */
 export function requestIn(command: string): RequestId {
   const match = /^(-?\d+)\.(\d+) /.exec(command);
   return match === null ? NO_REQUEST : { client: Number(match[1]), sequence: Number(match[2]) };
 }
 
-function entryFrom(previous: number, entry: ProtocolEntry): Entry {
+function entryFrom(previous: number, entry: ProtocolEntry, issued?: readonly number[]): Entry {
+  const request = requestIn(entry.data ?? '');
   const { index, term, kind = 'command', data: command = '', members } = entry;
   const configuration = members === undefined ? null : configurationFrom(members);
   return makeEntry(previous, index, term, {
     kind,
     command,
     configuration,
-    request: requestIn(command),
+    request: (issued && inSession(request, issued)) ?? request,
   });
 }
 
 export function entryTo({ index, term, kind, command, configuration }: Entry): ProtocolEntry {
   if (kind === 'command') return { index, term, data: command };
-  return { index, term, kind, ...(configuration && { members: membersTo(configuration) }) };
+  const note = command !== '' && { data: command };
+  return {
+    index,
+    term,
+    kind,
+    ...note,
+    ...(configuration && { members: membersTo(configuration) }),
+  };
 }
 
 function configurationFrom({

@@ -1,0 +1,38 @@
+// `Host` bears a steady load, and the simulator sees each way in which release 1.1.0 did not.
+
+import { expect, it } from 'vitest';
+import { type BugEdit, plantIn } from '../../tools/detection/planting/index.ts';
+import * as clean from '../../tools/host/answerer.ts';
+import { problemOf, runUnderLoad } from '../../tools/host/under-load.ts';
+
+function problemsOf({ createAnswerer }: typeof clean): (string | undefined)[] {
+  return runUnderLoad(createAnswerer, '1').map((result) => problemOf(result));
+}
+
+async function problemsWith(...edits: BugEdit[]): Promise<(string | undefined)[]> {
+  const about = { category: 'snapshot', property: 'convergence', summary: '', source: '' } as const;
+  return problemsOf(await plantIn('tools/host/answerer.ts', { id: 'host', ...about, edits }));
+}
+
+it('a host catches up, and keeps leading through slow checkpoints', () => {
+  expect(problemsOf(clean)).toEqual([undefined, undefined, undefined, undefined]);
+});
+
+it('a host that compacts during a transfer sends one snapshot after the other', async () => {
+  const [joins, returns] = await problemsWith({
+    file: 'core/host/snapshot-policy.ts',
+    find: 'compactionLimit(this.node)',
+    replace: 'Infinity',
+  });
+  expect(joins).toMatch(/^behind-under-load: n3 .* 4 snapshots/);
+  expect(returns).toMatch(/^behind-under-load: n2 .* 4 snapshots/);
+});
+
+it('a host that takes a slow checkpoint for a stalled disk deposes its leader', async () => {
+  const problems = await problemsWith({
+    file: 'core/host/host.ts',
+    find: 'excuseDisk(node);',
+    replace: ';',
+  });
+  expect(problems.at(-1)).toMatch(/^outage-under-load: .* n0 stops leading .* writing a snapshot/);
+});
