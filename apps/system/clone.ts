@@ -1,5 +1,5 @@
-// `--bug` plants a known bug in the Raft implementation, to see that it is found. That needs the sources, so it works in a
-// clone of the repository only, where the tool for it is beside this command.
+// `--bug` plants a bug in the built-in Raft, to show that the checks find it. Planting needs the
+// sources and a tool, so it works only in a clone of the repository.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import type * as Planting from '../../tools/detection/planting/for-command.ts';
 import { UsageError } from './exit.ts';
 import { packageRoot } from './version.ts';
 
-/** The source of the tool, or its bundle. The installed package has neither. */
+/** The planting tool's source file or bundle. The installed package has neither. */
 const TOOL = pathToFileURL(
   join(
     packageRoot(),
@@ -19,7 +19,7 @@ const TOOL = pathToFileURL(
   ),
 );
 
-/** The option, which the help shows in a clone only. */
+/** The option `--bug`, which the help shows only in a clone. */
 export function bugOption(): Option<'--bug <folder>'> {
   const option = new Option(
     '--bug <folder>',
@@ -28,12 +28,15 @@ export function bugOption(): Option<'--bug <folder>'> {
   return option.hideHelp(!existsSync(TOOL)).conflicts('adapter');
 }
 
-/** The tool. Errors: a `UsageError` outside of a clone. */
+/** Loads the planting tool. Errors: a `UsageError` outside a clone. */
 export function loadPlanting(): Promise<typeof Planting> {
   return loadTool('--bug');
 }
 
-/** For `whitewater zoo` of 0.1.0, which is now `npm run planted-built-in`. Errors: as `loadPlanting`. */
+/**
+ * Loads the tool behind `npm run planted-built-in`, for the command `whitewater zoo` of 0.1.0.
+ * Errors: a `UsageError` outside a clone.
+ */
 export async function loadPlantedBuiltIn(): ReturnType<typeof Planting.loadPlantedBuiltIn> {
   return (await loadTool('zoo')).loadPlantedBuiltIn();
 }

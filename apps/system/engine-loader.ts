@@ -1,5 +1,5 @@
-// What the commands need of the language, as a port: the real one is loaded when it is first needed, which
-// keeps `--help` fast, and tests bring their own.
+// The engine is the interface through which commands parse and run scenarios. Its modules are
+// loaded on first use, which keeps `--help` fast. Tests can supply their own engine.
 
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -36,57 +36,65 @@ import type * as Storms from '../../fuzz/index.ts';
 export interface EngineOptions extends TestTargetOptions {
   /** False for `--no-cause`. */
   readonly cause?: boolean | undefined;
-  /** Whether a debugger may hold the adapter. */
+  /** Whether a debugger may pause the adapter. */
   readonly debugger?: true | undefined;
   /** Files for the adapter's standard error, and for the calls of a run. */
   readonly stderrOut?: string | undefined;
   readonly callsOut?: string | undefined;
-  /** See `Taps.sharesCore`. By default, all threads but the main one, which starts the others. */
+  /**
+   * See `ProcessOptions.sharesCore`. By default, true on every thread except the main thread, which
+   * starts the others.
+   */
   readonly sharesCore?: boolean;
   readonly updateKnown?: boolean | undefined;
-  /** Whether the command verifies known bugs itself, as its results rely on them. Otherwise all are verified first. */
+  /**
+   * Whether the command reruns a known bug's scenario, to see that the bug is not fixed, only once
+   * a result depends on it. Otherwise the scenarios of all known bugs are rerun first.
+   */
   readonly verifiesLater?: boolean | undefined;
-  /** For a thread: the known bugs that count, so that it does not read the list again. */
+  /** For a worker thread: the known bugs that apply, so that it need not read the list again. */
   readonly patterns?: readonly KnownPattern[] | undefined;
 }
 
 /** Options of one run. */
 export interface RunSettings {
-  /** For tests without a `seed` line. */
+  /** The seed for tests without a `seed` line. */
   readonly seed: string;
   readonly trace: boolean;
-  /** Whether the first run keeps the trace for a failure's report, so that no second one is needed. */
+  /** Whether the first run keeps a trace, so that a failure's report needs no second run. */
   readonly runsOnce?: boolean | undefined;
   /** See `RunOptions.staysInModel`. */
   readonly staysInModel?: boolean | undefined;
   /** See `RunOptions.coverage`. */
   readonly coverage?: boolean;
-  /** What to test in other threads. The engine knows it already. */
+  /** The options from which worker threads load their own engine. */
   readonly tested?: EngineOptions | undefined;
-  /** Takes the place of the engine's implementation. */
+  /** Replaces the engine's implementation for this run. */
   readonly raft?: RaftFactory;
 }
 
 /** A test while it runs. See `TestRun` of the language. */
 export interface RunningTest {
-  /** Runs at most about that many ticks; true when the test has ended. */
+  /** Runs about that many ticks at most. Returns true when the test has ended. */
   advance(ticks: number): boolean;
   readonly ticks: number;
-  /** The seed that its draws follow. */
+  /** The seed of the run's random choices. */
   readonly seed: string;
   /** The number of its nodes, including those that have not started. */
   readonly nodes: number;
-  /** The events since this was asked last; what was taken is soon forgotten. Empty without a trace. */
+  /**
+   * Returns the events since the last call, which the run may then discard. Empty without a trace.
+   */
   takeEvents(): readonly TraceEvent[];
   interrupt(): void;
   result(): TestResult;
 }
 
-/** The language, and what it runs. */
+/** Parses, formats and runs scenarios against one Raft implementation. */
 export interface Engine {
-  /** Another implementation than the built-in Raft. */
+  /** The implementation under test. Absent for the built-in Raft. */
   readonly implementation?: Implementation | undefined;
-  /** Ends the process of that implementation until it is needed again. */
+  /** Ends the adapter's process until it is needed again. */
   readonly end?: () => void;
   parseFile(path: string, text: string, files: FilePort): ParsedFile;
   renderDiagnostic(diagnostic: Diagnostic, source: string): string;
@@ -103,32 +111,34 @@ export interface Engine {
   ): Generator<undefined, TestResult>;
 }
 
-/** The language and the generator of random runs: all that runs a world. */
+/** The exports of `dsl` and `fuzz`, with the settings that the command has loaded. */
 export type Modules = typeof Language &
   typeof Storms & {
-    /** Another implementation than the built-in Raft. */
+    /** The implementation under test. Absent for the built-in Raft. */
     readonly raft?: RaftFactory;
     /** The name of the planted bug, which is that of its folder. */
     readonly plantedBug?: string;
-    /** With a planted bug: starts a test without it. */
+    /** With a planted bug: starts a test on the built-in Raft without that bug. */
     readonly twin?: Language.CauseOptions['twin'];
     /** Whether the search for causes is left out. */
     readonly skipsCause?: boolean;
-    /** A smaller budget for that search than the usual one. */
+    /** A smaller budget than usual for the search for causes. */
     readonly causeWork?: number | undefined;
-    /** With `--known`: the cases that count, and outside threads, their list. */
+    /**
+     * With `--known`: the known bugs that apply. Only the main thread also has their list, `known`.
+     */
     readonly patterns?: readonly KnownPattern[];
     readonly known?: KnownFindings;
   };
 
-/** Starts the program of `--adapter`. Tests put one in its place that needs no process. */
+/** Starts the program of `--adapter`. Tests replace `open` with an in-process adapter. */
 export const ADAPTERS = {
   async open(...given: Parameters<typeof openAdapter>): Promise<RaftFactory> {
     return (await import('./adapter/command.ts')).openAdapter(...given);
   },
 };
 
-/** The real language, or one that tests something else. Errors: as `loadModules`. */
+/** Loads the engine for the built-in Raft, or for `tested`. Errors: as `loadModules`. */
 export async function loadEngine(tested?: TestTargetOptions, folder?: string): Promise<Engine> {
   return engineOf(await loadModules(tested, folder));
 }
@@ -141,7 +151,7 @@ export async function projectEngine(paths: readonly string[], folder: string): P
   return loadEngine({ projectEdition: nearProject(folder, paths)?.edition() }, folder);
 }
 
-/** The language of some modules, as a port. */
+/** Wraps loaded modules in the `Engine` interface. */
 export function engineOf(modules: Modules, random = modules.createRandomPort()): Engine {
   const { findCause, twin, formatSource, parseFile, renderDiagnostic, TestRun, raft } = modules;
   return {
@@ -161,9 +171,9 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
 }
 
 /**
- * The real modules, with an adapter or a planted bug if there is one. A bug needs the sources. Errors: a `UsageError` if
- * the adapter or the bug does not work. `isStopped` is asked while the adapter is late. `signal` ends the verification
- * of a list.
+ * Loads the modules, with the adapter or planted bug that `options` name. A planted bug needs the
+ * sources. `isStopped` is polled while the adapter is late. `signal` aborts the verification of
+ * known bugs. Errors: a `UsageError` if the adapter or the planted bug does not work.
  */
 export async function loadModules(
   options: EngineOptions = {},
@@ -175,13 +185,14 @@ export async function loadModules(
   let modules = await modulesOf(options, folder, isStopped);
   if (failOn !== undefined) modules = withOptions(modules, () => ({ failOn }));
   if (stage !== undefined) modules = withOptions(modules, () => ({ stage }));
-  modules = await knowing(modules, options, folder, signal);
-  // Only now, because a known bug is not fixed by a waiver.
+  modules = await withKnownBugList(modules, options, folder, signal);
+  // Add the waivers only after the scenarios of known bugs have run, because a waiver fixes no bug.
   if (waive !== undefined) modules = withOptions(modules, () => ({ waive }));
   const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
     const edition = editionFor(options, resolve(folder, path), text);
     const file = modules.parseFile(path, text, files, limits, above, edition);
-    // A failure that was saved without `fail on` was found with `convention`.
+    // A saved failure without a `fail on` line was found with `--fail-on convention`, which it
+    // keeps.
     const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
     const saved =
       usual !== 'convention' && isSealed(file.text) && ({ failOn: 'convention' } as const);
@@ -191,7 +202,7 @@ export async function loadModules(
   return { ...modules, parseFile, skipsCause: options.cause === false };
 }
 
-async function knowing(
+async function withKnownBugList(
   modules: Modules,
   options: EngineOptions,
   folder: string,
@@ -214,13 +225,13 @@ async function knowing(
   }
 }
 
-/** Changes to the array of patterns count from the next run on. */
+/** Passes the known bugs to every run. Later changes to `patterns` apply from the next run on. */
 function withKnown(modules: Modules, patterns: readonly KnownPattern[], folder: string): Modules {
   const shared = (test?: TestCase) => ({ known: knownIn(patterns, folder, test) });
   return { ...withOptions(modules, shared), patterns };
 }
 
-/** The known bugs that a run gets. A random run has no test. */
+/** The known bugs that apply to a run. `test` is absent for a random run. */
 export function knownIn(
   patterns: readonly KnownPattern[],
   folder: string,

@@ -1,20 +1,24 @@
-// One test, run on this thread in small pieces, so that signals are heard and progress is seen.
+// Runs one test on this thread in short slices, between which signals are handled and progress is
+// shown.
 
 import { type TestCase, type TestResult, TRACED_TICKS_MAX } from '../../dsl/index.ts';
 import type { TraceEvent } from '../../sim/index.ts';
 import { grouped, printable } from '../../sim/view/index.ts';
 import type { Engine, RunningTest, RunSettings } from './engine-loader.ts';
-import { breathe } from './host.ts';
+import { yieldToEventLoop } from './host.ts';
 import { withOtherLibraryNote } from './other-library.ts';
 import type { Progress } from './progress.ts';
 import { inSlices } from './time-slices.ts';
 
-/** Hears how a run goes, between the pieces in which it is made. */
+/** Callbacks that are called between the slices of a run. */
 export interface RunListener {
   readonly progress?: (ticks: number) => void;
-  /** Hears of a failure before the run is repeated for its events. */
+  /** Called with a failure before the run is repeated to record its trace. */
   readonly failed?: (result: TestResult) => void;
-  /** The events since the last piece; the run forgets them then. Without it, the result has them all. */
+  /**
+   * Called with the events of the last slice, which the run then discards. Without this callback,
+   * the result keeps all events.
+   */
   readonly events?: (events: readonly TraceEvent[], run: RunningTest) => Promise<void>;
 }
 
@@ -34,9 +38,10 @@ export async function executeTest(
     const result = withOtherLibraryNote(ran, test, engine.implementation);
     const { failure, ...rest } = result;
     if (failure === undefined || engine.implementation === undefined) return result;
-    // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
-    await breathe();
-    await breathe();
+    // Ctrl-C also ends the adapter, which is not a failure. Yield twice, because the first turn of
+    // the event loop may end before signals are read.
+    await yieldToEventLoop();
+    await yieldToEventLoop();
     return signal.aborted ? { ...rest, verdict: 'interrupted' } : result;
   };
   if (settings.runsOnce === true) return runOnce(true);
@@ -54,7 +59,7 @@ export async function executeTest(
   return again.verdict === 'interrupted' ? result : again;
 }
 
-/** Runs a test once, or until the signal. */
+/** Runs a test once, to its end or until `signal` aborts. */
 export async function runToEnd(
   run: RunningTest,
   signal: AbortSignal,
@@ -66,17 +71,17 @@ export async function runToEnd(
     hasEnded = slice();
     if (listener.events !== undefined) await listener.events(run.takeEvents(), run);
     listener.progress?.(run.ticks);
-    if (!hasEnded) await breathe();
+    if (!hasEnded) await yieldToEventLoop();
   }
   if (!hasEnded) run.interrupt();
   return run.result();
 }
 
 /**
- * Adds its cause to the result of a failed test, unless the signal comes first. `progress` hears what share of the budget is
- * spent.
+ * Adds the cause to a failed test's result, unless `signal` aborts first. `progress` is told what
+ * share of the search's budget is spent.
  */
-export async function explainTest(
+export async function withFailureCause(
   engine: Engine,
   test: TestCase,
   result: TestResult,
@@ -89,14 +94,17 @@ export async function explainTest(
     const { done, value } = search.next();
     if (done === true) return value;
     progress.update(value / 100, () => `searching for the cause: ${printable(test.name)}`);
-    await breathe();
+    await yieldToEventLoop();
   }
   return result;
 }
 
-/** Runs in a row without an answer after which a command gives up, because each has waited for the whole timeout. */
+/**
+ * A command gives up after this many runs in a row in which the adapter did not answer, because
+ * each of them waits for the whole timeout.
+ */
 export const SILENT_RUNS_MAX = 3;
-export const SILENCE = `stopped early, because the adapter did not answer in ${SILENT_RUNS_MAX} runs in a row`;
+export const SILENT_ADAPTER_MESSAGE = `stopped early, because the adapter did not answer in ${SILENT_RUNS_MAX} runs in a row`;
 
 /** Whether a run ended because the implementation did not answer. */
 export function isSilent({ verdict, failure }: TestResult): boolean {

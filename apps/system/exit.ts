@@ -2,13 +2,13 @@
 
 /** The exit statuses of the command. */
 export const EXIT = {
-  /** Everything held. */
+  /** Everything passed. */
   ok: 0,
-  /** A check failed, a property broke, a cluster did not converge, a file is not formatted. */
+  /** A test failed, a property was violated, a cluster stalled, or a file is not formatted. */
   failed: 1,
   /** A mistake in what was typed or in a file. */
   usage: 2,
-  /** A mistake of ours, or a run that is not a function of its seed. */
+  /** A bug in Whitewater, or a run that is not deterministic. */
   internal: 3,
   /** Stopped by the user, or because the output could not be written. The rest was not run. */
   interrupted: 130,
@@ -16,7 +16,10 @@ export const EXIT = {
 
 export type ExitStatus = (typeof EXIT)[keyof typeof EXIT];
 
-/** A mistake of the user's. `message` says what is wrong, in one line; `hint` what to type instead, a line each. */
+/**
+ * A mistake by the user. `message` says in one line what is wrong, and the lines of `hint` say what
+ * to type instead.
+ */
 export class UsageError extends Error {
   readonly hint: readonly string[];
 
@@ -27,7 +30,7 @@ export class UsageError extends Error {
   }
 }
 
-/** That some files hold no test. */
+/** The error for files that contain no test. */
 export function noTests(files: readonly string[]): UsageError {
   const where = files.length === 1 ? (files[0] ?? '') : 'these files';
   return new UsageError(
@@ -36,7 +39,7 @@ export function noTests(files: readonly string[]): UsageError {
   );
 }
 
-/** The sentence for a failed call of the operating system, without its code where we know better words. */
+/** Describes a failed system call. Common error codes are replaced with plain words. */
 export function systemReason(error: unknown, doing: 'read' | 'write' = 'read'): string {
   const code = (error as NodeJS.ErrnoException).code ?? '';
   if (code === 'EACCES') return `this user may not ${doing} it`;

@@ -1,21 +1,22 @@
-// Everything of the surroundings that commands may touch, as one object, so that tests can bring their own.
+// The host is a command's environment as one object: folder, outputs, clock and signals. Tests
+// supply their own.
 
 import type { Change } from './code/checksums.ts';
 import type { Decode, FileText } from './files/read.ts';
 
-/** One output of the command. */
+/** Standard output or standard error. */
 export interface Output {
-  /** Writes a text, in which no line is a command to a CI system afterwards. */
+  /** Writes text, after defusing anything that a CI system would obey as a command: see `inert`. */
   write(text: string): void;
   /** Writes a text unchanged: our own commands to a CI system, or the content of a file. */
   readonly writeCommand?: (text: string) => void;
-  /** Resolves when there is room for more, at once when there is, or when the command is interrupted. */
+  /** Resolves when the output's buffer has room for more, or when the command is interrupted. */
   ready(): Promise<void>;
-  /** Whether a person looks at it. */
+  /** Whether the output is a terminal. */
   readonly terminal: boolean;
-  /** Letters a line; 80 when unknown. */
+  /** The width in characters, or 80 if it is unknown. */
   readonly columns: number;
-  /** How many colours it takes: 0 none, 1 sixteen, 2 and 3 more. */
+  /** The colour support: 0 for none, 1 for sixteen colours, 2 and 3 for more. */
   readonly colours: ColourLevel;
 }
 
@@ -25,12 +26,12 @@ export function writeJson(out: Output, objects: object | readonly object[]): voi
   if (lines.length > 0) out.write(lines.map((object) => `${JSON.stringify(object)}\n`).join(''));
 }
 
-/** Letters that a line of an output may have: a terminal's, and any number in a pipe or a file. */
+/** The longest line that fits an output: the terminal's width, or no limit in a pipe or a file. */
 export function lineWidth({ terminal, columns }: Output): number {
   return terminal ? columns : Infinity;
 }
 
-/** Where sentences are wrapped: a pipe or a file gets lines that people can read, too. */
+/** The column at which prose is wrapped. Pipes and files are wrapped too, to stay readable. */
 export function sentenceWidth({ terminal, columns }: Output): number {
   return terminal ? columns : 100;
 }
@@ -47,9 +48,9 @@ export interface Host {
   readonly isNpmStart?: boolean;
   /** In a job of GitHub Actions, the absolute path of its repository. */
   readonly workspace?: string | undefined;
-  /** In such a job, how many bytes the summary of the step has so far. */
+  /** In a job of GitHub Actions, the current size of the step's summary in bytes. */
   readonly summaryBytes?: () => number;
-  /** When the command was started, as by `Date.now()`. A build that began later has today's code. */
+  /** When the command was started, by `Date.now()`. A build that began later is recent enough. */
   readonly startedMs?: number | undefined;
   /** The files of the code under test that have changed since the command began. Undefined if none has. */
   readonly codeChanged?: (() => readonly Change[] | undefined) | undefined;
@@ -57,15 +58,17 @@ export interface Host {
   readonly err: Output;
   /** Aborted when the user wants the command to end, or when its output can no longer be written. */
   readonly interrupted: AbortSignal;
-  /** Milliseconds since some moment, for what is said about speed and progress. Never decides what a run does. */
+  /** A clock in milliseconds, only for reporting speed and progress. It never affects a run. */
   now(): number;
   /** Asks a question, and resolves to whether the answer is yes. Without a terminal, it is no. */
   readonly confirm?: (question: string) => Promise<boolean>;
-  /** Reads all of standard input, which may have at most so many bytes. */
+  /** Reads all of standard input, up to a limit of `bytesMax`. */
   readInput(bytesMax: number, decode?: Decode): Promise<FileText>;
 }
 
-/** Lets signals and other events be handled; long work calls it every few milliseconds. */
-export function breathe(): Promise<void> {
+/**
+ * Yields to the event loop, so that signals are handled. Long work calls it every few milliseconds.
+ */
+export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -2,15 +2,15 @@
 // file names and what adapters wrote, so all output passes through here.
 
 /** Blanks, invisible characters and colours, which may stand before a command. */
-const LEAD = String.raw`(?:[\t\v\f\u0085\p{Zs}\p{Cf}]|\x1b\[[\d;]*[A-Za-z])*`;
+const COMMAND_PREFIX = String.raw`(?:[\t\v\f\u0085\p{Zs}\p{Cf}]|\x1b\[[\d;]*[A-Za-z])*`;
 
-/** Unlike `^`, not after U+2028, which JSON leaves in its strings. */
+/** Like `^`, but it does not match after U+2028, which JSON leaves unescaped in its strings. */
 const LINE_START = String.raw`(?<![^\r\n])`;
 
 /** Each kind of command, and what is printed in its place. */
 const COMMANDS: readonly (readonly [RegExp, string])[] = [
   // GitHub, Gitea and Forgejo: `::error::`, at the start of a line. A carriage return starts one, too.
-  [new RegExp(`${LINE_START}(${LEAD})::`, 'gu'), '$1∷'],
+  [new RegExp(`${LINE_START}(${COMMAND_PREFIX})::`, 'gu'), '$1∷'],
   // Buildkite: the headings of groups.
   [new RegExp(String.raw`${LINE_START}(?=(?:---|\+\+\+|~~~|\^\^\^) \S)`, 'g'), '·'],
 ];
@@ -28,7 +28,7 @@ export function inert(text: string): string {
     .join('\n');
 }
 
-/** One UTF-16 code unit, as a JSON string can have it. */
+/** Escapes one UTF-16 code unit for a JSON string. */
 export function jsonEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }

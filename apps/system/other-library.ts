@@ -1,4 +1,5 @@
-// A saved failure says in a comment where it failed. That it passes on another library says nothing about the bug.
+// A saved failure names in a comment the library on which it failed. If it passes on another
+// library, that says nothing about the bug, so the report gets a note.
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import { libraryNamedInHeader, wordOf } from '../../fuzz/index.ts';
@@ -10,13 +11,16 @@ const BUILT_IN = raftName({}, undefined);
 /** The comment of a recorded run. Before 0.7.0, a replay id was called a ticket. */
 const REPLAY_ID = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
 
-/** The note for a test that was saved as a failure of another library. Another version is no other library. */
+/**
+ * The note for a test that was saved as a failure of another library. A different version of the
+ * same library gets no note.
+ */
 export function otherLibraryNote(
   { file, sources }: Pick<TestCase, 'file' | 'sources'>,
   about: Implementation | undefined,
 ): string | undefined {
   const library = libraryIn(sources.get(file) ?? '');
-  if (library === undefined || isSame(library, about)) return undefined;
+  if (library === undefined || namesImplementation(library, about)) return undefined;
   return `this failure was saved from ${library}, but ran on ${raftName({}, about)}`;
 }
 
@@ -40,8 +44,11 @@ function libraryIn(text: string): string | undefined {
   return /:on=([^:]+)/.exec(replayId)?.[1] ?? BUILT_IN;
 }
 
-/** `library` is `NAME VERSION`, which a replay id has joined by a hyphen. */
-function isSame(library: string, about: Implementation | undefined): boolean {
+/**
+ * Whether `library` names this implementation. It has the form `NAME VERSION`, or `NAME-VERSION` if
+ * it comes from a replay id.
+ */
+function namesImplementation(library: string, about: Implementation | undefined): boolean {
   if (about === undefined) return library === BUILT_IN;
   if (library.replace(/ \S+$/, '') === about.name) return true;
   const [word, name] = [wordOf(library), `${wordOf(about.name)}-`];

@@ -1,16 +1,17 @@
-// How far long work is, on standard error: a bar on a terminal, elsewhere a line every half minute.
+// Shows the progress of long work on standard error: a bar on a terminal, and elsewhere a line
+// every half minute.
 
 import type { SingleBar } from 'cli-progress';
 import { counted, shortened } from '../../sim/view/index.ts';
 import type { Host } from './host.ts';
 
 /** Milliseconds before the first bar or line, and between two of them. */
-const BAR = { first: 500, next: 200 };
-const LINE = { first: 30_000, next: 30_000 };
+const BAR_DELAYS_MS = { first: 500, next: 200 };
+const LINE_DELAYS_MS = { first: 30_000, next: 30_000 };
 /** Steps of the bar. */
 const STEPS = 1_000;
 
-/** Shows how far something is. */
+/** A progress display. */
 export interface Progress {
   /** `share`: how much is done, up to 1. `facts` are only computed when they are shown. */
   update(share: number, facts: () => string): void;
@@ -18,10 +19,10 @@ export interface Progress {
   hide(): void;
 }
 
-/** Nothing is shown of work that is over soon. */
+/** Creates a display that appears only after a delay, so that short work shows nothing. */
 export async function createProgress({ err, now }: Pick<Host, 'err' | 'now'>): Promise<Progress> {
   const bar = err.terminal ? await createBar() : null;
-  const { first, next } = bar === null ? LINE : BAR;
+  const { first, next } = bar === null ? LINE_DELAYS_MS : BAR_DELAYS_MS;
   let due = now() + first;
   let isShown = false;
   return {
@@ -48,14 +49,17 @@ async function createBar(): Promise<SingleBar> {
   return new Bar(look, Presets.shades_classic);
 }
 
-/** Keeps some facts on show while work goes on that gives no news, such as that of a thread. Hides them afterwards. */
+/**
+ * Refreshes the display on a timer while `work` runs, for work that reports no progress itself,
+ * such as a thread's. Hides the display afterwards.
+ */
 export async function whileShowing<Result>(
   progress: Progress,
   state: () => { readonly share: number; readonly facts: string },
   work: () => Promise<Result>,
 ): Promise<Result> {
   const show = (): void => progress.update(state().share, () => state().facts);
-  const timer = setInterval(show, BAR.next);
+  const timer = setInterval(show, BAR_DELAYS_MS.next);
   try {
     show();
     return await work();
@@ -65,7 +69,7 @@ export async function whileShowing<Result>(
   }
 }
 
-/** `7.1 s`, `52 s`. */
+/** Formats a duration, such as `7.1 s` or `52 s`. */
 export function secondsText(milliseconds: number): string {
   return `${(milliseconds / 1_000).toFixed(milliseconds < 10_000 ? 1 : 0)} s`;
 }

@@ -1,5 +1,5 @@
-// whitewater.config.json, in which a project names its Raft once. It names programs, so they are read only from the current
-// folder, and only by a command that the user typed.
+// whitewater.config.json, in which a project names its Raft once. The file names programs to run,
+// so it is read only from the current folder, and only by a command that the user typed.
 
 import { existsSync, lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -35,12 +35,12 @@ const KEYS = Object.keys(EXAMPLES) as readonly Key[];
 
 const WHOLE_EXAMPLE = 'the file looks like this: { "adapter": "./my-adapter" }';
 
-/** A link that leads nowhere counts, because ignoring it would test the built-in Raft instead. */
+/** A dangling link counts as a project file, because ignoring it would test the built-in Raft. */
 export function hasProjectFile(folder: string): boolean {
   return lstatSync(join(folder, PROJECT_FILE), { throwIfNoEntry: false }) !== undefined;
 }
 
-/** With a line for each key. */
+/** The text of a project file, with one line for each key. */
 export function projectFileText(
   values: Readonly<Partial<Record<Key, string | readonly string[] | undefined>>>,
 ): string {
@@ -53,17 +53,25 @@ export function projectFileText(
   return `{\n${lines.join(',\n')}\n}\n`;
 }
 
-/** `needsKnown`: whether the list of known bugs must exist. Errors: a `UsageError` with the line. */
+/**
+ * Reads the project file. With `needsKnown`, its list of known bugs must exist. Errors: a
+ * `UsageError` with the line number.
+ */
 export function readProjectFile(folder: string, needsKnown: boolean): Project {
   const read = readText(join(folder, PROJECT_FILE), PROJECT_FILE);
   if (!read.ok) throw new UsageError(read.problem, WHOLE_EXAMPLE);
   const value = objectIn(read.text);
   const found = new Map<Key, Entry>();
-  for (const { name, line, itemLines } of placesIn(read.text)) {
+  for (const { name, line, itemLines } of keyLocationsIn(read.text)) {
     const key = KEYS.find((one) => one === name);
     if (key === undefined) {
       const hint = `the keys are ${KEYS.join(', ')}; give other options on the command line`;
-      throw mistakeAt(line, `there is no key ${JSON.stringify(name)}`, ...meant(name, KEYS), hint);
+      throw mistakeAt(
+        line,
+        `there is no key ${JSON.stringify(name)}`,
+        ...similarWords(name, KEYS),
+        hint,
+      );
     }
     if (found.has(key)) throw mistakeAt(line, `"${key}" is there twice`, 'delete one of them');
     found.set(key, { key, value: value[key], line, itemLines });
@@ -90,13 +98,16 @@ export function readProjectFile(folder: string, needsKnown: boolean): Project {
   };
 }
 
-/** Only the edition. Other mistakes in a file without one do not count. Errors: a `UsageError` that calls the file `shown`. */
+/**
+ * Reads only the edition of a project file. Mistakes in a file that names no edition are ignored.
+ * Errors: a `UsageError` that names the file as `shown`.
+ */
 export function readEdition(folder: string, shown: string): EditionName | undefined {
   const read = readText(join(folder, PROJECT_FILE), shown);
   if (!read.ok || !read.text.includes('"edition"')) return undefined;
   try {
     const { edition: value } = objectIn(read.text);
-    const place = placesIn(read.text).findLast(({ name }) => name === 'edition');
+    const place = keyLocationsIn(read.text).findLast(({ name }) => name === 'edition');
     return place && editionOf({ ...place, key: 'edition', value })?.value;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -117,21 +128,21 @@ function objectIn(text: string): Readonly<Record<string, unknown>> {
   return value as Record<string, unknown>;
 }
 
-/** Where a key is, and where each string of its list is. */
-interface Place {
+/** The line of a key, and the line of each string in its list. */
+interface KeyLocation {
   readonly name: string;
   readonly line: number;
   readonly itemLines: number[];
 }
 
-interface Entry extends Omit<Place, 'name'> {
+interface Entry extends Omit<KeyLocation, 'name'> {
   readonly key: Key;
   readonly value: unknown;
 }
 
-/** The keys of a sound JSON object, in their order and with repetitions. */
-function placesIn(json: string): readonly Place[] {
-  const places: Place[] = [];
+/** The keys of a valid JSON object in order, including duplicates. */
+function keyLocationsIn(json: string): readonly KeyLocation[] {
+  const places: KeyLocation[] = [];
   let [depth, line] = [0, 1];
   for (const [token, text, colon] of json.matchAll(
     /("(?:[^"\\]|\\.)*")(?=\s*(:?))|[[\]{}]|\r\n?|\n/g,
@@ -152,24 +163,24 @@ function isText(value: unknown): value is string {
 function textOf({ key, value, line }: Entry): { readonly value: string; readonly line: number } {
   if (isText(value)) return { value, line };
   const isUnset = key !== 'adapter' && (value === null || value === '');
-  const hint = isUnset ? `delete that key, or ${writeIt(key)}` : writeIt(key);
+  const hint = isUnset ? `delete that key, or ${exampleHint(key)}` : exampleHint(key);
   throw mistakeAt(line, `"${key}" must be one string that is not empty`, hint);
 }
 
 function patternsOf({ key, value, line, itemLines }: Entry): Project['sources'] {
   if (Array.isArray(value) && value.length > 0 && value.every(isText))
     return value.map((pattern, at) => ({ value: pattern, line: itemLines[at] }));
-  const hint = writeIt(key, isText(value) ? JSON.stringify([value]) : undefined);
+  const hint = exampleHint(key, isText(value) ? JSON.stringify([value]) : undefined);
   throw mistakeAt(line, `"${key}" must be a list of one or more patterns, each a string`, hint);
 }
 
 function editionOf(entry: Entry): Project['edition'] {
   const meant = normalizeEditionName(entry.value);
   if (isEdition(meant)) return { value: meant, line: entry.line };
-  // As a number, 0.10 would be 0.1.
+  // An edition must be a string, because JSON reads the number 0.10 as 0.1.
   if (typeof entry.value === 'number') {
     const name = String(entry.value);
-    const hint = writeIt('edition', isEdition(name) ? `"${name}"` : undefined);
+    const hint = exampleHint('edition', isEdition(name) ? `"${name}"` : undefined);
     throw mistakeAt(entry.line, '"edition" must be a string, not a number', hint);
   }
   const { value, line } = textOf(entry);
@@ -181,7 +192,7 @@ function editionOf(entry: Entry): Project['edition'] {
   throw mistakeAt(
     line,
     problem,
-    likely === undefined ? writeIt('edition') : `did you mean "${likely}"?`,
+    likely === undefined ? exampleHint('edition') : `did you mean "${likely}"?`,
   );
 }
 
@@ -193,16 +204,16 @@ function stageOf(entry: Entry): Project['stage'] {
   throw mistakeAt(
     line,
     `there is no stage ${JSON.stringify(value)}`,
-    ...meant(value, STAGES),
+    ...similarWords(value, STAGES),
     hint,
   );
 }
 
-function writeIt(key: Key, example = EXAMPLES[key]): string {
+function exampleHint(key: Key, example = EXAMPLES[key]): string {
   return `write it like this: "${key}": ${example}`;
 }
 
-function meant(word: string, words: readonly string[]): readonly string[] {
+function similarWords(word: string, words: readonly string[]): readonly string[] {
   const plain = word.trim().toLowerCase();
   const likely = words.find((one) => one === plain) ?? nearest(plain, words);
   return likely === undefined ? [] : [`did you mean "${likely}"?`];

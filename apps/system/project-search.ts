@@ -14,11 +14,11 @@ import { packageRoot } from './version.ts';
 export const ADAPTER_FOLDER = 'whitewater-adapter';
 
 interface NearProject {
-  /** Its folder from the current one; empty if that is the same. */
+  /** The project's folder, relative to the current folder. Empty if they are the same. */
   readonly folder: string;
-  /** Its project file, likewise. */
+  /** The project file, relative to the current folder. */
   readonly file: string;
-  /** Errors: a `UsageError` if the file has an edition that cannot be read. */
+  /** The project's edition, if it names one. Errors: a `UsageError` if that cannot be read. */
   edition(): EditionName | undefined;
 }
 
@@ -41,7 +41,7 @@ function rootAround(path: string): string | undefined {
   try {
     if (hasProjectFile(path)) return path;
   } catch {
-    // It is a file, or a folder that this user may not enter.
+    // The path is a file, or a folder that this user may not enter.
   }
   return dirname(path) === path ? undefined : rootAround(dirname(path));
 }
@@ -50,7 +50,7 @@ function rootAround(path: string): string | undefined {
  * For a command that was not told which Raft to test, in a folder without a project file. Returns the warning that it tests
  * the built-in Raft, if a project is near. Errors: a `UsageError` if that project has an edition.
  */
-export function outsideProject(
+export function outsideProjectWarning(
   near: NearProject | undefined,
   current: string,
   howToChoose: string,
@@ -59,8 +59,8 @@ export function outsideProject(
   if (project === undefined) return undefined;
   const go = `run it in the project’s folder (cd ${shellQuoted(project.folder)})`;
   const choose = `to test the built-in Raft, ${howToChoose}`;
-  // It is an error only inside a project that has an edition. Tests in a folder next to a project
-  // may have nothing to do with it.
+  // Only a command inside a project with an edition is an error. Tests in a folder next to a
+  // project may have nothing to do with that project.
   if (near?.edition() === undefined) {
     const warning = `this tests the built-in Raft, not the one in ${printable(project.file)}`;
     return `${warning}\nhint: ${printable(go)}; ${choose}`;
@@ -69,10 +69,13 @@ export function outsideProject(
   throw new UsageError(`nothing was tested: ${why}`, go, choose);
 }
 
-/** A recorded run. It lacks an `edition` line only if 0.1.0 or 0.5.0 saved it. */
-const RECORDED = /^plan\s*$/m;
+/** Matches a recorded run, which lacks an `edition` line only if 0.1.0 or 0.5.0 saved it. */
+const RECORDED_RUN_LINE = /^plan\s*$/m;
 
-/** The edition of a file's tests without an `edition` line, unless it is the default. `path` is absolute. */
+/**
+ * The edition for a file's tests that have no `edition` line, or undefined for the default edition.
+ * `path` is absolute.
+ */
 export function editionFor(
   { edition, projectEdition }: Pick<TestTargetOptions, 'edition' | 'projectEdition'>,
   path: string,
@@ -82,12 +85,15 @@ export function editionFor(
   return isOwnScenario(path, text) ? projectEdition : undefined;
 }
 
-/** What Whitewater ships or has saved keeps its meaning in every project. */
+/**
+ * Whether the user wrote a scenario. Bundled scenarios and recorded runs do not take a project's
+ * edition, so that they mean the same everywhere.
+ */
 export function isOwnScenario(path: string, text: string): boolean {
   const real = realPathOf(path);
   const isIn = (folder: string): boolean =>
     real.startsWith(realPathOf(join(packageRoot(), folder)) + sep);
-  return !RECORDED.test(text) && !['scenarios', 'adapters'].some(isIn);
+  return !RECORDED_RUN_LINE.test(text) && !['scenarios', 'adapters'].some(isIn);
 }
 
 function realPathOf(path: string): string {

@@ -14,10 +14,11 @@ export function commandIn(folder: string, script: string, env = process.env): st
   const path = (env.PATH ?? '')
     .split(delimiter)
     .filter((place) => !isManaged || !place.includes('node_modules'));
-  if (basename(script) === NAME && firstIn(path, NAME) === file) return NAME;
-  if (process.platform === 'win32' && scriptOf(firstIn(path, `${NAME}.cmd`)) === file) return NAME;
+  if (basename(script) === NAME && findInFolders(path, NAME) === file) return NAME;
+  if (process.platform === 'win32' && scriptOf(findInFolders(path, `${NAME}.cmd`)) === file)
+    return NAME;
   const installed = join('node_modules', NAME, 'bin/whitewater.js');
-  if (isManaged && firstIn(foldersAbove(folder), installed) === file) return `npx ${NAME}`;
+  if (isManaged && findInFolders(foldersAbove(folder), installed) === file) return `npx ${NAME}`;
 
   const start = isManaged ? file : script;
   const below = relative(folder, start);
@@ -33,7 +34,10 @@ export function shellOf(platform = process.platform, env = process.env): Shell {
   return platform === 'win32' && (env.SHELL ?? env.MSYSTEM) === undefined ? 'windows' : 'sh';
 }
 
-/** On Windows, a package manager writes a batch file instead of a link. It names the script from its own folder. */
+/**
+ * The script that a batch file starts. On Windows, a package manager writes a batch file instead of
+ * a link, with a path relative to its own folder.
+ */
 function scriptOf(batchFile: string | undefined): string | undefined {
   if (batchFile === undefined) return undefined;
   try {
@@ -44,8 +48,8 @@ function scriptOf(batchFile: string | undefined): string | undefined {
   }
 }
 
-/** The real path of the file in the first folder that has it. */
-function firstIn(folders: readonly string[], file: string): string | undefined {
+/** The real path of `file` in the first of `folders` that contains it. */
+function findInFolders(folders: readonly string[], file: string): string | undefined {
   for (const folder of folders) {
     const found = realPathOf(join(folder, file));
     if (found !== undefined) return found;

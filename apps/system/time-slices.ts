@@ -3,7 +3,10 @@
 /** About how many milliseconds a slice takes. */
 const SLICE_MS = 12;
 
-/** Divides work into slices. `work` runs for about so many ticks. Both functions return whether the work is done. */
+/**
+ * Returns a function that runs one time slice of `work`. `work` runs for about the given number of
+ * ticks. Both functions return whether the work is done.
+ */
 export function inSlices(work: (ticks: number) => boolean): () => boolean {
   let budget = 64;
   return () => {

@@ -1,5 +1,5 @@
-// Modules whose runs all have some options, such as the known bugs. Every command gets its runs from here, so none
-// can forget them.
+// Adds a command's options, such as `--known` or `--fail-on`, to every run that it starts. Commands
+// get their runs from the returned modules, so no call site can forget an option.
 
 import type { RunOptions, TestCase } from '../../dsl/index.ts';
 import type { Modules } from './engine-loader.ts';
@@ -7,42 +7,54 @@ import type { Modules } from './engine-loader.ts';
 type Arguments<Name extends 'TestRun' | 'RandomRun' | 'Shrinker' | 'Session'> =
   ConstructorParameters<Modules[Name]>;
 
-/** `shared` is asked at the start of each run, with its test if that is from a file. */
+/**
+ * Returns a copy of `modules` in which each way to start a run has default options.
+ *
+ * Callers start runs with `new modules.TestRun(…)` and the like, so each such class is replaced
+ * with a subclass. The subclass only merges the defaults into its options argument, and calls the
+ * original constructor. The classes must be extended at run time, because `modules` may hold the
+ * code of a planted bug, or the subclasses from an earlier call of this function.
+ *
+ * `defaultsFor` is called as each run starts, so it can return the current known bugs. It gets the
+ * test if the run comes from a file. An option that the caller passes wins over a default, even if
+ * its value is undefined.
+ */
 export function withOptions(
   modules: Modules,
-  shared: (test?: TestCase) => Pick<RunOptions, 'known' | 'failOn' | 'waive' | 'stage'>,
+  defaultsFor: (test?: TestCase) => Pick<RunOptions, 'known' | 'failOn' | 'waive' | 'stage'>,
 ): Modules {
-  const completed = <Options>(
+  const withDefaults = <Options>(
     options: Options,
     test?: TestCase,
-  ): Options & ReturnType<typeof shared> => ({
-    ...shared(test),
+  ): Options & ReturnType<typeof defaultsFor> => ({
+    ...defaultsFor(test),
     ...options,
   });
   return {
     ...modules,
     TestRun: class extends modules.TestRun {
       constructor(...[test, options, copied]: Arguments<'TestRun'>) {
-        super(test, completed(options, test), copied);
+        super(test, withDefaults(options, test), copied);
       }
     },
     RandomRun: class extends modules.RandomRun {
       constructor(...[spec, options]: Arguments<'RandomRun'>) {
-        super(spec, completed(options));
+        super(spec, withDefaults(options));
       }
     },
     Shrinker: class extends modules.Shrinker {
       constructor(...[engine, text, options]: Arguments<'Shrinker'>) {
-        super(engine, text, completed(options));
+        super(engine, text, withDefaults(options));
       }
     },
     Session: class extends modules.Session {
       constructor(...[settings]: Arguments<'Session'>) {
-        super(completed(settings));
+        super(withDefaults(settings));
       }
     },
-    findCause: (test, result, options) => modules.findCause(test, result, completed(options, test)),
+    findCause: (test, result, options) =>
+      modules.findCause(test, result, withDefaults(options, test)),
     strictResult: (test, all, result, options) =>
-      modules.strictResult(test, all, result, completed(options, test)),
+      modules.strictResult(test, all, result, withDefaults(options, test)),
   };
 }

@@ -4,16 +4,21 @@
 import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, join, parse, resolve } from 'node:path';
 
-/** Levels of folders without bytecode that are searched for some, as `src` in `src/raft`. */
-const LEVELS = 2;
+/**
+ * How many nested folders without a cache the search passes through, such as `src` in `src/raft`.
+ */
+const UNCACHED_LEVELS_MAX = 2;
 
-/** For a command that runs Python: looks below its script, and below the folders of PYTHONPATH. */
+/**
+ * If the command runs Python, deletes stale bytecode below the current folder, the script's folder
+ * and the folders of PYTHONPATH.
+ */
 export function dropStaleBytecodeOf(command: readonly string[]): void {
   const scripts = command.filter((word) => word.endsWith('.py'));
   if (scripts.length === 0 && !command.some((word) => /^py(thon|py)/.test(basename(word)))) return;
   const paths = (process.env.PYTHONPATH ?? '').split(delimiter);
   const roots = ['.', ...scripts.map(dirname), ...paths].map((path) => resolve(path));
-  for (const root of new Set(roots)) search(root, LEVELS);
+  for (const root of new Set(roots)) dropStaleBytecodeBelow(root, UNCACHED_LEVELS_MAX);
 }
 
 /**
@@ -25,25 +30,27 @@ export function dropStaleBytecode(folder: string): boolean {
   const cache = prefix
     ? join(prefix, folder.slice(parse(folder).root.length))
     : join(folder, '__pycache__');
-  const names = attempt(() => readdirSync(cache))?.filter((name) => name.endsWith('.pyc'));
+  const names = ignoringErrors(() => readdirSync(cache))?.filter((name) => name.endsWith('.pyc'));
   for (const name of names ?? []) {
     const [source, compiled] = [join(folder, `${name.split('.')[0]}.py`), join(cache, name)];
-    attempt(() => statSync(source).ctimeMs >= statSync(compiled).mtimeMs && rmSync(compiled));
+    ignoringErrors(
+      () => statSync(source).ctimeMs >= statSync(compiled).mtimeMs && rmSync(compiled),
+    );
   }
   return names !== undefined;
 }
 
-function search(folder: string, levels: number): void {
-  const left = dropStaleBytecode(folder) ? LEVELS : levels;
+function dropStaleBytecodeBelow(folder: string, levels: number): void {
+  const left = dropStaleBytecode(folder) ? UNCACHED_LEVELS_MAX : levels;
   if (left === 0) return;
-  for (const entry of attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
+  for (const entry of ignoringErrors(() => readdirSync(folder, { withFileTypes: true })) ?? []) {
     if (entry.isDirectory() && !/^(\.|node_modules$|site-packages$|__pycache__$)/.test(entry.name))
-      search(join(folder, entry.name), left - 1);
+      dropStaleBytecodeBelow(join(folder, entry.name), left - 1);
   }
 }
 
-/** A folder may be missing, or somebody else's. */
-function attempt<Result>(action: () => Result): Result | undefined {
+/** Ignores errors, because a folder may be missing or belong to another user. */
+function ignoringErrors<Result>(action: () => Result): Result | undefined {
   try {
     return action();
   } catch {

@@ -1,5 +1,6 @@
-// `--calls-out`: the calls of one run, as the adapter reads them. A command makes many runs in one
-// process, so the run is made once more in a new one, which the file can then stand in for.
+// `--calls-out` saves the calls of one run, exactly as the adapter reads them. A command makes many
+// runs in one adapter process, so the run is repeated in a fresh process. Piping the file into the
+// adapter then reproduces that run.
 
 import { truncateSync } from 'node:fs';
 import type { RaftFactory } from '../../../sim/index.ts';
@@ -14,7 +15,10 @@ import type { Host } from '../host.ts';
 /** Makes a run and saves its calls. Errors: a `UsageError` if they cannot be written. */
 export type SaveCalls = (start: (raft: RaftFactory) => RunningTest) => Promise<void>;
 
-/** Undefined without `callsOut`. Errors: a `UsageError` if the options cannot work, so that this shows before a long run. */
+/**
+ * Returns the function that saves a run's calls to the file of `--calls-out`, or undefined without
+ * that option. Errors: a `UsageError` for unusable options, thrown now and not after a long run.
+ */
 export function callSaver(
   { callsOut: file, adapter, adapterTimeout }: EngineOptions,
   host: Host,
@@ -30,12 +34,12 @@ export function callSaver(
     let problem: string | undefined;
     const onCalls = (bytes: Uint8Array, areFirst: boolean): void => {
       try {
-        // A process that replaces a silent one gets all calls again. Windows cannot truncate through
-        // a descriptor that appends.
+        // After a timeout, a new adapter process gets all calls again, so the file starts over.
+        // Truncate by path, because Windows cannot truncate through a descriptor that appends.
         if (areFirst) truncateSync(path);
         opened.write(bytes);
       } catch (error) {
-        // Thrown here, it would count as a failure of the run.
+        // An error thrown here would count as a failure of the run.
         problem ??= systemReason(error, 'write');
       }
     };

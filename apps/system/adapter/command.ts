@@ -1,5 +1,6 @@
-// `--adapter`: the program that runs another Raft implementation. Only the command line, the API and
-// the project file can name one. No shell interprets it: Windows needs cmd.exe for a script, but gets every word escaped.
+// `--adapter`: the program that runs another Raft implementation. Only the command line, the API
+// and the project file can name an adapter. No shell interprets its command. Windows needs cmd.exe
+// to run a script, but every word is escaped for it.
 
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -10,12 +11,12 @@ import { UsageError } from '../exit.ts';
 import { mistakeAt } from '../project-file.ts';
 import { dropStaleBytecodeOf } from './bytecode.ts';
 import { debuggable } from './debugger.ts';
-import { AdapterProcess, type Taps } from './process.ts';
+import { AdapterProcess, type ProcessOptions } from './process.ts';
 
 /** Seconds that an adapter may take for an answer. */
 export const TIMEOUT_SECONDS = 30;
 
-/** All that were opened. They share one listener, because Node warns about many. */
+/** Every adapter opened so far. They share one exit listener, because Node warns about many. */
 const adapters: Adapter[] = [];
 
 /** How an adapter is started. */
@@ -23,17 +24,21 @@ export interface AdapterOptions {
   /** The program and its arguments, quoted as for a shell, or as a list. */
   readonly adapter: string | readonly string[];
   readonly adapterTimeout?: number | undefined;
-  /** The project file, if `adapter` is from there. */
+  /** The project file, if `adapter` comes from that file. */
   readonly project?: Project | undefined;
 }
 
 /**
- * Starts an adapter, which ends with this process or by `end`. Errors: a `UsageError` if it cannot be
- * started or does not say what it is. `isStopped` is asked while an answer is late.
+ * Starts an adapter, which runs until its `end` is called or this process exits. `isStopped` is
+ * polled while an answer is late. Errors: a `UsageError` if the adapter cannot be started or does
+ * not answer `hello` properly.
  */
-export function openAdapter(options: AdapterOptions & Taps, isStopped?: () => boolean): Adapter {
+export function openAdapter(
+  options: AdapterOptions & ProcessOptions,
+  isStopped?: () => boolean,
+): Adapter {
   try {
-    return start(options, isStopped);
+    return startAdapter(options, isStopped);
   } catch (error) {
     const { project } = options;
     if (project === undefined || !(error instanceof UsageError)) throw error;
@@ -41,12 +46,17 @@ export function openAdapter(options: AdapterOptions & Taps, isStopped?: () => bo
   }
 }
 
-function start(
-  { adapter, adapterTimeout = TIMEOUT_SECONDS, project, ...taps }: AdapterOptions & Taps,
+function startAdapter(
+  {
+    adapter,
+    adapterTimeout = TIMEOUT_SECONDS,
+    project,
+    ...processOptions
+  }: AdapterOptions & ProcessOptions,
   isStopped?: () => boolean,
 ): Adapter {
   const words = typeof adapter === 'string' ? wordsOf(adapter) : adapter;
-  const { isDebugged = false } = taps;
+  const { isDebugged = false } = processOptions;
   const command = isDebugged ? debuggable(words) : words;
   const silenceMs = isDebugged ? Infinity : adapterTimeout * 1000;
   dropStaleBytecodeOf(words);
@@ -55,7 +65,7 @@ function start(
       () =>
         new AdapterProcess(command, silenceMs, isStopped, {
           onWarning: warnOnce,
-          ...taps,
+          ...processOptions,
         }),
     );
     opened.budget.allowsGuesses = !isDebugged;
@@ -64,7 +74,7 @@ function start(
     return opened;
   } catch (error) {
     if (!(error instanceof AdapterFailure)) throw error;
-    const missing = project && notBuilt(error, command);
+    const missing = project && whyAdapterSeemsUnbuilt(error, command);
     if (missing !== undefined) {
       const first = project?.build ? 'start the built adapter by hand' : 'build the adapter';
       const hint = `${first}, or correct its command in that line`;
@@ -79,8 +89,14 @@ function start(
   }
 }
 
-/** What is wrong if the adapter may just not be built. An interpreter says that in many lines of its own. */
-function notBuilt(failure: AdapterFailure, [, ...words]: readonly string[]): string | undefined {
+/**
+ * A one-line reason if the failure suggests that the adapter has not been built. It replaces the
+ * many lines that an interpreter prints for a missing script.
+ */
+function whyAdapterSeemsUnbuilt(
+  failure: AdapterFailure,
+  [, ...words]: readonly string[],
+): string | undefined {
   const { kind, message, lastOutput } = failure;
   if (kind !== 'exited') return undefined;
   if (lastOutput === '') return message;
@@ -90,11 +106,11 @@ function notBuilt(failure: AdapterFailure, [, ...words]: readonly string[]): str
   return `there is no file ${script}`;
 }
 
-const warned = new Set<string>();
+const printedWarnings = new Set<string>();
 
 function warnOnce(warning: string): void {
-  if (!warned.has(warning)) process.stderr.write(`warning: ${warning}\n`);
-  warned.add(warning);
+  if (!printedWarnings.has(warning)) process.stderr.write(`warning: ${warning}\n`);
+  printedWarnings.add(warning);
 }
 
 const HINTS = {
@@ -114,7 +130,7 @@ export function hintFor({ kind, message }: AdapterFailure): string {
   return isJson ? 'docs/reference/protocol.md has the fields of each answer' : HINTS[kind];
 }
 
-/** The command of an adapter that is only a program, as `wordsOf` reads it. `path` has slashes. */
+/** Quotes a program's path as an adapter command for `wordsOf`. `path` uses forward slashes. */
 export function commandFor(path: string): string {
   // A bare name would be looked for on the PATH.
   const program = path.includes('/') ? path : `./${path}`;
@@ -123,13 +139,16 @@ export function commandFor(path: string): string {
   return program.includes("'") ? `"${program.replace(/[$^]/g, '^$&')}"` : `'${program}'`;
 }
 
-/** What to type to start an adapter with a file as its input. PowerShell has no `<`. */
+/** The shell command that starts an adapter with a file as its input. PowerShell has no `<`. */
 export function withInput(adapter: string, file: string): string {
   if (commandShell() === 'sh') return `${adapter} < ${shellQuoted(file)}`;
   return `Get-Content ${shellQuoted(file)} | & ${wordsOf(adapter).map(shellQuoted).join(' ')}`;
 }
 
-/** The program and its arguments. Errors: a `UsageError` for what only a shell could do. */
+/**
+ * Splits a command into its program and arguments. Errors: a `UsageError` for syntax that needs a
+ * shell, such as a pipe.
+ */
 export function wordsOf(command: string, subject = 'an adapter'): readonly string[] {
   // On Windows, a backslash is a part of a path.
   const escape = process.platform === 'win32' ? '^' : '\\';

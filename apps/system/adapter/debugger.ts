@@ -12,7 +12,10 @@ export function debuggable(command: readonly string[]): readonly string[] {
   return [program, '--inspect-brk', ...words];
 }
 
-/** Said before and after calls that a node has had before, because they reach its breakpoints again. */
+/**
+ * The notes to print before and after a node's earlier calls are replayed, because the replay hits
+ * the user's breakpoints again.
+ */
 export function repetitionNotes(calls: readonly Call[]): readonly [string, string] | undefined {
   const start = calls.find((call) => call.call === 'start');
   if (start === undefined) return undefined;

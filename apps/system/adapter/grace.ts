@@ -1,2 +1,5 @@
-/** Milliseconds in which an adapter can exit after its input has ended. A tool for coverage then writes its files. */
+/**
+ * Milliseconds that an adapter gets to exit after its input has ended, so that a coverage tool can
+ * write its files.
+ */
 export const GRACE_MS = 3000;

@@ -1,9 +1,11 @@
-// Runs an adapter, and leaves nothing of it behind. All its processes end with it, and soon after the
-// simulator is gone, however that ended. In JavaScript, so that it starts without a loader.
+// The guard: a process that supervises one adapter and cleans up after it. It kills all of the
+// adapter's processes when the adapter exits, or soon after the simulator exits for any reason. It
+// is plain JavaScript, so that it starts without a loader.
 //
-// The adapter talks to the simulator through two pipes. This process adds a line to its output in
-// short intervals, because the simulator blocks while it waits and could not measure time otherwise.
-// A last line says how the adapter ended. Both end in a NUL, which no line of JSON has.
+// The adapter talks to the simulator through two pipes. The simulator blocks while it reads, so it
+// could not notice a timeout by itself. The guard therefore writes a heartbeat line into the
+// adapter's output at short intervals, and a last line that says how the adapter ended. The guard's
+// lines end in a NUL, which no line of JSON contains.
 
 import * as processes from 'node:child_process';
 import * as fs from 'node:fs';
@@ -12,30 +14,34 @@ import { join } from 'node:path';
 import { setInterval, setTimeout } from 'node:timers';
 import { linux, SameCore } from './same-core.js';
 
-/** Milliseconds after Ctrl-C in which the simulator can end its runs in order. */
-const NOTICE_MS = 200;
+/** Milliseconds for which a signal is held back, so that the simulator can end its runs cleanly. */
+const SIGNAL_DELAY_MS = 200;
 /** Milliseconds by which Ctrl-C may reach the adapter before it reaches this process. */
 const CTRL_C_LAG_MS = 50;
-/** Milliseconds between two looks at the cores. */
-const LOOK_MS = 250;
-const FIRST_LOOKS_MS = [10, 50];
+/** Milliseconds between two checks of whether to pin the simulator and the adapter to one core. */
+const CORE_CHECK_MS = 250;
+const FIRST_CORE_CHECKS_MS = [10, 50];
 /** Characters of standard error that are kept for reports. */
-const KEPT = 200_000;
-/** Characters of standard error from which the user is warned, and from which its file stops growing. */
-const LOUD = 2 ** 21;
+const STDERR_KEPT = 200_000;
+/** Characters of standard error at which the user is warned, and at which the log stops growing. */
+const STDERR_LOUD = 2 ** 21;
 const LOGGED_MAX = 2 ** 30;
-/** Bytes from which the file of printed text is emptied. Only a call that does not end gets there. */
+/**
+ * The size in bytes at which the file that collects a traced node's output (`printed`) is emptied.
+ * Only an endless call prints as much.
+ */
 const PRINTED_MAX = 2 ** 26;
 
 const isWindows = process.platform === 'win32';
-// There, Node finds and starts only .exe files, and no scripts such as npx.cmd.
+// On Windows, Node's own `spawn` starts only .exe files, and no scripts such as npx.cmd.
 const { spawn } = isWindows ? (await import('cross-spawn')).default : processes;
 
-// See `guardEnvironment` in pipes.ts.
+// `guardEnvironment` in pipes.ts sets this variable for `--debugger`.
 const isDebugged = process.env.WHITEWATER_DEBUGGER === '1';
 const unique = join(tmpdir(), `whitewater-${process.pid}-${Math.random().toString(36).slice(2)}`);
-// A kit in a compiled language collects a traced node's output in this file, and passes it on after each call.
-// A crash leaves it there. A debugger's user must see it at once, so then there is no file.
+// A kit in a compiled language collects a traced node's output in this file, and forwards it after
+// each call. After a crash, the output is still in the file. Under a debugger there is no file,
+// because the user must see the output at once.
 const printed = isDebugged ? '' : unique;
 // A kit for servers makes this folder and works in it. An adapter that is killed cannot remove it.
 const scratch = `${unique}-scratch`;
@@ -44,25 +50,28 @@ const [interval, grace, log, thread, program, ...parameters] = process.argv.slic
 let said = '';
 let written = 0;
 let isLogging = log !== '';
-/** A sentence for the user that has not been passed on yet. @type {string | undefined} */
+/** A warning that has not been sent to the simulator yet. @type {string | undefined} */
 let warning;
-/** A signal that has not been passed on yet. @type {string | undefined} */
+/** A signal that has not been reported to the simulator yet. @type {string | undefined} */
 let interruption;
-/** Its signal, from the moment of Ctrl-C. @type {string | undefined} */
+/** SIGINT as soon as the user presses Ctrl-C, without a delay. @type {string | undefined} */
 let ctrlC;
-let isBusy = false;
+let isWriting = false;
 
-// A simulator that waits for an answer hears no signal. It is told, and ends the adapter's input.
+// A simulator that is blocked on an answer cannot handle signals. This process reports them in its
+// next periodic status line, and the simulator then closes the adapter's input.
 for (const signal of ['SIGINT', 'SIGHUP', 'SIGTERM'])
-  process.on(signal, () => setTimeout(() => (interruption = signal), NOTICE_MS));
+  process.on(signal, () => setTimeout(() => (interruption = signal), SIGNAL_DELAY_MS));
 process.on('SIGINT', (signal) => (ctrlC = signal));
-// The two forms of `Pipes.kill`.
+// To have the adapter killed, the simulator sends SIGUSR2 if it uses named pipes, and otherwise
+// writes to this process's standard input. See `Pipes.kill`.
 if (!isWindows) process.on('SIGUSR2', endAll);
 process.stdin.on('data', endAll);
-// Standard input is open for as long as the simulator runs, and so is the adapter's.
+// Standard input closes when the simulator exits. So does the adapter's input.
 process.stdin.on('close', () => setTimeout(endAll, Number(grace)));
 
-// See `guardEnvironment` in pipes.ts.
+// pipes.ts renames NODE_EXTRA_CA_CERTS so that this process starts faster. The adapter gets it
+// back.
 const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
 if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
 env.WHITEWATER_PRINTED = printed;
@@ -71,7 +80,7 @@ env.WHITEWATER_SCRATCH = scratch;
 env.PYTHONHASHSEED ??= '0';
 // Windows has no groups of processes.
 const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows, env });
-adapter.stderr.setEncoding('utf8').on('data', keep);
+adapter.stderr.setEncoding('utf8').on('data', recordStderr);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
 adapter.once('exit', endAll);
 adapter.once('close', (code, signal) => {
@@ -82,30 +91,30 @@ adapter.once('close', (code, signal) => {
 
 const sameCore = new SameCore(linux(process.ppid, thread, adapter));
 if (thread !== '') {
-  // An adapter is replaced after each panic, so it may not live for many looks.
-  for (const ms of FIRST_LOOKS_MS) setTimeout(() => sameCore.look(), ms);
-  setInterval(() => sameCore.look(), LOOK_MS);
+  // An adapter is replaced after each panic and may be short-lived, so the first checks are early.
+  for (const ms of FIRST_CORE_CHECKS_MS) setTimeout(() => sameCore.look(), ms);
+  setInterval(() => sameCore.look(), CORE_CHECK_MS);
 }
 
 setInterval(() => {
-  if (isBusy) return;
-  isBusy = true;
+  if (isWriting) return;
+  isWriting = true;
   limitPrinted();
   const text = (warning ?? interruption) ? JSON.stringify({ warning, interruption }) : '';
   warning = undefined;
   interruption = undefined;
   fs.write(1, `\0${text}\0\n`, () => {
-    isBusy = false;
+    isWriting = false;
   });
 }, Number(interval));
 
 /** @param {string} text */
-function keep(text) {
+function recordStderr(text) {
   if (isDebugged) process.stderr.write(text);
-  // Node's last line under a debugger would hide the adapter's.
+  // Drop the line that Node prints last under a debugger, so that reports quote the adapter's own.
   said += isDebugged ? text.replace('Waiting for the debugger to disconnect...\n', '') : text;
-  if (said.length > 2 * KEPT) said = said.slice(-KEPT);
-  if (log === '' && written < LOUD && written + text.length >= LOUD) {
+  if (said.length > 2 * STDERR_KEPT) said = said.slice(-STDERR_KEPT);
+  if (log === '' && written < STDERR_LOUD && written + text.length >= STDERR_LOUD) {
     warning =
       'the Raft or its adapter writes megabytes to standard error; lower its log level, or keep them with --stderr-out stderr.log';
   }
@@ -124,7 +133,7 @@ function limitPrinted() {
   try {
     if (fs.statSync(printed).size > PRINTED_MAX) fs.truncateSync(printed);
   } catch {
-    // Most adapters make no such file.
+    // Most adapters never create the file for a traced node's output.
   }
 }
 
@@ -132,9 +141,9 @@ function keepPrinted() {
   try {
     const text = fs.readFileSync(printed, 'utf8');
     fs.unlinkSync(printed);
-    keep(text);
+    recordStderr(text);
   } catch {
-    // As above.
+    // Most adapters never create the file for a traced node's output.
   }
 }
 
@@ -142,7 +151,7 @@ function removeScratch() {
   try {
     fs.rmSync(scratch, { recursive: true });
   } catch {
-    // Most adapters make no such folder, or have removed it.
+    // Most adapters never create the scratch folder, or have removed it.
   }
 }
 
@@ -151,30 +160,30 @@ function endAll() {
     if (isWindows) endTree();
     process.kill(isWindows ? adapter.pid : -adapter.pid, 'SIGKILL');
   } catch {
-    // It did not start, or none of its processes is left.
+    // The adapter did not start, or none of its processes is left.
   }
 }
 
-/** A script runs below cmd.exe, which would end alone. */
+/** On Windows, a script runs as a child of cmd.exe, and would survive if only cmd.exe ended. */
 function endTree() {
   if (adapter.pid === undefined || adapter.exitCode !== null || adapter.signalCode !== null) return;
-  // By its full path, because Windows looks in the current folder first.
+  // Start taskkill by its full path, because Windows looks in the current folder first.
   const taskkill = join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe');
   processes.spawnSync(taskkill, ['/pid', String(adapter.pid), '/t', '/f'], { stdio: 'ignore' });
 }
 
 /** @param {object} how */
 function report(how) {
-  // A long line is written in pieces, and nothing may come between them.
-  if (isBusy) return void setTimeout(report, 1, how);
+  // Wait for a pending heartbeat: a long line is written in pieces, which must not be interleaved.
+  if (isWriting) return void setTimeout(report, 1, how);
   sameCore.release();
   keepPrinted();
   removeScratch();
-  const last = said.slice(-KEPT);
+  const last = said.slice(-STDERR_KEPT);
   try {
     fs.writeSync(
       1,
-      `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > KEPT })}\0\n`,
+      `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > STDERR_KEPT })}\0\n`,
     );
   } catch {
     // The simulator does not read any more.

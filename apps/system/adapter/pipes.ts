@@ -1,6 +1,7 @@
-// The guard of an adapter, and the two pipes to the adapter. Reading blocks, because the simulator knows
-// no promises. Named pipes do that fastest, but only those of Linux report their end to every reader, and
-// they need the program mkfifo. Everywhere else, a thread reads ordinary pipes for us.
+// Starts an adapter's guard (guard.js), with the two pipes to the adapter. Reads block, because the
+// simulator is synchronous. Named pipes are the fastest way to block, but they need the program
+// mkfifo, and only on Linux do they report end of file to every reader. Everywhere else, a relay
+// thread (relay.js) reads ordinary pipes for us.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
@@ -9,26 +10,29 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 
-/** Milliseconds without a sign of the guard, after which the thread that relays them must be gone. */
+/**
+ * The relay thread counts as dead after this many milliseconds without output. The adapter's
+ * supervisor (guard.js) writes a status line several times a second.
+ */
 const RELAY_SILENCE_MS = 60_000;
 /** Bytes that the relay may be ahead of the reader. */
 const UNREAD_MAX = 2 ** 20;
-/** The cells that relay.js shares with the reader. */
+/** Offsets in the array shared with relay.js: the counts of posted messages and unread bytes. */
 const [POSTED, UNREAD] = [0, 1];
 
 export interface Pipes {
-  /** Returns how many bytes it took. Errors: EAGAIN if the pipe is full, others if it is closed. */
+  /** Returns the count of bytes written. Errors: EAGAIN if the pipe is full, others if closed. */
   write(bytes: Uint8Array, from: number, length: number): number;
   /** Waits for bytes, and returns their number. 0 means that no more will come. */
   read(into: Uint8Array, at: number, length: number): number;
   /** Ends the adapter's standard input. */
   endInput(): void;
-  /** Makes the guard end the adapter, and report that. */
+  /** Makes the guard kill the adapter and report how it ended. */
   kill(): void;
   close(): void;
 }
 
-/** Starts guard.js on named pipes. Null if this system has none that will do. */
+/** Starts guard.js on named pipes. Returns null if this system has no suitable named pipes. */
 export function namedPipes(guardWords: readonly string[], isDebugged: boolean): Pipes | null {
   if (process.platform !== 'linux') return null;
   const folder = mkdtempSync(join(tmpdir(), 'whitewater-'));
@@ -66,13 +70,13 @@ function guardEnvironment(isDebugged: boolean): NodeJS.ProcessEnv {
   const { NODE_EXTRA_CA_CERTS, ...rest } = process.env;
   const WHITEWATER_DEBUGGER = isDebugged ? '1' : undefined;
   const all = { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS, WHITEWATER_DEBUGGER };
-  // A thread would get the text "undefined".
+  // A worker thread would get an undefined value as the text "undefined".
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
 }
 
 /** Both ends of a named pipe: the one to read from, and the one to write to. */
 function openPipe(path: string, flags = 0): [number, number] {
-  // Either end waits for the other, so a third one, which is both, comes first.
+  // Opening one end blocks until the other is open, so first open the pipe for both directions.
   const both = openSync(path, constants.O_RDWR);
   const ends: [number, number] = [
     openSync(path, constants.O_RDONLY),
@@ -82,7 +86,7 @@ function openPipe(path: string, flags = 0): [number, number] {
   return ends;
 }
 
-/** Starts guard.js from a thread, which is relay.js. */
+/** Starts guard.js on ordinary pipes, from a thread that runs relay.js. */
 export function relayedPipes(guardWords: readonly string[], isDebugged: boolean): Pipes {
   const cells = new Int32Array(new SharedArrayBuffer(8));
   const { port1: port, port2: theirs } = new MessageChannel();
@@ -93,7 +97,7 @@ export function relayedPipes(guardWords: readonly string[], isDebugged: boolean)
     execArgv: [],
   }).unref();
 
-  /** Null after the last piece. */
+  /** The unread part of the current piece of output. Null after the last piece. */
   let rest: Uint8Array | null = new Uint8Array();
   const nextPiece = (): Uint8Array | null => {
     for (;;) {
@@ -109,7 +113,7 @@ export function relayedPipes(guardWords: readonly string[], isDebugged: boolean)
   };
   return {
     write(bytes, from, length) {
-      // A view would be sent with all of its buffer.
+      // Copy the bytes, because posting a view would send its whole buffer.
       port.postMessage(new Uint8Array(bytes.subarray(from, from + length)));
       return length;
     },

@@ -1,5 +1,5 @@
-// An adapter in a process of its own. Calls block until it has answered, because the simulator knows
-// no promises. See guard.js for what else comes through the pipes.
+// The connection to an adapter's process. Calls block until the adapter has answered, because the
+// simulator is synchronous. The adapter's output also carries the lines of its guard: see guard.js.
 
 import { readlinkSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -8,70 +8,78 @@ import {
   type AnswerTo,
   type Call,
   type Connection,
+  forEachOutput,
 } from '../../../sim/protocol/index.ts';
-import { counted } from '../../../sim/view/index.ts';
+import { counted, printable } from '../../../sim/view/index.ts';
 import { repetitionNotes } from './debugger.ts';
 import { GRACE_MS } from './grace.ts';
 import { answerIn, lineOf } from './lines.ts';
 import { namedPipes, type Pipes, relayedPipes } from './pipes.ts';
-import { crashWordsIn, excerptOf } from './standard-error.ts';
+import { crashMessageIn, excerptOf } from './standard-error.ts';
 
 /** The longest answer, in bytes. */
 const ANSWER_MAX = 16 * 2 ** 20;
-/** Bytes of an answer from which the user is warned. */
+/** The size of an answer, in bytes, above which the user is warned. */
 const ANSWER_LARGE = 2 ** 20;
-const LARGE =
+const LARGE_ANSWER_WARNING =
   'an answer of the adapter has more than 1 MB; if it carries a log, lower the log level';
-const KILLED = 'a killed adapter’s run is repeated, twice at most. If memory ran out, lower --jobs';
-/** Calls that are sent ahead of their answers must fit into a pipe, or both sides could wait for ever. */
-const AHEAD_MAX = 4096;
-/** Milliseconds between two signs of the guard. */
-const INTERVAL_MS = 250;
-/** Milliseconds that a program has at least until its first answer, because it must start first. */
-const START_MS = 5000;
+const KILLED_HINT =
+  'a killed adapter’s run is repeated, twice at most. If memory ran out, lower --jobs';
+/**
+ * The most characters of calls in one batch. A batch must fit into the pipe, or both processes
+ * could block on their writes for ever.
+ */
+const BATCH_LENGTH_MAX = 4096;
+/** Milliseconds between two status lines of the process that supervises the adapter (guard.js). */
+const GUARD_LINE_INTERVAL_MS = 250;
+/** The shortest timeout for the first answer, in milliseconds: the program must start first. */
+const FIRST_ANSWER_MS = 5000;
 /**
  * Milliseconds to wait for an answer after SIGTERM. The signal may have been meant only for the
  * supervising process (guard.js), so an adapter that answers goes on.
  */
-const TERMINATED_MS = 1000;
+const ANSWER_AFTER_SIGTERM_MS = 1000;
 /** The signals that only come from outside, with their numbers. */
-const KILLS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
+const EXTERNAL_SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 const NEWLINE = 10;
 const NUL = 0;
-/** How a line of the guard ends. */
+/** The suffix that marks a line of the supervising process (guard.js) in the adapter's output. */
 const GUARD_END = '\0\n';
-/** Where calls become bytes, of which a character takes up to three. */
-const SENDING = Buffer.allocUnsafe(3 * AHEAD_MAX);
+/** A reusable buffer for encoding calls. One character takes up to three bytes. */
+const SEND_BUFFER = Buffer.allocUnsafe(3 * BATCH_LENGTH_MAX);
 
 /** How an adapter ended. */
-interface Ending {
+interface AdapterExit {
   readonly code?: number | null;
   readonly signal?: string | null;
-  /** Why it could not be started. */
+  /** Why the adapter could not be started. */
   readonly error?: string;
-  /** The end of what it wrote to standard error. */
+  /** The end of the adapter's standard error. */
   readonly said: string;
-  /** Whether it wrote more than that. */
+  /** Whether standard error was longer than `said`. */
   readonly isCut?: boolean;
 }
 
-/** A line of the guard. */
-interface Notice extends Partial<Ending> {
+/** The content of a status line from the process that supervises the adapter (guard.js). */
+interface GuardNotice extends Partial<AdapterExit> {
   readonly warning?: string;
   readonly interruption?: string;
 }
 
-/** What else is kept of a process. */
-export interface Taps {
-  /** The path of a file to which its standard error is appended. */
+/** Optional listeners, logs and settings for an adapter's process. */
+export interface ProcessOptions {
+  /** The path of a file to which the adapter's standard error is appended. */
   readonly stderrPath?: string | undefined;
-  /** Hears calls as they are sent. The bytes are valid only until it returns. */
+  /** Called with the bytes of calls as they are sent. The bytes are valid only until it returns. */
   readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
-  /** Whether this thread may be bound to a core. Threads and processes that it starts would be, too. */
+  /**
+   * Whether this thread may be pinned to a core. Threads and processes that it starts would inherit
+   * the pinning.
+   */
   readonly sharesCore?: boolean;
-  /** Whether a debugger may hold it. Its standard error is shown then. */
+  /** Whether a debugger may pause the adapter. Its standard error is then shown. */
   readonly isDebugged?: boolean | undefined;
-  /** Hears a sentence for the user. */
+  /** Called with each warning for the user. */
   readonly onWarning?: (warning: string) => void;
 }
 
@@ -80,50 +88,52 @@ export class AdapterProcess implements Connection {
   private readonly program: string;
   private readonly silenceMs: number;
   private readonly isStopped: () => boolean;
-  private readonly taps: Taps;
+  private readonly processOptions: ProcessOptions;
   private readonly pipes: Pipes;
   private buffer = Buffer.allocUnsafe(2 ** 16);
-  /** Bytes in the buffer: the start of a line. */
+  /** How many bytes of the buffer are in use. They are the start of an incomplete line. */
   private filled = 0;
   /** Calls that are not sent yet. */
   private unsent = '';
-  /** How many calls have no answer yet, including those. */
+  /** How many calls have no answer yet, including the unsent calls. */
   private unanswered = 0;
-  /** How many of the next answers do not matter. */
+  /** How many of the next answers to discard, because they belong to replayed calls. */
   private ignored = 0;
   /** Answers that were read and not returned yet. */
   private lines: string[] = [];
-  /** When the call was made that waits for an answer. */
+  /** When the pending calls were sent, by `performance.now()`. */
   private since = 0;
   private hasAnswered = false;
-  private ending: Ending | null = null;
-  /** Whether we have ended it ourselves. */
+  private ending: AdapterExit | null = null;
+  /** Whether we killed the adapter ourselves. */
   private isGivenUp = false;
-  /** The signal that the guard has got. */
+  /** The last signal that the supervising process (guard.js) has received and reported. */
   private interruption: string | undefined;
 
   /**
-   * Starts a program with its arguments. `silenceMs`: how long it may take for an answer.
-   * `isStopped` is asked before each exchange, and while an answer is late.
+   * Starts a program with its arguments. `silenceMs` is the timeout for an answer. `isStopped` is
+   * polled before each exchange, and while an answer is late.
    */
   constructor(
     command: readonly string[],
     silenceMs: number,
     isStopped: () => boolean = () => false,
-    taps: Taps = {},
+    processOptions: ProcessOptions = {},
   ) {
     const [program = ''] = command;
     this.program = program;
     this.silenceMs = silenceMs;
     this.isStopped = isStopped;
-    this.taps = taps;
+    this.processOptions = processOptions;
     const file = fileURLToPath(new URL('./guard.js', import.meta.url));
-    const intervalMs = Math.min(INTERVAL_MS, silenceMs / 4);
-    const guard = [file, String(intervalMs), String(GRACE_MS), taps.stderrPath ?? ''];
-    const { isDebugged = false } = taps;
+    const intervalMs = Math.min(GUARD_LINE_INTERVAL_MS, silenceMs / 4);
+    const guard = [file, String(intervalMs), String(GRACE_MS), processOptions.stderrPath ?? ''];
+    const { isDebugged = false } = processOptions;
     this.pipes =
-      namedPipes([...guard, taps.sharesCore ? thisThread() : '', ...command], isDebugged) ??
-      relayedPipes([...guard, '', ...command], isDebugged);
+      namedPipes(
+        [...guard, processOptions.sharesCore ? thisThread() : '', ...command],
+        isDebugged,
+      ) ?? relayedPipes([...guard, '', ...command], isDebugged);
   }
 
   call<C extends Call>(call: C): AnswerTo<C['call']> {
@@ -139,15 +149,16 @@ export class AdapterProcess implements Connection {
     for (let at = 0; at < calls.length; at++) {
       this.received += lines[at].length;
       answers.push(answerIn(lines[at], calls[at]));
+      forEachOutput(answers[at], this.warnIfSlow);
     }
     if (this.unanswered < 0 || (this.filled > 0 && this.hasBegunLine())) {
-      throw unclear('the adapter wrote more than one line for one call');
+      throw unclearAnswerFailure('the adapter wrote more than one line for one call');
     }
     return answers;
   }
 
   repeat(calls: readonly Call[]): void {
-    const notes = this.taps.isDebugged === true ? repetitionNotes(calls) : undefined;
+    const notes = this.processOptions.isDebugged === true ? repetitionNotes(calls) : undefined;
     if (notes !== undefined) process.stderr.write(notes[0]);
     this.ignored += calls.length;
     for (const call of calls) this.queue(call);
@@ -163,28 +174,33 @@ export class AdapterProcess implements Connection {
     return excerptOf(said, isCut);
   }
 
-  /** Whether the buffer holds more than blanks, or the start of a line of the guard. */
+  private readonly warnIfSlow = ({ slow }: { readonly slow?: string }): void => {
+    if (slow !== undefined)
+      this.processOptions.onWarning?.(`the server is slow to simulate: ${printable(slow)}`);
+  };
+
+  /** Whether the buffer holds the start of an answer. Blanks and guard lines do not count. */
   private hasBegunLine(): boolean {
     return /^\s*[^\s\0]/.test(this.buffer.toString('utf8', 0, this.filled));
   }
 
   private queue(call: Call): void {
     const line = lineOf(call);
-    if (this.unsent.length + line.length > AHEAD_MAX) this.exchange();
+    if (this.unsent.length + line.length > BATCH_LENGTH_MAX) this.exchange();
     this.unsent += line;
     this.unanswered += 1;
   }
 
-  /** Sends the calls that wait, and reads their answers. */
+  /** Sends the queued calls, and reads their answers. */
   private exchange(): void {
     if (this.unsent === '') return;
-    // A livelock makes thousands of calls within one tick, and none of them is late.
-    this.refuseStopped();
+    // Check here too: a livelock makes thousands of calls in one tick, and no answer is late.
+    this.throwIfStopped();
     this.send(this.unsent);
     this.unsent = '';
     for (this.read(); this.unanswered > 0; this.read()) {
       if (this.ending !== null) throw this.failure();
-      this.refuseSilence();
+      this.throwIfTimedOut();
       if (this.filled < ANSWER_MAX) continue;
       const start = this.buffer.toString('latin1', 0, this.filled);
       this.filled = 0;
@@ -193,9 +209,9 @@ export class AdapterProcess implements Connection {
   }
 
   private send(text: string): void {
-    const bytes = text.length > AHEAD_MAX ? Buffer.from(text) : SENDING;
-    const length = bytes === SENDING ? SENDING.write(text) : bytes.length;
-    this.taps.onCalls?.(bytes.subarray(0, length), !this.hasAnswered);
+    const bytes = text.length > BATCH_LENGTH_MAX ? Buffer.from(text) : SEND_BUFFER;
+    const length = bytes === SEND_BUFFER ? SEND_BUFFER.write(text) : bytes.length;
+    this.processOptions.onCalls?.(bytes.subarray(0, length), !this.hasAnswered);
     this.since = performance.now();
     for (let sent = 0; sent < length;) {
       try {
@@ -203,7 +219,7 @@ export class AdapterProcess implements Connection {
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw this.failure();
         // The pipe is full.
-        this.refuseSilence();
+        this.throwIfTimedOut();
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
       }
     }
@@ -219,7 +235,7 @@ export class AdapterProcess implements Connection {
     this.takeLines(filled);
   }
 
-  /** No line ends within the first `searched` bytes. */
+  /** Moves complete lines out of the buffer. Its first `searched` bytes hold no newline. */
   private takeLines(searched: number): void {
     let end = this.filled;
     while (end > searched && this.buffer[end - 1] !== NEWLINE) end -= 1;
@@ -235,29 +251,36 @@ export class AdapterProcess implements Connection {
       from += line.length + 1;
       if (line.trimStart() === '') continue;
       this.hasAnswered = true;
-      if (line.length > ANSWER_LARGE) this.taps.onWarning?.(LARGE);
+      // Do not warn about an answer with `killStates`, the copies of a server's files that its kit
+      // makes. The warning suggests a lower log level, which would not shrink them.
+      if (line.length > ANSWER_LARGE && !line.includes('"killStates":'))
+        this.processOptions.onWarning?.(LARGE_ANSWER_WARNING);
       if (this.ignored > 0) this.ignored -= 1;
       else if (this.unanswered > 0) this.lines.push(line);
       this.unanswered -= 1;
     }
   }
 
-  /** They can be anywhere, even within a character of the adapter. */
+  /**
+   * Handles and removes the guard's lines. They can be anywhere in the adapter's output, even
+   * inside a multi-byte character.
+   */
   private takeLinesOfGuard(): void {
     for (;;) {
       const end = this.buffer.subarray(0, this.filled).indexOf(GUARD_END);
       if (end < 0) return;
       const begin = this.buffer.subarray(0, end).lastIndexOf(NUL);
-      if (begin >= 0 && begin + 1 < end) this.hear(this.buffer.toString('utf8', begin + 1, end));
+      if (begin >= 0 && begin + 1 < end)
+        this.handleGuardLine(this.buffer.toString('utf8', begin + 1, end));
       if (begin >= 0) this.cut(begin, end + GUARD_END.length);
       else this.cut(end, end + 1);
     }
   }
 
-  private hear(text: string): void {
-    const { warning, interruption, said, ...how } = JSON.parse(text) as Notice;
+  private handleGuardLine(text: string): void {
+    const { warning, interruption, said, ...how } = JSON.parse(text) as GuardNotice;
     this.interruption = interruption ?? this.interruption;
-    if (warning !== undefined) this.taps.onWarning?.(warning);
+    if (warning !== undefined) this.processOptions.onWarning?.(warning);
     if (said !== undefined) this.ending = { ...how, said };
   }
 
@@ -266,36 +289,37 @@ export class AdapterProcess implements Connection {
     this.filled -= end - begin;
   }
 
-  private refuseStopped(): void {
+  private throwIfStopped(): void {
     const isInterrupted = this.interruption !== undefined && this.interruption !== 'SIGTERM';
-    if (isInterrupted || this.isStopped()) throw stopped();
+    if (isInterrupted || this.isStopped()) throw stoppedFailure();
   }
 
-  private refuseSilence(): void {
-    this.refuseStopped();
-    const patience = this.hasAnswered ? this.silenceMs : Math.max(this.silenceMs, START_MS);
+  private throwIfTimedOut(): void {
+    this.throwIfStopped();
+    const patience = this.hasAnswered ? this.silenceMs : Math.max(this.silenceMs, FIRST_ANSWER_MS);
     const waited = performance.now() - this.since;
-    if (this.interruption !== undefined && waited >= TERMINATED_MS) throw stopped();
+    if (this.interruption !== undefined && waited >= ANSWER_AFTER_SIGTERM_MS)
+      throw stoppedFailure();
     if (waited < patience) return;
     const time = counted(patience / 1000, 'second');
     throw new AdapterFailure('silent', `the adapter did not answer within ${time}`);
   }
 
-  /** How the adapter has ended, which it has or is about to. */
+  /** Waits for an adapter that has ended or is about to end, and describes how it ended. */
   private failure(): AdapterFailure {
     const ending = this.waitForEnd();
-    if (this.interruption === 'SIGINT') return stopped();
+    if (this.interruption === 'SIGINT') return stoppedFailure();
     const how = howItEnded(this.program, ending);
-    const failure = new AdapterFailure('exited', how, crashWordsIn(ending.said));
+    const failure = new AdapterFailure('exited', how, crashMessageIn(ending.said));
     failure.isKilled = !this.isGivenUp && wasKilled(ending);
-    // Whoever ends it from a debugger wants no new one.
-    if (failure.isKilled && this.taps.isDebugged === true) failure.isStopped = true;
-    else if (failure.isKilled) this.taps.onWarning?.(`${how}; ${KILLED}`);
+    // A user who kills the adapter from a debugger does not want it restarted.
+    if (failure.isKilled && this.processOptions.isDebugged === true) failure.isStopped = true;
+    else if (failure.isKilled) this.processOptions.onWarning?.(`${how}; ${KILLED_HINT}`);
     return failure;
   }
 
   /** Waits until the adapter has ended, and ends it if that takes too long. */
-  private waitForEnd(): Ending {
+  private waitForEnd(): AdapterExit {
     const since = performance.now();
     while (this.ending === null) {
       const isLate = performance.now() - since >= GRACE_MS || this.filled >= ANSWER_MAX;
@@ -307,20 +331,25 @@ export class AdapterProcess implements Connection {
   }
 }
 
-function howItEnded(program: string, { code, signal, error }: Ending): string {
+function howItEnded(program: string, { code, signal, error }: AdapterExit): string {
   if (error === 'ENOENT') return `there is no program ${program}`;
   if (error !== undefined) return `${program} cannot be started: ${error}`;
   if (typeof signal === 'string') return `the adapter was ended by ${signal}`;
   return `the adapter exited with status ${code ?? '?'}`;
 }
 
-/** A shell reports a signal as 128 plus its number. With neither status nor signal, the guard was ended too. */
-function wasKilled({ code, signal, error }: Ending): boolean {
-  if (typeof signal === 'string') return signal in KILLS;
-  return typeof code === 'number' ? Object.values(KILLS).includes(code - 128) : error === undefined;
+/**
+ * Whether a signal from outside ended the adapter. A shell reports a signal as 128 plus its number.
+ * If there is neither a status nor a signal, the guard was killed too.
+ */
+function wasKilled({ code, signal, error }: AdapterExit): boolean {
+  if (typeof signal === 'string') return signal in EXTERNAL_SIGNALS;
+  return typeof code === 'number'
+    ? Object.values(EXTERNAL_SIGNALS).includes(code - 128)
+    : error === undefined;
 }
 
-/** The number that Linux has for this thread; empty if there is none to be had. */
+/** This thread's id on Linux, or an empty string if it is not available. */
 function thisThread(): string {
   try {
     const [owner, , thread] = readlinkSync('/proc/thread-self').split('/');
@@ -330,23 +359,28 @@ function thisThread(): string {
   }
 }
 
-function stopped(): AdapterFailure {
+function stoppedFailure(): AdapterFailure {
   const failure = new AdapterFailure('exited', 'the adapter was stopped');
   return Object.assign(failure, { isKilled: true, isStopped: true });
 }
 
-/** For an answer that begins with this text. What a node only says for people is no fault of its library. */
+/**
+ * The failure for an answer that is too large and begins with `start`. If the excess is in a field
+ * that is only for display, the adapter is blamed and not its library.
+ */
 function oversized(start: string): AdapterFailure {
   const problem = `the adapter’s answer has more than ${ANSWER_MAX / 2 ** 20} MB`;
   let field = '';
   for (const [, key] of start.matchAll(/[{,] ?"(?!name"|value")(\w{1,20})":/g)) field = key;
   if (!['own', 'view', 'log'].includes(field))
-    return unclear(`${problem}; if it carries a log, lower the log level`);
+    return unclearAnswerFailure(`${problem}; if it carries a log, lower the log level`);
   const advice = field === 'log' ? 'lower the log level' : 'report a length or a hash instead';
-  const failure = unclear(`${problem}, and passes that limit in \`${field}\`; ${advice}`);
+  const failure = unclearAnswerFailure(
+    `${problem}, and passes that limit in \`${field}\`; ${advice}`,
+  );
   return Object.assign(failure, { isOfAdapter: true });
 }
 
-function unclear(problem: string): AdapterFailure {
+function unclearAnswerFailure(problem: string): AdapterFailure {
   return new AdapterFailure('unclear', problem);
 }

@@ -13,7 +13,7 @@ const errors = process.env.WHITEWATER_DEBUGGER === '1' ? 2 : 'ignore';
 const guard = spawn(process.execPath, guardWords, { stdio: ['pipe', 'pipe', errors, 'pipe'] });
 const [lifeline, output, , input] = /** @type {import('node:stream').Duplex[]} */ (guard.stdio);
 
-// The guard's last line says why a pipe broke.
+// Ignore errors of the pipes, because the last line from guard.js says why a pipe broke.
 for (const stream of [lifeline, output, input]) stream.on('error', () => undefined);
 guard.on('error', () => post(null));
 output.on('close', () => post(null));

@@ -1,19 +1,19 @@
-// Keeps a thread of the simulator and its adapter on one core. They take turns thousands of times a
-// second, and Linux would wake each on another idle core, which takes longer than most calls. If other
-// work gets into their way there, or they stop talking, they are let go. On a machine without an idle
-// core, nothing is done. Needs /proc and `taskset`.
+// Pins a simulator thread and its adapter to one core. They alternate thousands of times a second,
+// and Linux would wake each on a different idle core, which takes longer than most calls. They are
+// unpinned if other work competes for that core, or if they stop exchanging calls. On a machine
+// without an idle core, nothing is pinned. Needs /proc and `taskset`.
 
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 
-/** Turns on a core between two looks, from which a thread counts as talking to the other. */
+/** How often both threads must be scheduled between two checks to count as exchanging calls. */
 const TURNS_MIN = 100;
-/** The share of the time in which one of the two must run for them to stay. */
+/** The share of the time for which one of the two threads must run, or they are unpinned. */
 const SHARE_MIN = 0.75;
-/** The share of one core that must be idle for them to be bound. */
+/** The share of one core that must be idle before the threads are pinned. */
 const IDLE_MIN = 0.25;
-/** The most looks that pass before the next attempt. */
+/** The most checks that are skipped before the next attempt to pin the threads. */
 const PAUSE_MAX = 16;
 
 /** @typedef {{ readonly id: string, readonly ms: number, readonly turns: number }} Usage */
@@ -28,7 +28,10 @@ const PAUSE_MAX = 16;
  */
 
 export class SameCore {
-  /** The thread of the adapter that is bound. Its others, such as a JVM's compilers, stay free. */
+  /**
+   * The id of the adapter's pinned thread, or empty. Other threads, such as a JVM's compilers, are
+   * not pinned.
+   */
   #partner = '';
   #pause = 0;
   #nextPause = 0;
@@ -41,7 +44,7 @@ export class SameCore {
     this.#scheduler = scheduler;
   }
 
-  /** To be called a few times a second. After an error, it does nothing any more. */
+  /** Pins or unpins the threads. Call it a few times a second. An error turns it off for good. */
   look() {
     try {
       if (--this.#pause < 0) this.#decide();
@@ -57,7 +60,7 @@ export class SameCore {
     try {
       this.#scheduler.free();
     } catch {
-      // What has ended needs no core.
+      // A thread that has ended needs no unpinning.
     }
   }
 
@@ -111,7 +114,7 @@ export function linux(simulator, thread, adapter) {
     const [nanoseconds, , turns] = read(`${folder}/${id}/schedstat`).split(' ').map(Number);
     return { id, ms: nanoseconds / 1e6, turns };
   };
-  // This fails once the thread has ended, after which its number may be another's.
+  // This throws once the thread has ended, when its id may belong to another thread.
   const core = () =>
     read(`${own}/${thread}/stat`)
       .replace(/^.*\) /s, '')
@@ -126,11 +129,12 @@ export function linux(simulator, thread, adapter) {
     }),
     bind: (chosen, partner) => [thread, partner].forEach((id) => taskset('-pc', chosen, id)),
     free() {
-      // This process has the cores that the thread had at first.
+      // This process (guard.js) is never pinned, so its cores are those that the simulator had at
+      // first.
       const cores = /Cpus_allowed_list:\s*(.*)/.exec(read('/proc/self/status'))?.[1] ?? '';
       core();
       taskset('-pc', cores, thread);
-      // Threads that the partner has started were bound with it.
+      // Threads that the adapter's pinned thread has started inherited its pinning.
       if ((adapter.exitCode ?? adapter.signalCode) === null)
         taskset('-apc', cores, `${adapter.pid}`);
     },

@@ -1,21 +1,24 @@
 // What reports show of an adapter's standard error. `--stderr-out` keeps all of it.
 
-/** Longer output is shown in part. */
+/** Standard error is shortened if it has more lines, or longer lines, than these limits. */
 const LINES_MAX = 60;
 const LENGTH_MAX = 500;
-/** Lines of the end that are shown in any case. */
+/** How many of the last lines are always shown. */
 const LAST_LINES = 10;
 
 /** How Go, Rust, Java, Python and JavaScript say why a program crashed. */
 const CRASH =
   /^(?:panic|fatal error): (.+)|^thread .{0,200} panicked at .*\n(.+)|^(?:Exception in thread ".{0,200}" )?([\w.]{0,200}(?:Error|Exception)\b.+)/gm;
 
-/** The reason that a program gave last for a crash; empty if it gave none. */
-export function crashWordsIn(said: string): string {
+/** The last crash message in a program's standard error, or an empty string. */
+export function crashMessageIn(said: string): string {
   return lastCrash(said)?.slice(1).join('') ?? '';
 }
 
-/** All of a short output. Of a long one, the end and the start of a crash, which a long stack may follow. */
+/**
+ * Returns short output whole. Of long output, returns the start of the last crash, which a long
+ * stack trace may follow, and the last lines.
+ */
 export function excerptOf(said: string, isCut: boolean): string {
   const lines = said.trimEnd().split('\n');
   const isLong = (line: string): boolean => line.length > LENGTH_MAX;

@@ -6,7 +6,10 @@ import { isNameOfLog, STDERR_HEADING } from '../files/own-output.ts';
 import { replaceFile } from '../files/replace.ts';
 import { targetPath } from '../files/target.ts';
 
-/** Empties the file, if one is wanted, and returns its absolute path. Errors: a `UsageError`. */
+/**
+ * Empties the file of `--stderr-out` and returns its absolute path. Returns undefined without that
+ * option. Errors: a `UsageError`.
+ */
 export function beginStderrFile(
   { stderrOut, adapter }: EngineOptions,
   folder: string,
@@ -15,7 +18,8 @@ export function beginStderrFile(
   if (adapter === undefined)
     throw new UsageError('--stderr-out keeps the output of an adapter', 'name it with --adapter');
   const path = targetPath(stderrOut, { option: '--stderr-out', folder, writes: 'log' });
-  // An adapter can print anything, so only the name or a heading shows later whose file this is.
+  // An adapter can print anything, so only the file's name or a heading can later show that
+  // Whitewater wrote the file.
   replaceFile(path, isNameOfLog(path) ? '' : STDERR_HEADING, stderrOut);
   return path;
 }

@@ -10,10 +10,10 @@ import { printable } from '../../../sim/view/index.ts';
 import { GRACE_MS } from '../adapter/grace.ts';
 import type { Host } from '../host.ts';
 
-/** Milliseconds after which a terminal shows that a build runs, and then its output. */
+/** Milliseconds after which a terminal shows a slow build's command, and then its output. */
 const SLOW_MS = { named: 1_000, shown: 10_000 };
 /** The most characters of output that are held back. */
-const HELD_MAX = 2 ** 24;
+const HELD_OUTPUT_MAX = 2 ** 24;
 /** Milliseconds to wait for the last output. A daemon that the build has started may keep the pipes open. */
 const LAST_OUTPUT_MS = 200;
 
@@ -25,30 +25,30 @@ export interface BuildHost extends Pick<Host, 'folder' | 'interrupted' | 'starte
   readonly onWarning?: (line: string) => void;
 }
 
-export interface BuildOrder {
+export interface BuildRequest {
   readonly words: readonly string[];
   /** The command as the user wrote it. */
   readonly shown: string;
-  /** As in a footprint. */
+  /** Flags that make the build tool print the path of each file that it reads. */
   readonly listFlags: readonly string[];
-  /** Whether a source is known to have changed. Otherwise a build that succeeds prints only notes. */
+  /** Whether a source is known to have changed. If not, a successful build prints only notes. */
   readonly hasWork: boolean;
-  /** Whether a preliminary run has already printed `building: …`. */
+  /** Whether a preliminary build has already printed `building: …`. */
   readonly isAnnounced: boolean;
-  /** Whether another run follows, which prints the same notes. */
+  /** Whether another build follows at once, which prints the same notes. */
   readonly isPreliminary?: boolean;
   /** The path of the lock that this command holds. */
   readonly lock: string;
 }
 
-export interface BuildEnd {
+export interface BuildOutcome {
   readonly failure?: BuildFailure;
-  /** The paths that the tool printed for `listFlags`. */
+  /** The paths of the files that the build tool says it has read, if `listFlags` asked for them. */
   readonly listed: readonly string[];
 }
 
 export interface BuildFailure {
-  /** Such as `exited with status 2`. */
+  /** How the build failed, such as `exited with status 2`. */
   readonly how: string;
   readonly hasStarted: boolean;
   /** Writes the output that was held back. */
@@ -56,16 +56,19 @@ export interface BuildFailure {
 }
 
 export async function runBuild(
-  order: BuildOrder,
+  order: BuildRequest,
   { folder, err, interrupted }: BuildHost,
-): Promise<BuildEnd> {
+): Promise<BuildOutcome> {
   const [program, ...words] = [...order.words, ...order.listFlags];
   const output = new HeldOutput(order, err);
   if (order.hasWork) output.announce();
   const guard = startGuard(order.lock);
   // Windows has no groups of processes.
   const options = { cwd: folder, detached: !isWindows };
-  const child = spawner()(program, words, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawnForPlatform()(program, words, {
+    ...options,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   if (child.pid !== undefined) guard.stdin?.write(String(isWindows ? child.pid : -child.pid));
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => output.add(text));
@@ -81,7 +84,7 @@ export async function runBuild(
     signalAll(child, 'SIGKILL');
     guard.kill('SIGKILL');
   };
-  // A build tool deletes a file that it has half written, if it gets the chance.
+  // SIGTERM comes first, so that the build tool can delete a half-written file.
   const stop = (): void => {
     signalAll(child, 'SIGTERM');
     timers.push(setTimeout(kill, GRACE_MS));
@@ -109,14 +112,14 @@ export async function runBuild(
   return { failure, listed };
 }
 
-/** In a session of its own, so that Ctrl-C does not reach it. */
+/** Starts build-guard.js in a session of its own, so that Ctrl-C does not reach it. */
 function startGuard(lock: string): ChildProcess {
   const file = fileURLToPath(new URL('./build-guard.js', import.meta.url));
   const guard = spawn(process.execPath, [file, String(GRACE_MS), lock], {
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
     windowsHide: true,
-    // Both would only slow down its start.
+    // Clear both variables, which would only slow down the start of build-guard.js.
     env: { ...process.env, NODE_EXTRA_CA_CERTS: '', NODE_OPTIONS: '' },
   });
   // The build also works without its guard.
@@ -140,19 +143,19 @@ function signalAll({ pid }: ChildProcess, signal: NodeJS.Signals): void {
 }
 
 /** On Windows, Node finds and starts only .exe files, but npm and Maven are npm.cmd and mvn.cmd. */
-function spawner(): typeof spawn {
+function spawnForPlatform(): typeof spawn {
   return isWindows ? (createRequire(import.meta.url)('cross-spawn') as typeof spawn) : spawn;
 }
 
-/** Passes on whole lines, as text. */
+/** Holds back a build's output until `release`, and from then on forwards whole lines. */
 class HeldOutput {
-  private readonly order: BuildOrder;
+  private readonly order: BuildRequest;
   private readonly err: BuildHost['err'];
   private text = '';
   private isAnnounced: boolean;
   private isReleased = false;
 
-  constructor(order: BuildOrder, err: BuildHost['err']) {
+  constructor(order: BuildRequest, err: BuildHost['err']) {
     this.order = order;
     this.err = err;
     this.isAnnounced = order.isAnnounced;
@@ -165,10 +168,10 @@ class HeldOutput {
 
   add(text: string): void {
     this.text += text;
-    if (this.isReleased || this.text.length > HELD_MAX) this.release();
+    if (this.isReleased || this.text.length > HELD_OUTPUT_MAX) this.release();
   }
 
-  /** The Go kit says so if it builds with an untested Go, or with another one than the user's. */
+  /** Prints the Go kit's notes: that its Go version is untested, or differs from the user's. */
   showNotes(): void {
     for (const note of this.text.match(/^simgo: note: .*/gm) ?? [])
       this.err.write(`${printable(note)}\n`);
@@ -177,7 +180,7 @@ class HeldOutput {
   release(): void {
     this.announce();
     this.isReleased = true;
-    const isEndless = this.text.length > HELD_MAX;
+    const isEndless = this.text.length > HELD_OUTPUT_MAX;
     const end = this.text.lastIndexOf('\n') + 1 || (isEndless ? this.text.length : 0);
     const lines = stripVTControlCharacters(this.text.slice(0, end)).trimEnd();
     this.text = this.text.slice(end);

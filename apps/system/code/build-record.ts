@@ -9,25 +9,33 @@ import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
 import { writeText } from '../files/write.ts';
 import { checksumOfData, statsOf } from './checksums.ts';
-import { type Built, touch } from './dates.ts';
+import { type LastBuildDates, touch } from './dates.ts';
 import type { Leftover } from './leftovers.ts';
 
 const FOLDER = 'whitewater-out/.build';
 const HINT = 'Whitewater notes there what it has built; make that folder writable';
 
-/** Milliseconds: the holder of the lock renews it, so one that has aged was left by a killed process. */
+/**
+ * The lock's timing in milliseconds. Its holder renews it, so an old lock was left by a killed
+ * process.
+ */
 const LOCK_MS = { look: 50, renew: 1_000, abandoned: 10_000 };
 
-export interface LastBuild extends Built {
+export interface LastBuild extends LastBuildDates {
   readonly beganMs: number;
-  /** A checksum of its command. Absent unless it succeeded, with sources that stayed the same. */
+  /**
+   * A checksum of the build command. Absent if the build failed or its sources changed meanwhile.
+   */
   readonly succeeded?: string | undefined;
-  /** Sources that the build itself writes again, with the same content. */
+  /** Sources that the build itself rewrites with the same content. */
   readonly generated: readonly string[];
-  /** Sources that are gone, while what was built from them may not be. */
+  /** Sources that were removed, but whose compiled files may still exist. */
   readonly removed: readonly string[];
   readonly leftovers: readonly Leftover[];
-  /** For a build with a footprint: the files that its tool listed, and the state of its inputs and outputs. */
+  /**
+   * For a build that can be skipped (see `Footprint`): the files that its tool has read, and
+   * checksums of its inputs and outputs.
+   */
   readonly listed: readonly string[];
   readonly inputs?: string | undefined;
   readonly outputs?: string | undefined;
@@ -44,7 +52,10 @@ export class BuildRecord {
     this.lock = join(this.folder, 'lock');
   }
 
-  /** Undefined if there is none, or it is damaged, which only costs a full build. */
+  /**
+   * Reads the record of the last build. Undefined if it is missing or damaged, which only costs a
+   * full build.
+   */
   read(): LastBuild | undefined {
     try {
       const [checksum, last] = JSON.parse(readFileSync(this.file, 'utf8')) as [string, LastBuild];
@@ -54,14 +65,17 @@ export class BuildRecord {
     }
   }
 
-  /** Returns the time by the file system's clock. */
+  /** Writes the record, and returns the time of the write by the file system's clock. */
   write(last: LastBuild): number {
     const text = JSON.stringify([checksumOfData(last), last]);
     replaceFile(this.file, text, `${FOLDER}/record.json`, HINT);
     return statsOf(this.file)?.ctimeMs ?? Date.now();
   }
 
-  /** Does some work when no other command builds. Errors: a `UsageError` if the signal comes first. */
+  /**
+   * Runs `work` while holding the build lock. Errors: a `UsageError` if `signal` aborts the wait
+   * for the lock.
+   */
   async locked<Result>(
     work: () => Promise<Result>,
     signal: AbortSignal,

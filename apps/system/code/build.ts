@@ -19,7 +19,13 @@ import {
   statsOf,
 } from './checksums.ts';
 import { sourcePathsOf } from './code.ts';
-import { dateByArrival, hasArrivedSince, misdated, touch, whileTouched } from './dates.ts';
+import {
+  dateByArrival,
+  hasArrivedSince,
+  sourcesWithMisleadingDates,
+  touch,
+  whileTouched,
+} from './dates.ts';
 import { type Footprint, stateOfInputs, stateOfOutputs } from './footprint.ts';
 import { leftoversOf } from './leftovers.ts';
 import { mavenFootprint } from './maven-footprint.ts';
@@ -27,20 +33,20 @@ import { checkSources, sourceFiles } from './sources.ts';
 import { tscFootprint } from './tsc-footprint.ts';
 import { unbuiltPackages } from './unbuilt-packages.ts';
 
-/** Builds in a row during which the sources may change. */
+/** How many builds in a row are tried if the sources keep changing during the build. */
 const BUILDS_MAX = 3;
 /** These tools never compare the date of a generated source with that of its input. */
 const SAFE_TO_TOUCH = ['go', 'cargo', 'tsc'];
 const SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
 
 /**
- * Brings the adapter up to date. Returns the sources that it now has, with those of its libraries.
- * Errors: a `UsageError`, after which the adapter must not be started.
+ * Brings the adapter up to date. Returns the checksums of its sources, including those of its
+ * libraries. Errors: a `UsageError`, after which the adapter must not be started.
  */
 export async function buildProject(project: Project, host: BuildHost): Promise<Checksums> {
   const { build, sources } = project;
   const { folder } = host;
-  atLine(project.line, () => wordsOf(project.adapter));
+  withErrorAtLine(project.line, () => wordsOf(project.adapter));
   if (sources !== undefined) checkSources(sources, folder);
   const built = await (build && new Builder(project, build, host).update());
   const files = built ?? sourcesOf(project, folder);
@@ -61,15 +67,15 @@ interface Sources {
 }
 
 /** One run of the build tool. */
-interface Attempt {
+interface BuildAttempt {
   readonly failure: BuildFailure | undefined;
   readonly record: LastBuild;
   readonly after: Sources;
-  /** The state of the footprint's inputs. */
+  /** A checksum of all of the build's inputs, if they are known: see `Footprint`. */
   readonly inputs: string | undefined;
-  /** The inputs that changed meanwhile. */
+  /** The inputs that changed during the build. */
   readonly changes: readonly Change[];
-  /** The sources that were written meanwhile, and have their old content. */
+  /** The sources that were written during the build, but have the same content as before. */
   readonly rewritten: readonly string[];
 }
 
@@ -84,7 +90,7 @@ class Builder {
   constructor(project: Project, build: NonNullable<Project['build']>, host: BuildHost) {
     this.project = project;
     this.build = build;
-    this.words = atLine(build.line, () => wordsOf(build.value, 'a build'), SCRIPT_HINT);
+    this.words = withErrorAtLine(build.line, () => wordsOf(build.value, 'a build'), SCRIPT_HINT);
     if ((this.words.at(0) ?? '') === '')
       throw mistakeAt(build.line, '"build" names no program', 'correct or delete that line');
     this.host = host;
@@ -95,8 +101,9 @@ class Builder {
   async update(): Promise<Checksums> {
     const { folder, err, interrupted } = this.host;
     const onWait = (): void => err.write('waiting for the build of another command\n');
-    const work = async (): Promise<Checksums> => this.ifBuilt() ?? this.buildUntilStable();
-    const files = this.ifBuilt() ?? (await this.record.locked(work, interrupted, onWait));
+    const work = async (): Promise<Checksums> =>
+      this.sourcesIfUpToDate() ?? this.buildUntilStable();
+    const files = this.sourcesIfUpToDate() ?? (await this.record.locked(work, interrupted, onWait));
     for (const { source, product } of this.record.read()?.leftovers ?? []) {
       if (statsOf(resolve(folder, product)) !== undefined)
         warn(
@@ -107,18 +114,20 @@ class Builder {
     return files;
   }
 
-  /** The sources, if the last build is certain to be as good as a new one. */
-  private ifBuilt(): Checksums | undefined {
+  /**
+   * Returns the sources' checksums if the last build is certainly up to date, or else undefined.
+   */
+  private sourcesIfUpToDate(): Checksums | undefined {
     const last = this.record.read();
     if (last?.succeeded !== checksumOfData(this.words)) return undefined;
     // Shards and the test files of vitest start together, and share a build that began after they did.
     const isShared = this.startedMs < last.beganMs && last.beganMs <= Date.now();
-    if (!isShared && !this.hasFootprintOf(last)) return undefined;
+    if (!isShared && !this.isFootprintUnchanged(last)) return undefined;
     const { files, stamps } = this.sources();
     return changesBetween(last.stamps, stamps).length === 0 ? files : undefined;
   }
 
-  private hasFootprintOf({ inputs, outputs, listed }: LastBuild): boolean {
+  private isFootprintUnchanged({ inputs, outputs, listed }: LastBuild): boolean {
     if (inputs === undefined) return false;
     const footprint = this.footprint();
     return (
@@ -127,7 +136,8 @@ class Builder {
   }
 
   private async buildUntilStable(): Promise<Checksums> {
-    // A source that was changed and changed back looks like one that the build generates, but only once.
+    // A source that the user changed and changed back looks like a generated source. Only a
+    // generated source is rewritten in two builds in a row.
     let generated = this.record.read()?.generated ?? [];
     for (let count = 1; ; count += 1) {
       const attempt = await this.buildOnce(count === 1);
@@ -139,7 +149,7 @@ class Builder {
         generated = [...rewritten, ...changes.map(({ file }) => file)];
         continue;
       }
-      this.refuseUnstable(changes);
+      this.throwIfSourcesChanged(changes);
       if (failure !== undefined) throw this.explain(failure);
       if (change === undefined) this.keep(attempt);
       else
@@ -151,9 +161,9 @@ class Builder {
     }
   }
 
-  private async buildOnce(isFirst: boolean): Promise<Attempt> {
+  private async buildOnce(isFirst: boolean): Promise<BuildAttempt> {
     const { host } = this;
-    this.refuseInterrupted();
+    this.throwIfInterrupted();
     const [last, footprint] = [this.record.read(), this.footprint()];
     const { edits, isAnnounced } = await this.revealEdits(last, footprint, isFirst);
     const before = this.sources();
@@ -163,7 +173,7 @@ class Builder {
       generated: last?.generated ?? [],
       removed: [...new Set([...(last?.removed ?? []), ...gone])],
     };
-    // From here on, the old program does not count, however this process ends.
+    // Once this record is written, the old build counts as outdated, even if this process dies.
     const writtenMs = this.record.write(begun);
     const { failure, listed } = await runBuild(
       {
@@ -183,7 +193,7 @@ class Builder {
       outputs: stateOfOutputs(footprint),
     };
     this.record.write(record);
-    this.refuseInterrupted();
+    this.throwIfInterrupted();
     const [after, read] = [this.sources(), footprint?.inputs(listed)];
     const inputs = stateOfInputs(read);
     const others = (read?.files ?? [])
@@ -196,7 +206,10 @@ class Builder {
     return { failure, record, after, inputs, changes, rewritten };
   }
 
-  /** Makes sure that the build tool can see each change since the last build, and returns those of the sources. */
+  /**
+   * Corrects file dates so that the build tool sees every change since the last build. Returns the
+   * changes to the sources.
+   */
   private async revealEdits(
     last: LastBuild | undefined,
     footprint: Footprint | undefined,
@@ -206,16 +219,16 @@ class Builder {
     const stamps = this.stamps();
     const edits = changesBetween(last?.stamps ?? stamps, stamps);
     if (last?.outputs !== stateOfOutputs(footprint)) footprint?.distrustOutputs?.();
-    // Go compares contents.
+    // Go compares contents, so dates do not matter.
     if (this.words[0] === 'go' && this.words[1] === 'build') return { edits, isAnnounced: false };
-    const files = misdated(stamps, last, folder);
+    const files = sourcesWithMisleadingDates(stamps, last, folder);
     const haveArrived =
       edits.every(({ how }) => how !== 'was removed') &&
       files.every((file) => hasArrivedSince(last, resolve(folder, file)));
     const mayGenerate = footprint === undefined && !SAFE_TO_TOUCH.includes(this.words[0]);
     const generatesFirst = isFirst && mayGenerate && !haveArrived;
     if (generatesFirst) await this.generateSources(files, last);
-    // A source may have been saved during that build.
+    // Find the sources that were saved during the preliminary build, which need a new date too.
     const written = generatesFirst ? changesBetween(stamps, this.stamps()) : [];
     const refused = haveArrived
       ? dateByArrival(files, folder)
@@ -230,14 +243,16 @@ class Builder {
   }
 
   /**
-   * Builds with the true dates, before `files` are touched. Say that make generates raft.c from raft.y,
-   * which `sources` does not list, and that raft.y was edited. Once raft.c is touched, make ignores that edit for good.
+   * Makes a preliminary build with the true file dates, before `files` get new dates. Say that make
+   * generates raft.c from raft.y, which `sources` does not list, and that raft.y was edited. Once
+   * raft.c has a new date, make ignores that edit for good.
    */
   private async generateSources(
     files: readonly string[],
     last: LastBuild | undefined,
   ): Promise<void> {
-    // The old stamps stay, so that the next command touches the same files if this one ends early.
+    // Keep the sources' old metadata in the build record, so that the next command gives new dates
+    // to the same files if this command ends early.
     if (last !== undefined)
       this.record.write({ ...last, succeeded: undefined, endedMs: undefined });
     const build = async (isAnnounced: boolean): Promise<BuildFailure | undefined> => {
@@ -251,11 +266,11 @@ class Builder {
         isPreliminary: true,
       };
       const { failure } = await runBuild(order, this.host);
-      this.refuseInterrupted();
+      this.throwIfInterrupted();
       return failure;
     };
     if ((await build(false)) === undefined) return;
-    // The cause may be an outdated product, which only touching replaces.
+    // The build may have failed on an outdated compiled file, which only a touch would rebuild.
     const failure =
       (await whileTouched(files, this.host.folder, () => build(true))) ?? (await build(true));
     if (failure !== undefined) throw this.explain(failure);
@@ -266,7 +281,7 @@ class Builder {
     return stampsOf(sourcePathsOf(this.project, folder), folder);
   }
 
-  private keep({ record, after, inputs, rewritten }: Attempt): void {
+  private keep({ record, after, inputs, rewritten }: BuildAttempt): void {
     const fresh = rewritten.find((file) => !record.generated.includes(file));
     if (fresh !== undefined)
       warn(
@@ -294,7 +309,7 @@ class Builder {
     return tscFootprint(words, host.folder) ?? mavenFootprint(words, host.folder);
   }
 
-  private refuseInterrupted(): void {
+  private throwIfInterrupted(): void {
     if (this.host.interrupted.aborted) throw new UsageError('the build was interrupted');
   }
 
@@ -306,8 +321,11 @@ class Builder {
     return mistakeAt(this.build.line, `the build failed, so nothing was tested: ${how}`, hint);
   }
 
-  /** Only a file that the user has listed stops the command. A build may well write into a library. */
-  private refuseUnstable(changes: readonly Change[]): void {
+  /**
+   * Only a change to a file listed in `sources` stops the command, because a build may well write
+   * into a library.
+   */
+  private throwIfSourcesChanged(changes: readonly Change[]): void {
     const { sources } = this.project;
     if (sources === undefined || changes.length === 0) return;
     const listed = sourceFiles(sources, this.host.folder);
@@ -326,7 +344,7 @@ function warn(host: BuildHost, text: string): void {
   onWarning(`warning: ${printable(text)}`);
 }
 
-function atLine<Result>(line: number, read: () => Result, hint?: string): Result {
+function withErrorAtLine<Result>(line: number, read: () => Result, hint?: string): Result {
   try {
     return read();
   } catch (error) {

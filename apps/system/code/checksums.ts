@@ -1,10 +1,10 @@
-// Files by their content, to tell whether code has changed.
+// Tells whether code has changed, by checksums of files' contents or by their metadata ("stamps").
 
 import { createHash } from 'node:crypto';
 import { closeSync, openSync, readSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 
-/** By the path of a file, as messages show it: a text that changes with that file. */
+/** Maps each file's path, as messages show it, to a string that changes when the file does. */
 export type Checksums = Readonly<Record<string, string>>;
 
 export interface Change {
@@ -12,30 +12,36 @@ export interface Change {
   readonly how: 'has changed' | 'was added' | 'was removed';
 }
 
-/** Two writes within so many milliseconds can get the same time from a file system. */
+/** Two writes within this many milliseconds can get the same timestamp from a file system. */
 const CLOCK_STEP_MS = 2_000;
 
-/** By path. A command asks several times, and a library can have thousands of files. */
-const contents = new Map<string, { readonly stamp: string; readonly checksum: string }>();
+/**
+ * A cache of checksums by path. A command asks several times, and a library can have thousands of
+ * files.
+ */
+const checksumCache = new Map<string, { readonly stamp: string; readonly checksum: string }>();
 
-/** Leaves out what is no ordinary file, or is gone. */
+/** Checksums of the files' contents. Omits paths that are missing or are not regular files. */
 export function checksumsOf(files: readonly string[], folder: string): Checksums {
   return eachFile(files, folder, (path, stats) => {
-    const [stamp, known] = [fullStampOf(stats), contents.get(path)];
+    const [stamp, known] = [fullStampOf(stats), checksumCache.get(path)];
     if (known?.stamp === stamp) return known.checksum;
     const isSettled = Date.now() - stats.ctimeMs > CLOCK_STEP_MS;
     const checksum = contentOf(path, stats);
-    if (isSettled) contents.set(path, { stamp, checksum });
+    if (isSettled) checksumCache.set(path, { stamp, checksum });
     return checksum;
   });
 }
 
-/** As `checksumsOf`, without reading: a file also differs if it was saved with the same content, whatever date it got. */
+/**
+ * Like `checksumsOf`, but from metadata alone. A file's stamp also changes if the file is saved
+ * with the same content, whatever date it is given.
+ */
 export function stampsOf(files: readonly string[], folder: string): Checksums {
   return eachFile(files, folder, (_path, stats) => fullStampOf(stats));
 }
 
-/** In the order of the paths. */
+/** The files that were added, changed or removed, sorted by path. */
 export function changesBetween(before: Checksums, after: Checksums): Change[] {
   const files = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort();
   return files
@@ -57,7 +63,7 @@ export function checksumOfData(data: unknown): string {
   return createHash('sha256').update(JSON.stringify(data)).digest('hex').slice(0, 16);
 }
 
-/** Undefined if nothing can be found there, for whatever reason. */
+/** Like `statSync`, but returns undefined on any error. */
 export function statsOf(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
@@ -84,7 +90,7 @@ function stampOf({ size, mtimeMs, ino }: Stats): string {
   return `${size} ${mtimeMs} ${ino}`;
 }
 
-/** No program can set the ctime of a file. */
+/** A file's metadata as a string, including its ctime, which no program can set back. */
 function fullStampOf(stats: Stats): string {
   return `${stampOf(stats)} ${stats.ctimeMs}`;
 }

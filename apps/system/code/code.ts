@@ -1,4 +1,4 @@
-// What is known of the code under test, so that no result for other code is taken for one of today's.
+// Identifies the code under test, so that a result for other code is never taken as current.
 
 import { join, posix } from 'node:path';
 import type { Project, TestTargetOptions } from '../../../sim/view/index.ts';
@@ -38,7 +38,10 @@ export function librariesIn({ project }: TestTargetOptions, folder: string): Lib
   return librariesOf(project, sourceFiles(project.sources ?? [], folder), folder);
 }
 
-/** The project's sources, or else the files that the command names. The built-in Raft has none. */
+/**
+ * The project's sources, or else the files that the adapter's command names. The built-in Raft has
+ * none, except the file of a planted bug.
+ */
 function codeFiles({ adapter, project, bug }: TestTargetOptions, folder: string): string[] {
   if (project?.sources !== undefined) return sourceFiles(project.sources, folder);
   if (adapter !== undefined) return namedFiles(adapter, folder);
@@ -55,7 +58,7 @@ export function codeOf(tested: TestTargetOptions, folder: string): Code {
   };
 }
 
-/** Such as `src/raft.ts has changed`. Undefined for the same code. */
+/** Describes the difference, such as `src/raft.ts has changed`. Undefined for the same code. */
 export function differenceOf(before: Code, after: Code): string | undefined {
   if (before.commands !== after.commands)
     return 'the command that builds or starts the adapter has changed';
@@ -65,14 +68,17 @@ export function differenceOf(before: Code, after: Code): string | undefined {
   );
 }
 
-/** Without folders, because a library may be elsewhere on another machine. */
+/** The checksum ignores folders, because a library may be elsewhere on another machine. */
 export function checksumOfLibraries(libraries: Checksums): string {
   const named = Object.entries(libraries).map(([file, sum]) => `${posix.basename(file)} ${sum}`);
   return checksumOfData(named.sort());
 }
 
-/** A note that `subject` misses changes in some library of the adapter. Undefined if none is known. */
-export function unnoticedNote(
+/**
+ * A note that `subject`, such as a resumed fuzz session, cannot notice changes in one of the
+ * adapter's libraries. Undefined if no such library is known.
+ */
+export function untrackedLibraryNote(
   subject: string,
   tested: TestTargetOptions,
   folder: string,

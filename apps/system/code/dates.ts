@@ -1,4 +1,5 @@
-// Make, Cargo and Maven go by dates. A source gets the current time if its date could hide a change from them.
+// Make, Cargo and Maven decide by file dates what to rebuild. This module gives a source a new date
+// if its own date could hide a change from them.
 
 import { utimesSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -7,15 +8,19 @@ import { changesBetween, type Checksums, statsOf } from './checksums.ts';
 /** Node sets times in whole microseconds. */
 const STEP_SECONDS = 2e-6;
 
-export interface Built {
-  /** The sources when the last build began. */
+export interface LastBuildDates {
+  /** The metadata of each source file when the last build began: see `stampsOf`. */
   readonly stamps: Checksums;
-  /** Absent if the command was killed. */
+  /** When the last build ended. Absent if the command was killed. */
   readonly endedMs?: number | undefined;
 }
 
-/** `stamps`: the sources now. */
-export function misdated(stamps: Checksums, last: Built | undefined, folder: string): string[] {
+/** The sources whose dates could hide a change. `stamps` are the sources' current stamps. */
+export function sourcesWithMisleadingDates(
+  stamps: Checksums,
+  last: LastBuildDates | undefined,
+  folder: string,
+): string[] {
   const changes = last && changesBetween(last.stamps, stamps);
   // Without a record, any source may have changed. A removed source has no date to show it.
   if (changes === undefined || changes.some(({ how }) => how === 'was removed'))
@@ -24,17 +29,20 @@ export function misdated(stamps: Checksums, last: Built | undefined, folder: str
     .map(({ file }) => file)
     .filter((file) => {
       const { mtimeMs = 0, ctimeMs = 0 } = statsOf(resolve(folder, file)) ?? {};
-      // It was saved during the last build, or was moved or copied here with its old date.
+      // The file was saved during the last build, or was moved or copied here with its old date.
       return mtimeMs <= (last?.endedMs ?? Infinity) || mtimeMs < ctimeMs;
     });
 }
 
 /** Whether a file was written, moved or copied here after the last build. */
-export function hasArrivedSince(last: Built | undefined, path: string): boolean {
+export function hasArrivedSince(last: LastBuildDates | undefined, path: string): boolean {
   return (statsOf(path)?.ctimeMs ?? 0) > (last?.endedMs ?? Infinity);
 }
 
-/** As `touch`, with the time at which each file arrived, which cannot hide a later edit of that file's own input. */
+/**
+ * Like `touch`, but dates each file by its ctime, the time at which it arrived. That date cannot
+ * hide a later edit of an input from which the file is generated.
+ */
 export function dateByArrival(files: readonly string[], folder: string): string[] {
   return inWrittenOrder(files, folder).filter((file) => {
     const path = resolve(folder, file);
@@ -42,7 +50,10 @@ export function dateByArrival(files: readonly string[], folder: string): string[
   });
 }
 
-/** Touches files only for as long as some work takes. Those that are written meanwhile keep their new date. */
+/**
+ * Touches files, runs `work`, and restores their dates. A file that is written meanwhile keeps its
+ * new date.
+ */
 export async function whileTouched<Result>(
   files: readonly string[],
   folder: string,
@@ -62,8 +73,8 @@ export async function whileTouched<Result>(
 }
 
 /**
- * Gives files the current time. They stay in the order in which they were written, so that one that is
- * generated from another does not seem up to date. Returns those that may not be touched.
+ * Gives files the current time, keeping the order in which they were written, so that an outdated
+ * generated file does not seem up to date. Returns the files whose date could not be set.
  */
 export function touch(files: readonly string[], folder = ''): string[] {
   const nowSeconds = Date.now() / 1000;
@@ -79,7 +90,7 @@ function inWrittenOrder(files: readonly string[], folder: string): string[] {
     .map(({ file }) => file);
 }
 
-/** Returns false if the file is there, and keeps its date. */
+/** Returns false if the file exists but its date cannot be set. */
 function setDate(path: string, seconds: number): boolean {
   try {
     utimesSync(path, seconds, seconds);

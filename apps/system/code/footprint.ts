@@ -1,21 +1,27 @@
-// A build whose inputs and outputs are all known. Only such a build may be skipped, which is worth it
-// for tsc and Maven: they need seconds to find that nothing has changed.
+// A footprint lists all inputs and outputs of a build. Only a build with a footprint may be
+// skipped. That pays for tsc and Maven, which need seconds to find that nothing has changed.
 
 import { checksumOfData, stampsOf } from './checksums.ts';
 
 export interface Footprint {
   /** Added to the command, so that the tool prints the path of each file that it reads. */
   readonly listFlags: readonly string[];
-  /** `listed`: what the tool printed for `listFlags`. Undefined if some input cannot be known. */
-  inputs(listed: readonly string[]): Inputs | undefined;
-  /** Absolute paths. */
+  /**
+   * The build's inputs, given the paths that the tool printed for `listFlags`. Undefined if some
+   * input cannot be known.
+   */
+  inputs(listed: readonly string[]): BuildInputs | undefined;
+  /** The absolute paths of the build's outputs. */
   outputs(): string[];
-  /** Called before a build if something else has changed the outputs, for a tool that would not notice. */
+  /**
+   * Makes the tool rebuild its outputs. Called before a build if something else has changed them,
+   * for a tool that would not notice.
+   */
   distrustOutputs?(): void;
 }
 
-export interface Inputs {
-  /** Absolute paths, also of files that would count if they existed. */
+export interface BuildInputs {
+  /** The absolute paths of the input files, including missing files that the build would read. */
   readonly files: readonly string[];
   /** Further files, which the build itself may download. */
   readonly fetched?: readonly string[];
@@ -23,8 +29,8 @@ export interface Inputs {
   readonly variables: readonly string[];
 }
 
-/** A checksum that changes with any of them. */
-export function stateOfInputs(inputs: Inputs | undefined): string | undefined {
+/** A checksum that changes with any input file or environment variable. */
+export function stateOfInputs(inputs: BuildInputs | undefined): string | undefined {
   if (inputs === undefined) return undefined;
   const { files, fetched = [], variables } = inputs;
   const values = variables.map((name) => process.env[name]);

@@ -1,11 +1,12 @@
-// tsc, `cp` and javac keep what they made from a source that is gone, and the adapter can still load it.
+// Finds leftovers: compiled files whose source was removed. tsc, `cp` and javac do not delete them,
+// and the adapter can still load them.
 
 import { posix, resolve } from 'node:path';
 import { escapePath, globSync } from 'tinyglobby';
 import { statsOf } from './checksums.ts';
-import { NO_SOURCES } from './sources.ts';
+import { SKIPPED_FOLDERS } from './sources.ts';
 
-/** The ending of a product, by that of its source. */
+/** Maps a source's extension to the extension of its compiled file. */
 const ENDINGS: Readonly<Partial<Record<string, string>>> = { '.java': 'class', '.py': 'py' };
 
 export interface Leftover {
@@ -27,20 +28,23 @@ export function leftoversOf(
     return ending === undefined ? [] : `**/${escapePath(name)}.${ending}`;
   });
   if (patterns.length === 0) return [];
-  const ignore = [...NO_SOURCES, 'site-packages'].map((name) => `**/${name}`);
+  const ignore = [...SKIPPED_FOLDERS, 'site-packages'].map((name) => `**/${name}`);
   return globSync(patterns, { cwd: folder, ignore })
     .filter((product) => (statsOf(resolve(folder, product))?.ctimeMs ?? 0) <= beganMs)
     .sort()
     .flatMap((product) => {
       const source = [...sources, ...gone].reduce((best, one) =>
-        likeness(one, product) > likeness(best, product) ? one : best,
+        pathSimilarity(one, product) > pathSimilarity(best, product) ? one : best,
       );
       return gone.includes(source) ? { source, product } : [];
     });
 }
 
-/** More for each name that two paths share at their ends. Of two such sources, the shorter path wins. */
-function likeness(source: string, product: string): number {
+/**
+ * Scores a source as the origin of a compiled file: one point for each trailing path segment that
+ * they share. In a tie, the shorter path wins.
+ */
+function pathSimilarity(source: string, product: string): number {
   const [one, other] = [source, product].map((path) =>
     path
       .replace(/\.\w+$/, '')

@@ -1,5 +1,5 @@
-// Code outside the project's folder that its manifests name, as with `replace` in go.mod. Those
-// files count as sources without being listed.
+// Finds libraries: code outside the project's folder that the project's manifests name, as with
+// `replace` in go.mod. Their files count as sources without being listed in `sources`.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -8,19 +8,22 @@ import type { Project } from '../../../sim/view/index.ts';
 import { withSlashes } from '../files/port.ts';
 import { statsOf } from './checksums.ts';
 import { type Manifest, MANIFESTS } from './manifests.ts';
-import { exclusionsIn, NO_SOURCES } from './sources.ts';
+import { exclusionsIn, SKIPPED_FOLDERS } from './sources.ts';
 import { foldersUp, isWithin } from './tree.ts';
 
 export interface Libraries {
   /** The absolute paths that the manifests name. */
   readonly roots: readonly string[];
-  /** Their paths from the project's folder. */
+  /** The libraries' files, relative to the project's folder. */
   readonly files: readonly string[];
-  /** Those whose files cannot be found, such as `org.example:raft in pom.xml`. */
+  /** The libraries whose files cannot be found, such as `org.example:raft in pom.xml`. */
   readonly unplaced: readonly string[];
 }
 
-/** Also follows the libraries' own manifests. `sources`: the files of the project's `sources`. */
+/**
+ * Finds the project's libraries, and theirs in turn. `sources` are the files that the project's
+ * `sources` match.
+ */
 export function librariesOf(
   project: Project | undefined,
   sources: readonly string[],
@@ -47,14 +50,14 @@ export function librariesOf(
   return { roots: found.map(({ root }) => root), files, unplaced };
 }
 
-/** Paths at which a manifest of the project can be. */
+/** The paths at which the project may have a manifest. */
 function firstManifests(
   project: Project | undefined,
   sources: readonly string[],
   folder: string,
 ): string[] {
   const names = MANIFESTS.flatMap((kind) => kind.names);
-  // As in `go build -C adapter`.
+  // A word of the build command may name a folder, as in `go build -C adapter`.
   const words = ['.', ...(project?.build?.value.split(/[\s="']+/) ?? [])];
   const named = words.flatMap((word) => [word, ...names.map((name) => join(word, name))]);
   const workspaces = existsSync(join(folder, 'go.mod')) ? foldersUp(folder) : [];
@@ -67,7 +70,10 @@ function firstManifests(
   ];
 }
 
-/** A path with a wildcard or a variable stands for the folder before that. */
+/**
+ * The existing paths that a manifest names. A path with a wildcard or a variable is cut back to the
+ * folder before it.
+ */
 function rootsIn(file: string, kind: Manifest): string[] {
   return kind
     .paths(file)
@@ -86,9 +92,10 @@ function filesOf(
   const fromThere = (path: string): string => withSlashes(relative(cwd, resolve(folder, path)));
   const ignore = [
     ...skipped,
-    ...NO_SOURCES.map((name) => `**/${name}`),
+    ...SKIPPED_FOLDERS.map((name) => `**/${name}`),
     ...(isWithin(cwd, folder) ? [escapePath(fromThere('.'))] : []),
-    // `!**/dist` is about the project's own output. A library's `dist` may be what the adapter loads.
+    // Apply the project's exclusions only inside its own folder. A pattern that excludes `dist`
+    // means the project's output, whereas a library's `dist` may be what the adapter loads.
     ...excluded.map((one) => fromThere(one) || '**').filter((one) => !one.startsWith('..')),
   ];
   const patterns = isFolder

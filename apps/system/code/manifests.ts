@@ -5,19 +5,19 @@ import { capturesOf, textOf } from './tree.ts';
 
 export interface Manifest {
   readonly names: readonly string[];
-  /** A glob for the names of a library's other files. */
+  /** A glob for the names of a library's source files. */
   readonly code: string;
-  /** Globs for what is no part of a library. */
+  /** Globs for the files and folders that are not part of a library. */
   readonly skipped: readonly string[];
   /** Words that may be paths from the manifest's folder. Only those that exist count. */
   paths(file: string): string[];
-  /** Libraries on this machine whose sources only the build tool, or nothing, can find. */
+  /** The names of local libraries whose sources we cannot locate, though the build tool may. */
   unplaced?(file: string): string[];
 }
 
 const C_CODE = '*.{c,h,cc,hh,cpp,hpp,cxx,hxx,inc,cmake,mk}';
-/** `../lib`, also in quotes, as `-I../lib`, or after `./`. */
-const UPWARDS = /"((?:\.\/)?\.\.(?:\/[^"]*)?)"|(?:^|[\s(="]|-[IL])((?:\.\/)?\.\.[^\s()";:]*)/g;
+/** Matches a path like `../lib`, also in quotes, as `-I../lib`, or after `./`. */
+const PARENT_PATH = /"((?:\.\/)?\.\.(?:\/[^"]*)?)"|(?:^|[\s(="]|-[IL])((?:\.\/)?\.\.[^\s()";:]*)/g;
 const SUBDIRECTORY = /(?:add_subdirectory\s*\(|\sSOURCE_DIR\s)\s*(?:"([^"]+)"|([^\s)]+))/gi;
 
 export const MANIFESTS: readonly Manifest[] = [
@@ -73,7 +73,7 @@ export const MANIFESTS: readonly Manifest[] = [
     code: C_CODE,
     skipped: ['**/build', '**/CMakeFiles'],
     paths: (file) =>
-      [UPWARDS, SUBDIRECTORY, /[\s("](\/[^\s()"]+\.c\w{0,2})\b/g].flatMap((pattern) =>
+      [PARENT_PATH, SUBDIRECTORY, /[\s("](\/[^\s()"]+\.c\w{0,2})\b/g].flatMap((pattern) =>
         capturesOf(cmakeAt(file), pattern),
       ),
     unplaced: (file) => capturesOf(cmakeAt(file), SUBDIRECTORY).filter((one) => one.includes('$')),
@@ -82,7 +82,7 @@ export const MANIFESTS: readonly Manifest[] = [
     names: ['Makefile'],
     code: `{${C_CODE},*.{go,rs,java,py,ts,js,mjs}}`,
     skipped: ['**/build', '**/target', '**/dist'],
-    paths: (file) => capturesOf(uncommented(file).replace(/\bcd \.\.(?!\/\w)/g, ''), UPWARDS),
+    paths: (file) => capturesOf(uncommented(file).replace(/\bcd \.\.(?!\/\w)/g, ''), PARENT_PATH),
   },
 ];
 

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import type { Footprint, Inputs } from './footprint.ts';
+import type { Footprint, BuildInputs } from './footprint.ts';
 import { programOnPath } from './named-files.ts';
 import {
   artifactsIn,
@@ -18,19 +18,22 @@ import { filesAt, foldersUp, isWithin, textOf } from './tree.ts';
 
 const COMMAND = /^mvn(?: -[qBo]| -DskipTests| -P ?[\w,-]+| -f \S+)* package$/;
 const PLUGIN = /^maven-(resources|compiler|surefire|jar|shade)-plugin$/;
-/** With any of these, the pom alone does not say what the build reads or writes. */
-const OPEN_ENDED = [
+/** If a pom matches any of these patterns, it alone does not say what the build reads or writes. */
+const UNPREDICTABLE_POM_PATTERNS = [
   /<(parent|modules|extensions|activation|filtering|annotationProcessor\w*|output\w+)>/,
   /<version>\s*([[(]|LATEST|RELEASE)/,
   /\$\{/,
 ];
-/** Maven asks its server for a newer one every day. */
+/** Matches the metadata of a remote snapshot, which Maven checks for updates every day. */
 const REMOTE_SNAPSHOT = /-SNAPSHOT[\\/]maven-metadata-(?!local\.)/;
 /** Options with which the local repository may be elsewhere. */
 const OTHER_SETTINGS = /(^|[\s,"'])(-g?s\b|--\S*settings|-Duser\.home)|MAVEN_.*repo\.local/;
 const VARIABLES = ['JAVA_HOME', 'JAVA_TOOL_OPTIONS', 'MAVEN_ARGS', 'MAVEN_OPTS'];
 
-/** Undefined for any other build. */
+/**
+ * Describes the inputs and outputs of a Maven build, so that it can be skipped if none has changed.
+ * Undefined unless the build command is a plain `mvn package`.
+ */
 export function mavenFootprint(words: readonly string[], folder: string): Footprint | undefined {
   if (!COMMAND.test(words.join(' '))) return undefined;
   const named = words.includes('-f') ? words[words.indexOf('-f') + 1] : '.';
@@ -39,7 +42,7 @@ export function mavenFootprint(words: readonly string[], folder: string): Footpr
   return { listFlags: [], inputs: () => inputsOf(path, target), outputs: () => filesAt(target) };
 }
 
-function inputsOf(path: string, target: string): Inputs | undefined {
+function inputsOf(path: string, target: string): BuildInputs | undefined {
   const [pom, root] = [pomAt(path), dirname(path)];
   const artifacts = isSelfContained(pom, root) ? artifactFiles(pom) : undefined;
   if (artifacts === undefined) return undefined;
@@ -62,8 +65,8 @@ function isSelfContained(pom: string, root: string): boolean {
   return (
     !movesTarget &&
     plugins.every((name) => PLUGIN.test(name)) &&
-    !OPEN_ENDED.some((pattern) => pattern.test(pom)) &&
-    // Such a folder also holds files that are no inputs.
+    !UNPREDICTABLE_POM_PATTERNS.some((pattern) => pattern.test(pom)) &&
+    // A folder that is absolute, or that contains the module, also holds files that are not inputs.
     ![...roots, ...pathsIn(pom)].some(
       (one) => isAbsolute(one) || isWithin(resolve(root, one), root),
     ) &&
@@ -72,7 +75,10 @@ function isSelfContained(pom: string, root: string): boolean {
   );
 }
 
-/** Every version of every dependency, also of indirect ones, since only Maven knows which it takes. */
+/**
+ * The files of every version of every dependency, direct or indirect, since only Maven knows which
+ * version it takes.
+ */
 function artifactFiles(pom: string): { installed: string[]; fetched: string[] } | undefined {
   const repository = localRepository();
   const always = artifactsIn(pom.replace(/<profiles>[^]*<\/profiles>/, ''), repository);

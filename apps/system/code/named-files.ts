@@ -7,7 +7,10 @@ import { statsOf } from './checksums.ts';
 
 const SCRIPT = /\.([cm]?[jt]s|jar|py|sh)$/;
 
-/** Those that exist, also in `--flag=FILE` and in a class path. A program on the PATH counts if there is no other. */
+/**
+ * The existing files that the command names, also in `--flag=FILE` and in a class path. If there
+ * are none, returns the command's program from the PATH.
+ */
 export function namedFiles(adapter: string, folder: string): string[] {
   const words = wordsOf(adapter);
   const parts = words.flatMap((word) => [word, ...word.replace(/^-[^=]*=/, '').split(delimiter)]);
@@ -15,7 +18,7 @@ export function namedFiles(adapter: string, folder: string): string[] {
   return named.length > 0 ? named : filesAmong(programOnPath(words[0], folder), folder);
 }
 
-/** Its absolute path, or nothing. */
+/** A program's absolute path as a list of one, or an empty list if it is not on the PATH. */
 export function programOnPath(name: string, folder = process.cwd()): string[] {
   const places = (process.env.PATH ?? '').split(delimiter);
   const programs = places.map((place) => resolve(folder, place, name));
@@ -24,14 +27,14 @@ export function programOnPath(name: string, folder = process.cwd()): string[] {
     .map((file) => resolve(folder, file));
 }
 
-/** The words that name a program or a script in a folder, whether that exists or not. */
+/** The words of a command that are the path of a program or a script, whether or not it exists. */
 export function programsIn(adapter: string): string[] {
   return wordsOf(adapter).filter(
     (word, at) => (at === 0 && /[\\/]/.test(word)) || (SCRIPT.test(word) && !word.startsWith('-')),
   );
 }
 
-/** Windows adds the ending of a program. */
+/** The words that name existing files. On Windows, a program's extension may be left out. */
 export function filesAmong(words: readonly string[], folder: string): string[] {
   const endings = process.platform === 'win32' ? ['', '.exe', '.cmd'] : [''];
   const paths = words.flatMap((word) => endings.map((ending) => resolve(folder, word + ending)));

@@ -12,13 +12,13 @@ export const SOURCE_ROOTS = 'root|compileSourceRoot|sourceDirectory|directory';
 export interface Artifact {
   /** `GROUP:ARTIFACT`. */
   readonly name: string;
-  /** Its folder in the local repository, which holds all of its versions. */
+  /** The artifact's folder in the local repository, which holds all of its versions. */
   readonly folder: string;
   /** Whether `mvn install` has put a version there. */
   readonly isInstalled: boolean;
 }
 
-/** Without comments and prose, and with the values of its own properties. */
+/** Reads a pom, drops its comments and descriptive elements, and substitutes its own properties. */
 export function pomAt(path: string): string {
   const pom = withoutElements(xmlAt(path), 'name|description|url|scm|licenses|developers');
   const properties = elementsOf(pom, 'properties').join('');
@@ -28,7 +28,7 @@ export function pomAt(path: string): string {
   });
 }
 
-/** The content of each element of that name. */
+/** The content of each element with one of `names`, which are separated by `|`. */
 export function elementsOf(xml: string, names: string): string[] {
   const element = new RegExp(`<(?:${names})(?:\\s[^>]*)?>([^]*?)</(?:${names})>`, 'g');
   return capturesOf(xml, element).map((text) => text.trim());
@@ -57,7 +57,7 @@ export function artifactsIn(pom: string, repository: string, ownGroup = ''): Art
     });
 }
 
-/** The user's settings, and those of the installation. */
+/** The paths of Maven's settings.xml files: the user's and the installation's. */
 export function settingsFiles(): string[] {
   const installed = programOnPath('mvn').map((mvn) => resolve(realpathSync(mvn), '../../conf'));
   return [join(homedir(), '.m2'), ...installed].map((folder) => join(folder, 'settings.xml'));

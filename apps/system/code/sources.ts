@@ -8,23 +8,35 @@ import { mistakeAt, PROJECT_FILE } from '../project-file.ts';
 
 type Sources = NonNullable<Project['sources']>;
 
-/** Folders that count only for a pattern that names them. So do hidden ones. */
-export const NO_SOURCES = ['node_modules', '__pycache__', 'whitewater-out', 'whitewater-pages'];
+/** Folders that are skipped unless a pattern names them. Hidden folders are skipped likewise. */
+export const SKIPPED_FOLDERS = [
+  'node_modules',
+  '__pycache__',
+  'whitewater-out',
+  'whitewater-pages',
+];
 
-/** Their paths from the folder. A pattern that begins with `!` leaves files out. */
+/** The matching files, relative to `folder`. A pattern that begins with `!` excludes files. */
 export function sourceFiles(sources: Sources, folder: string): string[] {
   const excluded = exclusionsIn(sources);
-  return [...new Set(inclusionsIn(sources).flatMap(({ value }) => find(value, folder, excluded)))];
+  return [
+    ...new Set(
+      inclusionsIn(sources).flatMap(({ value }) => filesMatching(value, folder, excluded)),
+    ),
+  ];
 }
 
-/** Errors: a `UsageError` for a pattern that matches nothing, since the edits that it is meant for would go unnoticed. */
+/**
+ * Checks the patterns of `sources`. Errors: a `UsageError` for a pattern that matches nothing,
+ * since the edits that it is meant for would go unnoticed.
+ */
 export function checkSources(sources: Sources, folder: string): void {
   const [included, excluded] = [inclusionsIn(sources), exclusionsIn(sources)];
   if (included.length === 0) {
     const hint = 'add a pattern without !, such as "src/**"';
     throw mistakeAt(sources[0].line, '"sources" only leaves files out', hint);
   }
-  const empty = included.find(({ value }) => find(value, folder, excluded).length === 0);
+  const empty = included.find(({ value }) => filesMatching(value, folder, excluded).length === 0);
   if (empty === undefined) return;
   const problem = `no file matches ${JSON.stringify(empty.value)} in "sources"`;
   throw mistakeAt(empty.line, problem, hintFor(empty.value, folder));
@@ -38,25 +50,30 @@ export function exclusionsIn(sources: Sources): string[] {
   return sources.flatMap(({ value }) => (/^!./.test(value) ? value.slice(1) : []));
 }
 
-function find(pattern: string, cwd: string, excluded: readonly string[] = []): string[] {
-  const skipped = NO_SOURCES.filter((name) => !pattern.includes(name));
+function filesMatching(pattern: string, cwd: string, excluded: readonly string[] = []): string[] {
+  const skipped = SKIPPED_FOLDERS.filter((name) => !pattern.includes(name));
   return globSync(pattern, { cwd, ignore: [...skipped.map((name) => `**/${name}`), ...excluded] });
 }
 
 function hintFor(pattern: string, folder: string): string {
-  if (find(pattern, folder).length > 0)
+  if (filesMatching(pattern, folder).length > 0)
     return 'a pattern with ! leaves out all of its files; delete one of the two';
-  const meant = variantsOf(pattern, folder).find((one) => find(one, folder).length > 0);
+  const meant = patternCorrectionsOf(pattern, folder).find(
+    (one) => filesMatching(one, folder).length > 0,
+  );
   return meant === undefined
     ? `correct or delete it; patterns start in the folder of ${PROJECT_FILE}, as in "src/**/*.c"`
     : `did you mean ${JSON.stringify(meant)}?`;
 }
 
-/** What a pattern may have been meant as, the likeliest first. */
-function variantsOf(typed: string, folder: string): string[] {
-  const pattern = respelt(typed.trim().replaceAll('\\', '/').replace(/^\/+/, ''), folder);
+/** Corrections of a pattern that matches nothing, the likeliest first. */
+function patternCorrectionsOf(typed: string, folder: string): string[] {
+  const pattern = withSimilarExistingNames(
+    typed.trim().replaceAll('\\', '/').replace(/^\/+/, ''),
+    folder,
+  );
   const { dir, base } = posix.parse(pattern);
-  const endings = find(posix.join(dir, '*'), folder).map((file) => posix.extname(file));
+  const endings = filesMatching(posix.join(dir, '*'), folder).map((file) => posix.extname(file));
   const countOf = (ending: string): number => endings.filter((one) => one === ending).length;
   const usual = [...new Set(endings)].sort((one, other) => countOf(other) - countOf(one));
   const similar = nearest(posix.extname(base), usual) ?? usual.at(0);
@@ -69,8 +86,8 @@ function variantsOf(typed: string, folder: string): string[] {
   ];
 }
 
-/** With the nearest name in the place of each that does not exist. */
-function respelt(pattern: string, cwd: string): string {
+/** Replaces each path segment that does not exist with the most similar name that does. */
+function withSimilarExistingNames(pattern: string, cwd: string): string {
   return pattern.split('/').reduce((path, part) => {
     if (isDynamicPattern(part) || /^\.{0,2}$/.test(part)) return posix.join(path, part);
     const options = { cwd, onlyFiles: false, expandDirectories: false, ignore: '**/node_modules' };

@@ -1,11 +1,11 @@
-// Looks at a user's files, any of which may be missing.
+// Helpers that read a user's files, any of which may be missing.
 
 import { readFileSync } from 'node:fs';
 import { dirname, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { statsOf } from './checksums.ts';
 
-/** Empty unless it is an ordinary file that can be read. */
+/** A file's text. Empty unless the path is a readable regular file. */
 export function textOf(path: string): string {
   try {
     return statsOf(path)?.isFile() === true ? readFileSync(path, 'utf8') : '';
@@ -30,7 +30,7 @@ export function isWithin(folder: string, path: string): boolean {
   return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
-/** The first group that took part, of each match. */
+/** For each match of the pattern, its first capture group that is not empty. */
 export function capturesOf(text: string, pattern: RegExp): string[] {
   return [...text.matchAll(pattern)].flatMap((match) => match.slice(1).find(Boolean) ?? []);
 }

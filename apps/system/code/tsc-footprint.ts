@@ -9,8 +9,8 @@ import type { Footprint } from './footprint.ts';
 import { filesAt, foldersUp, textOf } from './tree.ts';
 
 const SCRIPT = /(\.d)?\.[cm]?[jt]sx?$/;
-/** In any folder above a module, these decide what an import finds, or which tsc runs. */
-const RESOLVERS = ['package.json', '.npmrc', 'node_modules/.package-lock.json'];
+/** In any folder above a module, these files decide what an import finds, or which tsc runs. */
+const RESOLUTION_FILES = ['package.json', '.npmrc', 'node_modules/.package-lock.json'];
 
 interface Config {
   /** The tsconfig.json, and those that it extends. All paths are absolute. */
@@ -25,7 +25,10 @@ interface ConfigFile {
   readonly compilerOptions?: { readonly outDir?: string };
 }
 
-/** Undefined for any other build. */
+/**
+ * Describes the inputs and outputs of a tsc build, so that it can be skipped if none has changed.
+ * Undefined unless the build only runs tsc, with an `outDir`.
+ */
 export function tscFootprint(words: readonly string[], folder: string): Footprint | undefined {
   const [, prefix = '.', name] = /^npm (?:--prefix (\S+) )?run (\S+)$/.exec(words.join(' ')) ?? [];
   if (name === undefined) return undefined;
@@ -41,8 +44,8 @@ export function tscFootprint(words: readonly string[], folder: string): Footprin
       const files = [
         ...config.files,
         ...includedBy(config, outDir),
-        ...listed.flatMap(withRivals),
-        ...[...folders].flatMap((one) => RESOLVERS.map((file) => join(one, file))),
+        ...listed.flatMap(withShadowingPaths),
+        ...[...folders].flatMap((one) => RESOLUTION_FILES.map((file) => join(one, file))),
       ];
       return { files, variables: [] };
     },
@@ -62,7 +65,7 @@ function configOfScript(name: string, root: string): Config | undefined {
     const [, project = '.'] = call;
     return configAt(resolve(root, project, project.endsWith('.json') ? '' : 'tsconfig.json'));
   } catch {
-    // The build runs, and npm or tsc says what is wrong.
+    // Let the build run, so that npm or tsc says what is wrong.
     return undefined;
   }
 }
@@ -88,7 +91,9 @@ function jsonAt(path: string): unknown {
   return JSON.parse(bare.replace(/,(?=\s*[\]}])/g, ''));
 }
 
-/** Also finds a new file, which the last build could not list. */
+/**
+ * The files that `include` matches now. They cover new files, which the last build did not list.
+ */
 function includedBy({ files, include }: Config, outDir: string): string[] {
   const cwd = dirname(files[0]);
   const patternOf = (path: string): string => withSlashes(relative(cwd, path)) || '**';
@@ -96,8 +101,8 @@ function includedBy({ files, include }: Config, outDir: string): string[] {
   return globSync((include ?? [cwd]).map(patternOf), options).filter((file) => SCRIPT.test(file));
 }
 
-/** A module, and the files that its import would find first. */
-function withRivals(file: string): string[] {
+/** A module, and the paths that would shadow it in an import if they existed. */
+function withShadowingPaths(file: string): string[] {
   if (file.includes('node_modules')) return [file];
   const stem = file.replace(SCRIPT, '');
   const rivals = ['ts', 'tsx', 'mts', 'cts', 'd.ts'].map((ending) => `${stem}.${ending}`);

@@ -6,7 +6,7 @@ import { join, posix, relative, sep } from 'node:path';
 import { escapePath, globSync } from 'tinyglobby';
 import { withSlashes } from '../files/port.ts';
 import { statsOf } from './checksums.ts';
-import { NO_SOURCES } from './sources.ts';
+import { SKIPPED_FOLDERS } from './sources.ts';
 import { foldersUp, isWithin, textOf } from './tree.ts';
 
 const TYPESCRIPT = '**/*.{ts,mts,cts,tsx}';
@@ -46,16 +46,19 @@ function linkedPackages(root: string): string[] {
     .filter((path) => !path.split(sep).includes('node_modules'));
 }
 
-/** With `"main": "dist/esm/index.js"`, the products are the scripts in `dist`. */
+/**
+ * A package's newest source and newest compiled file. With `"main": "dist/esm/index.js"`, the
+ * compiled files are the scripts in `dist`.
+ */
 function newestFiles(
   root: string,
   project: string,
 ): Record<'source' | 'product', string | undefined> {
   const { main, exports } = manifestIn(root);
-  const outputs = textsIn(exports ?? main ?? 'index.js')
+  const outputs = nestedStringsIn(exports ?? main ?? 'index.js')
     .filter((entry) => !/\.(json|[cm]?tsx?)$/.test(entry))
     .map((entry) => posix.dirname(posix.normalize(entry)).split('/')[0]);
-  const foreign = NO_SOURCES.map((name) => `**/${name}`);
+  const foreign = SKIPPED_FOLDERS.map((name) => `**/${name}`);
   if (isWithin(root, project)) foreign.push(escapePath(withSlashes(relative(root, project))));
   const find = (patterns: string[], ignore: string[] = []): string[] =>
     globSync(patterns, { cwd: root, absolute: true, ignore: [...foreign, ...ignore] });
@@ -74,16 +77,16 @@ function dateOf(file: string): number {
   return statsOf(file)?.mtimeMs ?? 0;
 }
 
-function textsIn(value: unknown): string[] {
+function nestedStringsIn(value: unknown): string[] {
   if (typeof value === 'string') return [value];
-  return Object.values(value ?? {}).flatMap(textsIn);
+  return Object.values(value ?? {}).flatMap(nestedStringsIn);
 }
 
 function manifestIn(root: string): Record<string, unknown> {
   try {
     return { ...(JSON.parse(textOf(join(root, 'package.json'))) as object) };
   } catch {
-    // There is none, or npm and Node will say what is wrong with it.
+    // The file is missing, or npm and Node will say what is wrong with it.
     return {};
   }
 }

@@ -1,12 +1,12 @@
-// How much the last searches may run before one bug is called fixed. Each search ends when it
-// reaches its limit of runs or its limit of ticks.
+// The budgets of the searches that must all pass before a bug is called fixed. Each search ends
+// when it reaches its limit of runs or its limit of ticks.
 
 export interface Budget {
   runs: number;
   ticks: number;
 }
 
-/** Tests lower these. */
+/** Mutable, so that tests can lower the budgets. */
 export const BUDGETS: Record<'faults' | 'edits' | 'related', Budget> = {
   faults: { runs: 300, ticks: 100_000 },
   edits: { runs: 400, ticks: 100_000 },

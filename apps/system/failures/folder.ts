@@ -25,17 +25,20 @@ export function filesNamed(stem: string): BugFiles {
   return { plan: `${stem}${RECORDED_RUN}`, shrunk: `${stem}${SCENARIO}` };
 }
 
-/** The name of a bug's files, from one of them. */
+/** The name that a bug's two files share: either file's name without its extension. */
 export function stemOf(file: string): string {
   return basename(file).slice(0, -(isRecordedRun(file) ? RECORDED_RUN : SCENARIO).length);
 }
 
-/** Whether a file has a whole run, and not a shrunk one. */
+/** Whether a file holds a whole recorded run, and not a shrunk scenario. */
 export function isRecordedRun(file: string): boolean {
   return file.endsWith(RECORDED_RUN);
 }
 
-/** Before 1.2.0, a saved failure had only its seal, which covers the statements. */
+/**
+ * Whether a saved failure is as Whitewater wrote it. A file from before 1.2.0 has no fingerprint,
+ * only a seal, which covers the statements.
+ */
 function isUneditedFailure(path: string): boolean {
   const read = readText(path, path);
   if (!read.ok) return false;
@@ -44,14 +47,19 @@ function isUneditedFailure(path: string): boolean {
   return text === '' || (isSealed(text) && brokenSeal(path, text) === undefined);
 }
 
-/** Errors: `UsageError`s when the system refuses. */
+/**
+ * A folder in which failures are saved as scenarios. Errors: the methods throw a `UsageError` if a
+ * file operation fails.
+ */
 export class FailureFolder {
-  /** As it was typed. */
+  /** The folder's path as the user typed it. */
   readonly shown: string;
   readonly path: string;
   private readonly hint: string | undefined;
 
-  /** `current`: the folder from which `shown` is meant. `hint`: what to do if the folder cannot be used. */
+  /**
+   * `shown` is relative to `current`. `hint` tells the user what to do if the folder is unusable.
+   */
   constructor(shown: string, current: string, hint?: string) {
     this.shown = shown;
     this.path = resolve(current, shown);
@@ -68,7 +76,7 @@ export class FailureFolder {
     }
   }
 
-  /** The name, or a numbered one if the user has edited or written that scenario. */
+  /** Returns `wanted`, or a numbered name if the user has written or edited a file of that name. */
   freeName(wanted: string): string {
     return freeName(wanted, this.path, isUneditedFailure);
   }
@@ -78,7 +86,10 @@ export class FailureFolder {
     return this.freeName(name) === name;
   }
 
-  /** Seals and writes a scenario. Returns why not, if its name is not free or it does not parse. */
+  /**
+   * Seals and writes a scenario. If the name is taken or the text does not parse, writes nothing
+   * and returns the reason.
+   */
   save(name: string, text: string): string | undefined {
     if (!this.isFree(name)) return `${this.shownFile(name)} was edited, so it was not replaced`;
     const { diagnostics, tests } = parseFile(name, text, { read: () => undefined });
@@ -92,7 +103,9 @@ export class FailureFolder {
     return undefined;
   }
 
-  /** Sorted. A recorded run is listed only if it was not shrunk. */
+  /**
+   * The names of the saved scenarios, sorted. A recorded run is listed only if it was not shrunk.
+   */
   scenarios(): string[] {
     const names = this.names().filter((name) => name.endsWith(SCENARIO));
     const isShrunk = (name: string): boolean =>
@@ -104,7 +117,10 @@ export class FailureFolder {
     return existsSync(join(this.path, name));
   }
 
-  /** Null if there is no such file: another command may have removed it. Empty if it is no text. */
+  /**
+   * A file's text, or an empty string if the file is not text. Null if the file is missing: another
+   * command may have removed it.
+   */
   textOf(file: string | null): string | null {
     if (file === null || !this.has(basename(file))) return null;
     const name = basename(file);
@@ -121,13 +137,13 @@ export class FailureFolder {
     replaceFile(join(this.path, name), text, this.shownFile(name), this.hint);
   }
 
-  /** A scenario that the user has edited stays. */
+  /** Removes a file, unless it is a scenario that the user has edited. */
   remove(name: string): void {
     if (name.endsWith(SCENARIO) && !this.isFree(name)) return;
     rmSync(join(this.path, name), { force: true });
   }
 
-  /** The file as people type it. */
+  /** A file's path as the user would type it. */
   shownFile(name: string): string {
     return join(this.shown, name);
   }

@@ -6,16 +6,16 @@ import type { FaultSurvey, Variants } from '../../../fuzz/index.ts';
 import type { BugReproduction, Variation } from '../../../sim/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
-import { breathe } from '../host.ts';
+import { yieldToEventLoop } from '../host.ts';
 import { inSlices } from '../time-slices.ts';
 import { BUDGETS } from './budget.ts';
 import { whyNoAnswer } from './recheck-run.ts';
-import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
+import { type RecheckCounts, INTERRUPTED, type Recheck } from './recheck.ts';
 
 export interface FaultSearch<Scenario> {
   readonly modules: Modules;
   readonly scenarios: readonly ScenarioTest<Scenario>[];
-  bearingOf(scenario: Scenario, result: TestResult, variation: Variation): BugReproduction;
+  reproductionOf(scenario: Scenario, result: TestResult, variation: Variation): BugReproduction;
   readonly signal: AbortSignal;
 }
 
@@ -25,22 +25,31 @@ export interface ScenarioTest<Scenario> {
   readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
 }
 
-type Surveyed = Exclude<FaultSurvey, { outcome: 'skipped' }>;
+type CompletedSurvey = Exclude<FaultSurvey, { outcome: 'skipped' }>;
 
-/** A shrunk scenario often ends before its bug shows, and leaves the rest to the final check, which no fault can hit. */
-const RECOVERY = 'calm\ntick 3 timeouts\n';
+/**
+ * Statements to append to a scenario, so that faults can hit the cluster while it recovers. A
+ * shrunk scenario often leaves its bug to the final check, which no added fault can hit.
+ */
+const RECOVERY_STATEMENTS = 'calm\ntick 3 timeouts\n';
 
-/** About so many of the rarest moments get all their faults. */
-const EVEN_MOMENTS = 10;
+/**
+ * A moment is a point in a test at which a fault can be added. At roughly this many of the rarest
+ * moments, every kind of fault is tried.
+ */
+const FULLY_TRIED_MOMENTS = 10;
 
-/** `checked`: what has passed so far. A doubt does not end the search, because a later run may show the bug itself. */
+/**
+ * Reruns the scenarios with one added fault each. `checked` counts the runs that have passed so
+ * far. An inconclusive run does not end the search, because a later run may show the bug itself.
+ */
 export async function withOneMoreFault<Scenario>(
   search: FaultSearch<Scenario>,
-  checked: Checked,
+  checked: RecheckCounts,
 ): Promise<Recheck<Scenario>> {
   const { modules, scenarios, signal } = search;
-  const surveys: Surveyed[] = [];
-  const origins = new Map<Surveyed['script'], ScenarioTest<Scenario>>();
+  const surveys: CompletedSurvey[] = [];
+  const origins = new Map<CompletedSurvey['script'], ScenarioTest<Scenario>>();
   for (const one of scenarios) {
     for (const survey of await surveysOf(one, search)) {
       surveys.push(survey);
@@ -50,53 +59,57 @@ export async function withOneMoreFault<Scenario>(
   const variants = new modules.Variants(surveys, '1');
   let doubt: Recheck<Scenario> | undefined;
   let [silent, ticks] = [0, 0];
-  for (const at of sampleOf(variants)) {
+  for (const at of variantsWithinBudget(variants)) {
     const { text, fault, staysInModel } = variants.at(at);
     const { scenario, options } = origins.get(variants.scriptAt(at)) ?? scenarios[0];
     const variant = { text, fault: fault ?? '' };
     const run = async (impatient: boolean) =>
       (await runText(text, { known: options.known, staysInModel, impatient }, search)).result;
-    // The stalls of other bugs would use up the budget, so only a failure that counts gets the whole time to recover.
+    // Stalls from other bugs would use up the budget, so a run first gets little time to recover.
+    // Only a relevant failure is repeated with the full time.
     const quick = await run(true);
     const counts =
-      quick.failure !== undefined && search.bearingOf(scenario, quick, 'faults') !== 'other-bug';
+      quick.failure !== undefined &&
+      search.reproductionOf(scenario, quick, 'faults') !== 'other-bug';
     const result = counts ? await run(false) : quick;
     if (signal.aborted || ticks > BUDGETS.faults.ticks) break;
     ticks += result.ticks;
-    // An added fault can take a run out of the library's model.
+    // Ignore a skipped run: the added fault has taken it out of the library's fault model.
     if (result.skipped !== undefined) continue;
-    const bearing = search.bearingOf(scenario, result, 'faults');
-    if (bearing === 'shows') return { answer: 'still-fails', shown: { scenario, result, variant } };
-    if (bearing === 'silent') silent += 1;
+    const reproduction = search.reproductionOf(scenario, result, 'faults');
+    if (reproduction === 'shows')
+      return { answer: 'still-fails', shown: { scenario, result, variant } };
+    if (reproduction === 'silent') silent += 1;
     const cannotTell = (what: string): Recheck<Scenario> => ({
       answer: 'cannot-tell',
       reason: `with ${variant.fault}, ${what}`,
       next: { kind: 'more-faults', scenario },
     });
     const noAnswer = whyNoAnswer(result);
-    // Each further run might wait for the adapter as long.
+    // Stop here, because each further run might wait for the adapter's whole timeout too.
     if (noAnswer !== undefined && result.failure !== undefined) return cannotTell(noAnswer);
-    if (typeof bearing === 'object') doubt ??= cannotTell(bearing.doubt);
+    if (typeof reproduction === 'object') doubt ??= cannotTell(reproduction.doubt);
   }
   if (signal.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
   return doubt ?? { answer: 'fixed', checked: { ...checked, faults: silent } };
 }
 
 /**
- * The places of the variants that fit the budget. All faults of the rarest moments would leave out most other moments, so
- * the later a moment comes, the fewer of its faults are tried.
+ * Chooses as many of the runs with one added fault as fit the budget, and returns their indexes.
+ * Trying all faults at the rarest points of a test would leave out most other points, so the later
+ * a point is in that order, the fewer of its faults are tried.
  */
-function sampleOf(variants: Variants): number[] {
+function variantsWithinBudget(variants: Variants): number[] {
   const { runs } = BUDGETS.faults;
   const ranked: { readonly at: number; readonly rank: number }[] = [];
   for (let [moment, first] = [0, 0]; first < variants.length && moment < runs; moment += 1) {
     let count = 1;
     while (!variants.at(first + count - 1).endsMoment) count += 1;
-    // Each moment begins with another kind of fault.
+    // Rotate the faults, so that each moment begins with a different kind.
     for (let turn = 0; turn < count; turn += 1)
       ranked.push({
         at: first + ((moment + turn) % count),
-        rank: (moment + EVEN_MOMENTS) * (turn + 1),
+        rank: (moment + FULLY_TRIED_MOMENTS) * (turn + 1),
       });
     first += count;
   }
@@ -106,23 +119,23 @@ function sampleOf(variants: Variants): number[] {
     .map(({ at }) => at);
 }
 
-/** The moments of a test, and those of its recovery. */
+/** Finds the moments at which a fault can be added: in the test, and in a recovery after it. */
 async function surveysOf<Scenario>(
   { test, options }: ScenarioTest<Scenario>,
   search: FaultSearch<Scenario>,
-): Promise<Surveyed[]> {
+): Promise<CompletedSurvey[]> {
   const own = await surveyOf(test, options, search);
   if (own.outcome === 'skipped') return [];
   const { head, statements } = own.script;
-  const text = [head, ...statements.flatMap(({ lines }) => lines), RECOVERY].join('\n');
+  const text = [head, ...statements.flatMap(({ lines }) => lines), RECOVERY_STATEMENTS].join('\n');
   const longer = await surveyOf(testIn(text, search.modules), options, search);
   return [...momentsFrom(own, 0), ...momentsFrom(longer, statements.at(-1)?.tick ?? 0)];
 }
 
-function momentsFrom(survey: FaultSurvey, tick: number): Surveyed[] {
+function momentsFrom(survey: FaultSurvey, tick: number): CompletedSurvey[] {
   if (survey.outcome === 'skipped') return [];
   const moments = survey.moments.filter(({ faults }) => faults[0][0].point.tick >= tick);
-  // A test that another bug ends has its moments all the same.
+  // A test that fails by another bug still has moments that are worth trying.
   return [{ ...survey, outcome: 'passed', moments }];
 }
 
@@ -133,7 +146,7 @@ export async function surveyOf(
 ): Promise<FaultSurvey> {
   const run = new modules.FaultSurveyRun(modules, test, { ...options, raft: modules.raft });
   const slice = inSlices((ticks) => run.advance(ticks));
-  while (!signal.aborted && !slice()) await breathe();
+  while (!signal.aborted && !slice()) await yieldToEventLoop();
   return signal.aborted ? { outcome: 'skipped', reason: INTERRUPTED.reason } : run.survey();
 }
 
@@ -147,8 +160,8 @@ export async function runText<Scenario>(
   const result = await runToEnd(run, signal, {});
   // Ctrl-C also ends the adapter, which is not a finding. Yield twice, because the first turn of
   // the event loop may end before signals are read.
-  await breathe();
-  await breathe();
+  await yieldToEventLoop();
+  await yieldToEventLoop();
   return { test, run, result };
 }
 

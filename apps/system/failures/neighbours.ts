@@ -1,5 +1,6 @@
-// The step after one more fault. A half fix often leaves a path open that needs another operation, role or setting, so the
-// bug's scenarios are edited, and then continued or replaced by random runs with related faults.
+// The last step before a bug is called fixed. A partial fix often leaves a path open that needs
+// another operation, role or setting. So the bug's scenarios are edited, and then continued or
+// replaced by random runs with related faults. These derived scenarios are called neighbours.
 
 import type { NeighbourScenario } from '../../../fuzz/index.ts';
 import type { Variation } from '../../../sim/index.ts';
@@ -7,12 +8,15 @@ import { isSilent } from '../execute.ts';
 import { BUDGETS } from './budget.ts';
 import { type FaultSearch, runText, type ScenarioTest, surveyOf } from './more-faults.ts';
 import { isKilled, whyNoAnswer } from './recheck-run.ts';
-import { type Checked, INTERRUPTED, type Recheck } from './recheck.ts';
+import { type RecheckCounts, INTERRUPTED, type Recheck } from './recheck.ts';
 
-/** `checked`: what has passed so far. A doubt does not end the search, because a later run may show the bug itself. */
-export async function inNeighbours<Scenario>(
+/**
+ * Runs edited scenarios, and then related random runs. `checked` counts the runs that have passed
+ * so far. An inconclusive run does not end the search, because a later run may show the bug itself.
+ */
+export async function recheckWithSimilarScenarios<Scenario>(
   search: FaultSearch<Scenario>,
-  checked: Checked,
+  checked: RecheckCounts,
 ): Promise<Recheck<Scenario>> {
   const { modules, scenarios, signal } = search;
   const origins = new Map<NeighbourScenario['script'], ScenarioTest<Scenario>>();
@@ -28,7 +32,12 @@ export async function inNeighbours<Scenario>(
     for (const neighbour of sequences[step]([...origins.keys()], modules.raft?.about)) {
       if (left.runs <= 0 || left.ticks <= 0) break;
       const origin = origins.get(neighbour.script) ?? scenarios[0];
-      const { result, bearing, ticks, recorded } = await judged(neighbour, origin, step, search);
+      const { result, reproduction, ticks, recorded } = await runSimilarScenario(
+        neighbour,
+        origin,
+        step,
+        search,
+      );
       if (signal.aborted) return { answer: 'cannot-tell', reason: INTERRUPTED.reason };
       left.runs -= 1;
       left.ticks -= ticks;
@@ -38,22 +47,26 @@ export async function inNeighbours<Scenario>(
         reason: `with ${neighbour.what}, ${what}`,
         next: { kind: 'saved', scenario, text: recorded(), result },
       });
-      // Each further run might wait for the adapter as long.
+      // Stop here, because each further run might wait for the adapter's whole timeout too.
       if (isSilent(result) || isKilled(result)) return cannotTell(whyNoAnswer(result) ?? '');
-      if (bearing === 'shows') {
+      if (reproduction === 'shows') {
         const variant = { fault: neighbour.what, text: recorded() };
         return { answer: 'still-fails', shown: { scenario, result, variant } };
       }
-      if (typeof bearing === 'object') doubt ??= cannotTell(bearing.doubt);
-      if (bearing === 'silent' && result.verdict === 'passed')
+      if (typeof reproduction === 'object') doubt ??= cannotTell(reproduction.doubt);
+      if (reproduction === 'silent' && result.verdict === 'passed')
         silent[step] = (silent[step] ?? 0) + 1;
     }
   }
   return doubt ?? { answer: 'fixed', checked: { ...checked, ...silent } };
 }
 
-/** The stalls of other bugs would use up the budget, so only a failure that counts gets the whole time to recover. */
-async function judged<Scenario>(
+/**
+ * Runs an edited scenario or a related random run, and says whether it shows the bug. Stalls from
+ * other bugs would use up the budget, so only a relevant failure is repeated with the full time to
+ * recover.
+ */
+async function runSimilarScenario<Scenario>(
   { script: { place, staysInModel }, what, text }: NeighbourScenario,
   { scenario, options: { known } }: ScenarioTest<Scenario>,
   step: Variation,
@@ -66,11 +79,12 @@ async function judged<Scenario>(
     const { test, run, result } = await runText(text, options, search);
     const comments = [`${place} with ${what}`];
     const recorded = (): string => recordingText(test, run.recording, { comments });
-    return { result, recorded, bearing: search.bearingOf(scenario, result, step) };
+    return { result, recorded, reproduction: search.reproductionOf(scenario, result, step) };
   };
   const quick = await judge(true);
-  const { bearing, result } = quick;
-  if (bearing === 'silent' || bearing === 'other-bug') return { ...quick, ticks: result.ticks };
+  const { reproduction, result } = quick;
+  if (reproduction === 'silent' || reproduction === 'other-bug')
+    return { ...quick, ticks: result.ticks };
   const whole = await judge(false);
   return { ...whole, ticks: result.ticks + whole.result.ticks };
 }

@@ -1,10 +1,11 @@
-// A saved failure names a place by its ordinal in a function. An edit can give that ordinal to another line, and leave the
-// bug where it was.
+// A scenario can pause a goroutine at a place in the library's code, which it names by its ordinal
+// within a function. An edit to the code can give that ordinal to another line without fixing the
+// bug.
 
 import { functionOfPausePoint, type PausePoint } from '../../../sim/index.ts';
 
-/** The pauses at one place happen at another. */
-export interface Move {
+/** Moves a scenario's pauses from one pause point to another. */
+export interface PauseMove {
   readonly from: string;
   readonly to: string;
 }
@@ -12,13 +13,13 @@ export interface Move {
 const PAUSE = /(\bgoroutines? at ")([^"]+)/g;
 
 /** The places at which a scenario pauses goroutines. */
-export function placesIn(text: string): string[] {
+export function pausePointsIn(text: string): string[] {
   return [...new Set([...text.matchAll(PAUSE)].map(([, , place]) => place))];
 }
 
-/** From each of those to each other place of its function. */
-export function movesIn(text: string, places: readonly PausePoint[]): Move[] {
-  return placesIn(text).flatMap((from) =>
+/** Every move from one of the scenario's pause points to another in the same function. */
+export function pauseMovesIn(text: string, places: readonly PausePoint[]): PauseMove[] {
+  return pausePointsIn(text).flatMap((from) =>
     places
       .filter(
         ({ name }) => name !== from && functionOfPausePoint(name) === functionOfPausePoint(from),
@@ -27,6 +28,6 @@ export function movesIn(text: string, places: readonly PausePoint[]): Move[] {
   );
 }
 
-export function withMove(text: string, { from, to }: Move): string {
+export function withPauseMoved(text: string, { from, to }: PauseMove): string {
   return text.replace(PAUSE, (all, start: string, place) => (place === from ? start + to : all));
 }

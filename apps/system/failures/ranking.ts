@@ -1,4 +1,4 @@
-// The order in which bugs are reported, and which of them share a block.
+// The order in which bugs are reported, and which of them are reported together.
 
 import {
   EVIDENCE_KINDS,
@@ -12,15 +12,21 @@ const LEVELS: readonly (Level | undefined)[] = ['harm', 'rule', 'expectation', u
 /** Among user-visible failures, wrong data comes first, then a crash, and then a stall. */
 const MILDER_PROPERTIES = ['assertion', 'convergence'];
 
-/** Fewer failures are no pattern. */
+/** A cause needs at least this many failures to count as common. */
 const COMMON_MIN = 3;
 
-/** Whether so many of `total` runs make a cause lead the report. A library has several causes at first, so a fifth is enough. */
-export function isCommon(count: number, total: number, raft: 'built-in' | 'library'): boolean {
+/**
+ * Whether a cause behind `count` of `total` runs should lead the report. A newly tested library
+ * fails for several causes, so a fifth of its runs is enough.
+ */
+export function isCommonCause(count: number, total: number, raft: 'built-in' | 'library'): boolean {
   return count >= COMMON_MIN && (raft === 'built-in' ? count * 2 > total : count * 5 >= total);
 }
 
-/** The bugs that have one name. The families come in the order of their worst bugs, and each begins with that bug. */
+/**
+ * Groups bugs by name into families. Each family is sorted worst first, and the families are sorted
+ * by their worst bugs.
+ */
 export function familiesOf<Bug>(
   bugs: readonly Bug[],
   symptomOf: (bug: Bug) => Symptom,
@@ -30,7 +36,7 @@ export function familiesOf<Bug>(
   return partitioned(worstFirst, nameOf);
 }
 
-/** Sorts the worst first. */
+/** A comparator that sorts the worst symptom first. */
 export function bySeverity(one: Symptom, other: Symptom): number {
   const [ours, theirs] = [one, other].map(ranksOf);
   return ours.map((rank, at) => rank - theirs[at]).find((difference) => difference !== 0) ?? 0;
@@ -40,40 +46,44 @@ function ranksOf(symptom: Symptom): readonly number[] {
   const { level, evidence = 'outcome', finding } = symptom;
   const property = finding?.property ?? 'convergence';
   return [
-    Number(isAvoidable(symptom)),
+    Number(needsInvalidRequest(symptom)),
     LEVELS.indexOf(level),
     EVIDENCE_KINDS.indexOf(evidence),
     MILDER_PROPERTIES.indexOf(property),
   ];
 }
 
-/** A host that validates its requests never meets such a bug, so the bug comes last, and shares no block with others. */
-export function isAvoidable({ finding }: Symptom): boolean {
+/**
+ * Whether the bug needs an invalid request, which a host could reject. Such a bug is reported last,
+ * and is never grouped with other bugs.
+ */
+export function needsInvalidRequest({ finding }: Symptom): boolean {
   return finding !== undefined && followsInvalidRequest(finding);
 }
 
 /** Options of `cluster of`, such as `leaseReads on`. */
-export interface Settings {
-  /** The test passes without any one of these. */
+export interface ClusterOptionNeeds {
+  /** The test passes if any one of these options is removed. */
   readonly needed: readonly string[];
-  /** All that shrinking left. Without one of them, the test may fail in another way. */
+  /** All options that shrinking kept. Without one of them, the test may fail in another way. */
   readonly kept: readonly string[];
 }
 
 /**
- * Bugs share a block if they have the same rule, and the same needed settings. A scenario may need further ones for its
- * timing, so it goes by the fewest that it has and that some bug of its rule needs. The blocks come worst first, and the
- * bugs of each keep their order.
+ * Groups bugs into the blocks of a report. Bugs share a block if they have the same rule and need
+ * the same settings. A scenario may need extra settings only for its timing, so a bug is grouped by
+ * the smallest subset of its settings that some bug of the same rule needs. The blocks come worst
+ * first, and the bugs of each block keep their order.
  */
 export function blocksOf<Bug>(
   bugs: readonly Bug[],
   symptomOf: (bug: Bug) => Symptom,
-  settingsOf: (bug: Bug) => Settings,
+  settingsOf: (bug: Bug) => ClusterOptionNeeds,
 ): Bug[][] {
   const ruleOf = (bug: Bug): string => {
     const symptom = symptomOf(bug);
     const rule = symptom.finding ? ruleName(symptom.finding) : symptom.signature;
-    return JSON.stringify([rule, isAvoidable(symptom)]);
+    return JSON.stringify([rule, needsInvalidRequest(symptom)]);
   };
   const needs = bugs
     .map((bug) => ({ rule: ruleOf(bug), settings: settingsOf(bug).needed.toSorted() }))
@@ -92,7 +102,7 @@ export function blocksOf<Bug>(
   );
 }
 
-/** The items with each name, in the order in which the names first occur. */
+/** Groups items by name, in the order in which the names first occur. */
 export function partitioned<Item>(
   items: readonly Item[],
   nameOf: (item: Item) => string,

@@ -15,27 +15,31 @@ import {
 
 export type RuleId = Pick<Finding, 'property' | 'rule'>;
 
-/** `failOn` and `waive` are those of the command, or else of the scenario. */
-export interface Checks extends Strictness {
+/**
+ * What decides which rules can fail a run. `failOn` and `waive` come from the command, or else from
+ * the scenario.
+ */
+export interface RuleSettings extends Strictness {
   /** Absent for the built-in Raft. */
   readonly implementation?: Implementation | undefined;
 }
 
 /** Why a run says nothing about a bug. */
-export interface Obstacle {
+export interface RecheckObstacle {
   readonly reason: string;
   /**
-   * `no-answer`: other seeds would do no better. `ended-early`: this run did not get far enough, but another may.
-   * `not-silent`: the rule broke, though not as it does in this bug.
+   * `no-answer`: the adapter did not answer, and other seeds would do no better. `ended-early`:
+   * this run did not get far enough, but another may. `not-silent`: the bug's rule was violated,
+   * though not as in this bug.
    */
   readonly kind: 'no-answer' | 'ended-early' | 'not-silent';
 }
 
-/** The final check ends with these, in this order. All other rules have had their chance by then. */
+/** The final check ends with these properties, in this order, after all other rules have run. */
 const LAST_CHECKS: readonly string[] = ['convergence', 'linearizability'];
 
 /** Why a rule cannot fail a run; undefined if it can. */
-export function whyOff(id: RuleId, checks: Checks): string | undefined {
+export function whyOff(id: RuleId, checks: RuleSettings): string | undefined {
   const [{ rule: code }, { implementation, waive = [] }] = [id, checks];
   const rule = findRule(code);
   if (rule === undefined) return undefined;
@@ -47,31 +51,31 @@ export function whyOff(id: RuleId, checks: Checks): string | undefined {
   return `the rule \`${code}\` only warns with --fail-on ${failOnOf(checks)}`;
 }
 
-export function onlyWarns({ rule }: RuleId, checks: Checks): boolean {
+export function onlyWarns({ rule }: RuleId, checks: RuleSettings): boolean {
   return !isFailingEvidence(findRule(rule)?.evidence ?? 'outcome', failOnOf(checks));
 }
 
-function failOnOf({ failOn, implementation }: Checks): EvidenceKind {
+function failOnOf({ failOn, implementation }: RuleSettings): EvidenceKind {
   return failOn ?? implementation?.failOn ?? 'convention';
 }
 
-/** Undefined if the run got far enough, and the rule was silent. */
-export function obstacleIn(result: TestResult, id: RuleId): Obstacle | undefined {
+/** Why a run is no evidence of a fix. Undefined if it got far enough without violating the rule. */
+export function obstacleIn(result: TestResult, id: RuleId): RecheckObstacle | undefined {
   const noAnswer = whyNoAnswer(result);
   if (noAnswer !== undefined) return { kind: 'no-answer', reason: noAnswer };
-  const noise = whyNotSilent(result, id);
+  const noise = howRuleIsStillViolated(result, id);
   if (noise !== undefined) return { kind: 'not-silent', reason: noise };
   const early = whyUnfinished(result, id);
   return early === undefined ? undefined : { kind: 'ended-early', reason: early };
 }
 
-/** Whether the adapter was ended from outside, which is a crash without a finding. */
+/** Whether the adapter was killed from outside, which shows as a crash without a finding. */
 export function isKilled({ verdict, failure }: TestResult): boolean {
   return verdict === 'violated' && failure?.finding === undefined;
 }
 
-/** Whether the adapter's process ended without a word of the library, so that it may have been killed. */
-function isWordlessCrash({ failure }: TestResult): boolean {
+/** Whether the adapter's process ended without a crash message, so that it may have been killed. */
+function isCrashWithoutMessage({ failure }: TestResult): boolean {
   return failure?.finding?.rule === 'crash' && failure.finding.facts.length === 0;
 }
 
@@ -79,7 +83,7 @@ export function whyNoAnswer(result: TestResult): string | undefined {
   const { verdict, failure, skipped, gaps = [] } = result;
   if (verdict === 'interrupted') return 'the command was interrupted';
   if (skipped !== undefined) return `it is skipped: ${skipped.reason}`;
-  if (failure !== undefined && (failure.finding === undefined || isWordlessCrash(result)))
+  if (failure !== undefined && (failure.finding === undefined || isCrashWithoutMessage(result)))
     return failure.message;
   const unreported = gaps.find(({ code }) =>
     ADAPTER_REPORTS.some((report) => code === `statements/needs-${report}`),
@@ -87,18 +91,23 @@ export function whyNoAnswer(result: TestResult): string | undefined {
   return unreported && `it skips ${unreported.text}`;
 }
 
-function whyNotSilent(result: TestResult, { property, rule }: RuleId): string | undefined {
+function howRuleIsStillViolated(
+  result: TestResult,
+  { property, rule }: RuleId,
+): string | undefined {
   const { failure, warnings = [], waived = [] } = result;
-  // A line that only warns is named after its kind of claim.
+  // For a failed statement of the test, compare properties, because the `rule` of its warning names
+  // only the kind of assertion.
   const warning = warnings.find((one) =>
     property === 'statement' ? one.property === property : one.rule === rule,
   );
   if (warning !== undefined) return `it now only warns: ${warning.message}`;
   if (waived.includes(`${rule}/by-user`) || waived.includes(`${rule}/by-adapter`))
     return `the rule \`${rule}\` is waived`;
-  // All panics share one rule.
+  // All panics have the rule `crash`, so another panic does not suggest that this bug remains.
   if (rule === 'crash') return undefined;
-  // What a run goes on past is another bug, which is known and ends no run.
+  // Only the failure that ended the run matters. A violation that the run continued past belongs to
+  // another, known bug.
   const { finding } = failure ?? {};
   const alike = finding?.property === property && finding.rule === rule ? finding : undefined;
   return alike && `it now shows ${findingNameWithDetails(alike)}`;

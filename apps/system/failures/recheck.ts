@@ -1,64 +1,77 @@
-// Whether a bug is still there: it still fails, it is fixed, or we cannot tell. Saved failures, lists of known bugs and
-// `lab` all ask here. A pass proves little, because any change to a library moves its random draws.
+// Decides whether a bug still fails, is fixed, or cannot be judged. Saved failures, lists of known
+// bugs and `lab` all use this recheck. One passing run proves little, because any change to a
+// library shifts its random draws.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/index.ts';
-import { type Move, movesIn, placesIn } from './places.ts';
-import { type Checks, type Obstacle, obstacleIn, type RuleId, whyOff } from './recheck-run.ts';
+import { type PauseMove, pauseMovesIn, pausePointsIn } from './places.ts';
+import {
+  type RuleSettings,
+  type RecheckObstacle,
+  obstacleIn,
+  type RuleId,
+  whyOff,
+} from './recheck-run.ts';
 
 export type Recheck<Scenario> =
   | {
       readonly answer: 'still-fails';
-      /** The run that showed it. Absent if the command met the bug elsewhere. */
-      readonly shown?: Shown<Scenario>;
+      /** The run that showed the bug. Absent if another run of the command showed it. */
+      readonly shown?: ReproducingRun<Scenario>;
     }
-  | { readonly answer: 'fixed'; readonly checked: Checked }
-  | ({ readonly answer: 'cannot-tell' } & Doubt<Scenario>);
+  | { readonly answer: 'fixed'; readonly checked: RecheckCounts }
+  | ({ readonly answer: 'cannot-tell' } & Inconclusive<Scenario>);
 
-export interface Shown<Scenario> {
+export interface ReproducingRun<Scenario> {
   readonly scenario: Scenario;
   readonly result: TestResult;
-  /** Present if it took another seed than the scenario's own. */
+  /** The seed that showed the bug, if that was not the scenario's own. */
   readonly seed?: string;
-  /** Present if it took one more fault, an edit or random faults. */
+  /** Present if the bug showed only with one more fault, an edit or random faults. */
   readonly variant?: FaultedRun;
 }
 
-/** A scenario with one more fault, or one of its neighbours. */
+/** A variant of a scenario: with one more fault, with an edit, or with related random faults. */
 export interface FaultedRun {
-  /** Such as "`crash 2 for 3` in tick 83". */
+  /** What was changed, such as "`crash 2 for 3` in tick 83". */
   readonly fault: string;
-  /** A file with that test. */
+  /** The variant, as the text of a scenario file. */
   readonly text: string;
 }
 
-/** The runs that have not shown a bug. */
-export interface Checked {
+/** Counts of the runs that did not show a bug. */
+export interface RecheckCounts {
   readonly scenarios: number;
-  /** Of each scenario. */
+  /** On how many seeds each scenario ran. */
   readonly seeds: number;
   /**
-   * Runs with one more fault, apart from those that another bug has ended. Absent if such runs
-   * cannot show the bug.
+   * How many runs with one added fault missed the bug, apart from those that another bug has ended.
+   * Absent if such runs cannot show the bug.
    */
   readonly faults?: number;
-  /** Edited scenarios, and random runs with related faults, that have passed. Only for an entry of a list. */
+  /**
+   * How many edited scenarios, and random runs with related faults, have passed. Only for an entry
+   * in a list of known bugs.
+   */
   readonly edits?: number;
   readonly related?: number;
-  /** Random runs, if the answer rests on them. */
+  /** How many random runs missed the bug, if the answer relies on them. */
   readonly runs?: number;
 }
 
-interface Doubt<Scenario> {
-  /** A clause that can follow "cannot tell, because". */
+interface Inconclusive<Scenario> {
+  /** Why there is no verdict, as a clause that can follow "cannot tell, because". */
   readonly reason: string;
-  /** Absent if no scenario can be run. */
+  /** What the user can run to learn more. Absent if no scenario can be run. */
   readonly next?: NextStep<Scenario> | undefined;
-  /** Present if only random runs are missing. */
+  /** Present if all that is missing is a long enough fuzz session. */
   readonly needsSearch?: true;
 }
 
-/** What would tell more: a longer search, a run that is yet to be saved, or a scenario with all checks on, with every further fault, or with its trace. */
+/**
+ * What the user can run to learn more: a longer fuzz session, a run that has yet to be saved, or a
+ * scenario with all checks on, with one more fault, or with its trace.
+ */
 export type NextStep<Scenario> =
   | { readonly kind: 'search'; readonly search: string; readonly runs: number }
   | SavedRun<Scenario>
@@ -66,7 +79,7 @@ export type NextStep<Scenario> =
   | { readonly kind: 'more-faults'; readonly scenario: Scenario }
   | { readonly kind: 'trace'; readonly scenario: Scenario; readonly seed?: string };
 
-/** A run that was made from a scenario. `text` is a file that repeats it. */
+/** A run that was derived from a scenario. `text` is a scenario file that repeats the run. */
 export interface SavedRun<Scenario> {
   readonly kind: 'saved';
   readonly scenario: Scenario;
@@ -74,59 +87,71 @@ export interface SavedRun<Scenario> {
   readonly result: TestResult;
 }
 
-/** In how many of so many random runs a bug showed. */
+/** A bug showed in `count` of `runs` random runs. */
 export interface Rate {
   readonly count: number;
   readonly runs: number;
 }
 
-/** A kind of random runs, such as `fuzz --edition 0.8`, how many this command has made, and the bug's rate in earlier ones. */
-export interface Search {
+/**
+ * The random runs that can show that a bug is gone: how many this command has made, the bug's rate
+ * in earlier fuzz sessions, and the arguments for more (`words`), such as `fuzz --edition 0.8`.
+ */
+export interface RandomRunEvidence {
   readonly runs: number;
   readonly rate?: Rate | undefined;
   readonly words?: string | undefined;
 }
 
-/** A bug, and the means to look for it. A scenario is whatever `run` takes. */
-export interface Suspect<Scenario> {
-  /** The rule that it broke. A failed line has the property `statement`. */
+/** A bug to recheck, and the means to run its scenarios. `Scenario` is whatever `run` takes. */
+export interface BugToRecheck<Scenario> {
+  /** The rule that the bug violated. A failed statement has the property `statement`. */
   readonly rule: RuleId;
   /** What decides whether that rule is on in these runs. */
-  readonly checks: Checks;
+  readonly checks: RuleSettings;
   readonly scenarios: readonly Scenario[];
-  /** The random run in which it was found. It is run on its own seed only. */
+  /** The random run in which the bug was found. It is rerun on its own seed only. */
   readonly recordedRun?: Scenario | undefined;
-  /** Whether a scenario shows the bug only with some seeds, which its `seed` line says. */
+  /** Whether a scenario shows the bug only with some seeds, as a `seed` line indicates. */
   needsSeed(scenario: Scenario): boolean;
   /**
-   * Runs a scenario on its own seed, or on `seed`, which then also replaces its `seed` line. Returns a clause if the
-   * scenario cannot be run. It gets a `move` only if there is `textOf`.
+   * Runs a scenario on its own seed, or on `seed`, which also overrides its `seed` line. Returns
+   * the reason if the scenario cannot be run. `move` is passed only if `textOf` exists.
    */
-  run(scenario: Scenario, seed?: string, move?: Move): Promise<TestResult | string>;
-  /** With it, a pause of goroutines is also tried at the other places of its function. */
+  run(scenario: Scenario, seed?: string, move?: PauseMove): Promise<TestResult | string>;
+  /**
+   * A scenario's text. If this method exists, each goroutine pause is also tried at the other pause
+   * points of its function.
+   */
   textOf?(scenario: Scenario): string;
   shows(result: TestResult): boolean;
-  /** Whether any other run of the command has shown it. */
+  /** Whether any other run of the command has shown the bug. */
   readonly isMetElsewhere: boolean;
-  readonly search?: Search | undefined;
+  readonly search?: RandomRunEvidence | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Seeds besides its own on which each scenario must pass. */
+/** On how many seeds, besides its own, each scenario must pass. */
 const MORE_SEEDS = 10;
-/** A seed whose run another bug ends early is replaced, up to this seed. */
+/** If another bug ends a run early, the next seed is tried instead, up to this seed. */
 const SEED_MAX = 30;
-/** The chance that a long enough search misses a bug that is still there. */
+/** The accepted chance that a fuzz session misses a bug that is still there. */
 const MISS_CHANCE = 0.01;
 
-export const INTERRUPTED: Obstacle = { reason: 'the command was interrupted', kind: 'no-answer' };
+export const INTERRUPTED: RecheckObstacle = {
+  reason: 'the command was interrupted',
+  kind: 'no-answer',
+};
 
-/** Stops at the first run that shows the bug, so a bug that its first scenario shows costs one run. */
-export async function recheck<Scenario>(bug: Suspect<Scenario>): Promise<Recheck<Scenario>> {
+/**
+ * Reruns a bug's scenarios, and stops at the first run that shows the bug. A bug that its first
+ * scenario still shows therefore costs one run.
+ */
+export async function recheck<Scenario>(bug: BugToRecheck<Scenario>): Promise<Recheck<Scenario>> {
   if (bug.isMetElsewhere) return { answer: 'still-fails' };
   const { scenarios, recordedRun } = bug;
   const all = recordedRun === undefined ? scenarios : [...scenarios, recordedRun];
-  const doubts: Doubt<Scenario>[] = [];
+  const doubts: Inconclusive<Scenario>[] = [];
   const off = whyOff(bug.rule, bug.checks);
   if (off !== undefined)
     doubts.push({ reason: off, next: { kind: 'all-checks', scenario: all[0] } });
@@ -139,7 +164,8 @@ export async function recheck<Scenario>(bug: Suspect<Scenario>): Promise<Recheck
     if (result !== undefined && obstacle?.kind !== 'no-answer') ownSeeds.set(scenario, result.seed);
   }
   for (const [scenario, own] of ownSeeds) {
-    const outcome = scenario === recordedRun ? undefined : await inOtherForms(bug, scenario, own);
+    const outcome =
+      scenario === recordedRun ? undefined : await onMoreSeedsAndPauses(bug, scenario, own);
     if (outcome === undefined) continue;
     const { seed } = outcome;
     if (!('reason' in outcome))
@@ -163,26 +189,26 @@ export async function recheck<Scenario>(bug: Suspect<Scenario>): Promise<Recheck
 }
 
 /**
- * How many runs without a bug show that it is gone. A count of k in N runs is itself noisy: with a flat prior, n further
- * runs all miss with a chance of about (N / (N + n)) ^ (k + 1).
+ * How many random runs must miss a bug to show that it is gone. A count of k in N runs is itself
+ * noisy: with a flat prior, n further runs all miss with a chance of about (N / (N + n)) ^ (k + 1).
  */
 export function runsToRuleOut({ count, runs }: Rate): number {
   return Math.ceil(runs * (MISS_CHANCE ** (-1 / (count + 1)) - 1));
 }
 
-type Attempt =
+type RecheckAttempt =
   | { readonly isShown: true; readonly result: TestResult; readonly obstacle?: undefined }
   | {
       readonly isShown: false;
       readonly result?: TestResult;
-      readonly obstacle: Obstacle | undefined;
+      readonly obstacle: RecheckObstacle | undefined;
     };
 
 async function attempt<Scenario>(
-  bug: Suspect<Scenario>,
+  bug: BugToRecheck<Scenario>,
   scenario: Scenario,
   seed?: string,
-): Promise<Attempt> {
+): Promise<RecheckAttempt> {
   const result = bug.signal?.aborted ? undefined : await bug.run(scenario, seed);
   // Ctrl-C also ends the adapter, which looks like a crash.
   if (result === undefined || bug.signal?.aborted) return { isShown: false, obstacle: INTERRUPTED };
@@ -193,19 +219,22 @@ async function attempt<Scenario>(
 }
 
 /** The run that shows the bug, or why some runs prove nothing; undefined if they passed. */
-type Outcome = TestResult | { readonly reason: string; readonly seed?: string } | undefined;
+type SeedsOutcome = TestResult | { readonly reason: string; readonly seed?: string } | undefined;
 
-/** Like `onMoreSeeds`, and then with each pause at the other places of its function. */
-async function inOtherForms<Scenario>(
-  bug: Suspect<Scenario>,
+/**
+ * Reruns a scenario on more seeds. If it pauses a goroutine, it is also run with that pause moved
+ * to each other pause point of the same function.
+ */
+async function onMoreSeedsAndPauses<Scenario>(
+  bug: BugToRecheck<Scenario>,
   scenario: Scenario,
   own: string,
-): Promise<Outcome> {
+): Promise<SeedsOutcome> {
   const [text, places] = [bug.textOf?.(scenario) ?? '', bug.checks.implementation?.places ?? []];
-  if (places.length === 0 && placesIn(text).length > 0)
+  if (places.length === 0 && pausePointsIn(text).length > 0)
     return { reason: 'no goroutine can be paused now' };
   let outcome = await onMoreSeeds(bug, scenario, own);
-  for (const move of movesIn(text, places)) {
+  for (const move of pauseMovesIn(text, places)) {
     if (outcome !== undefined && !('reason' in outcome)) break;
     const moved = { ...bug, run: (one: Scenario, seed?: string) => bug.run(one, seed, move) };
     const first = await attempt(moved, scenario);
@@ -220,12 +249,12 @@ async function inOtherForms<Scenario>(
 }
 
 async function onMoreSeeds<Scenario>(
-  bug: Suspect<Scenario>,
+  bug: BugToRecheck<Scenario>,
   scenario: Scenario,
   own: string,
-): Promise<Outcome> {
+): Promise<SeedsOutcome> {
   let counted = 0;
-  let [doubt, ended]: Outcome[] = [];
+  let [doubt, ended]: SeedsOutcome[] = [];
   for (let number = 1; number <= SEED_MAX && counted < MORE_SEEDS; number += 1) {
     const seed = String(number);
     if (seed === own) continue;
@@ -241,9 +270,9 @@ async function onMoreSeeds<Scenario>(
 }
 
 function whyTooShort<Scenario>(
-  search: Search | undefined,
+  search: RandomRunEvidence | undefined,
   scenario: Scenario,
-): Doubt<Scenario> | undefined {
+): Inconclusive<Scenario> | undefined {
   const { runs = 0, rate, words } = search ?? {};
   const why = 'it may show only with some seeds';
   const further = { kind: 'more-faults', scenario } as const;

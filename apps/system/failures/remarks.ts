@@ -1,5 +1,5 @@
-// The comments at the end of a saved scenario: which bug it shows, how often that occurred, and whether its shrinking came
-// to an end. docs/reference/files.md describes them.
+// Remarks are the comments at the end of a saved scenario: which bug it shows, how often the bug
+// occurred, and whether shrinking finished. docs/reference/files.md describes them.
 
 import { printable } from '../../../sim/view/index.ts';
 import type { RuleId } from './recheck-run.ts';
@@ -10,22 +10,22 @@ const UNFINISHED = {
   interrupted: '# Shrinking was interrupted.',
 } as const;
 
-/** Why a scenario may shrink further. */
-export type Unfinished = keyof typeof UNFINISHED;
+/** Why shrinking did not finish: its budget ran out (`cut`), or it was interrupted. */
+export type ShrinkStopReason = keyof typeof UNFINISHED;
 
-/** A rate holds only for searches with the same `options`. */
+/** A bug's rate, which is valid only for fuzz sessions with the same `options`. */
 export type SearchRate = Rate & { readonly options: string };
 
 export interface Remarks {
-  /** That of `keyOf`. Files from before 0.8.0 have none. */
+  /** The key that identifies the bug: see `bugKeyOfSymptom`. Files from before 0.8.0 have none. */
   readonly key?: string | undefined;
   readonly rate?: SearchRate | undefined;
-  readonly unfinished?: Unfinished | undefined;
+  readonly unfinished?: ShrinkStopReason | undefined;
 }
 
 const REMARK = /^# (Bug: |Seen in \d|The budget for shrinking|Shrinking was interrupted).*\r?\n/gm;
 
-/** The remarks that the text has stay, unless they are given. */
+/** Writes remarks into a scenario. Its existing remarks stay unless `given` overrides them. */
 export function withRemarks(text: string, given: Remarks): string {
   const old = remarksIn(text);
   const { key = old.key, rate = old.rate, unfinished = old.unfinished } = given;
@@ -42,7 +42,7 @@ export function withRemarks(text: string, given: Remarks): string {
   );
 }
 
-/** The key comes back printable. */
+/** Reads a scenario's remarks. The key is returned as it was written, escaped by `printable`. */
 export function remarksIn(text: string): Remarks {
   const [, last] = partsOf(text);
   const [, count, runs, options] = /^# Seen in (\d+) of (\d+) runs of (.*)/m.exec(last) ?? [];
@@ -62,20 +62,26 @@ function partsOf(text: string): readonly [string, string] {
   return [lines.slice(0, end).join(''), lines.slice(end).join('')];
 }
 
-/** For the top of a recorded run that has no replay id, which would name the planted bug. */
+/**
+ * The header comment that names the planted bug in a recorded run. A run without a replay id needs
+ * it, because nothing else says which Raft failed.
+ */
 export function plantedBugComments({ plantedBug }: { readonly plantedBug?: string }): string[] {
   if (plantedBug === undefined) return [];
   return [`Failed on the built-in Raft with the planted bug ${printable(plantedBug)}`];
 }
 
-/** What reports call a scenario in place of "shrunk". Undefined if shrinking came to its end. */
+/**
+ * For a scenario whose shrinking did not finish, a label such as `partly shrunk (interrupted)`.
+ * Undefined if shrinking finished.
+ */
 export function partlyShrunk(text: string): string | undefined {
   const { unfinished } = remarksIn(text);
   const why = unfinished === 'cut' ? 'the budget ran out' : 'interrupted';
   return unfinished && `partly shrunk (${why})`;
 }
 
-/** The rule that a key begins with. */
+/** The property and rule with which a bug's key begins. */
 export function ruleIn(key: string): RuleId {
   const [, property = '', rule = ''] = /^([\w-]+)(?:\/([\w-]+))?/.exec(key) ?? [];
   return { property, rule };

@@ -3,14 +3,14 @@
 import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 import type { ShrinkOptions, ShrinkProgress } from '../../../fuzz/index.ts';
 import type { Modules } from '../engine-loader.ts';
-import { breathe } from '../host.ts';
-import type { Unfinished } from './remarks.ts';
+import { yieldToEventLoop } from '../host.ts';
+import type { ShrinkStopReason } from './remarks.ts';
 import { statementsIn } from './statements.ts';
 
-/** Ticks between two looks at signals while the test itself runs. */
-const PORTION_TICKS = 2_000;
+/** Ticks between two checks for signals while the original test runs. */
+const SLICE_TICKS = 2_000;
 
-export interface Watcher {
+export interface ShrinkWatcher {
   isStopped(): boolean;
   /** Called after each candidate. */
   advanced?(progress: ShrinkProgress): void;
@@ -19,10 +19,10 @@ export interface Watcher {
 /** The smallest scenario that was found. */
 export interface Shrunk {
   readonly text: string;
-  /** Candidates that ran. */
+  /** How many candidate scenarios were run. */
   readonly runs: number;
-  readonly unfinished: Unfinished | undefined;
-  /** What has ended shrinking early, if that was the adapter. */
+  readonly unfinished: ShrinkStopReason | undefined;
+  /** The adapter's failure, if that ended shrinking early. */
   readonly problem: string | undefined;
 }
 
@@ -34,7 +34,7 @@ export async function shrinkText(
   >,
   text: string,
   options: ShrinkOptions,
-  watcher: Watcher,
+  watcher: ShrinkWatcher,
 ): Promise<Shrunk | undefined> {
   const { raft, plantedBug } = modules;
   const shrinker = new modules.Shrinker(modules, text, { raft, plantedBug, ...options });
@@ -43,9 +43,9 @@ export async function shrinkText(
   while (!isDone && !watcher.isStopped()) {
     isDone = shrinker.advance(1);
     watcher.advanced?.(shrinker.progress);
-    await breathe();
+    await yieldToEventLoop();
   }
-  // Ctrl-C also ends the adapter, so the last candidates may have been rejected for that.
+  // Ctrl-C also ends the adapter, so an adapter failure after a stop is not reported.
   const obstacle = watcher.isStopped() ? undefined : shrinker.obstacle;
   const isInterrupted = watcher.isStopped() || obstacle !== undefined;
   return {
@@ -57,33 +57,38 @@ export async function shrinkText(
   };
 }
 
-/** Shrinks a test that had `before` statements. Undefined if the test does not fail, or was stopped before its failure. */
+/**
+ * Shrinks a test. `before` in the result is the test's original count of statements. Undefined if
+ * the test does not fail, or was stopped before its failure.
+ */
 export async function shrinkTest(
   modules: Modules,
   test: TestCase,
   options: ShrinkOptions & { readonly seed: string },
-  watcher: Watcher,
+  watcher: ShrinkWatcher,
 ): Promise<(Shrunk & { readonly before: number }) | undefined> {
   const { raft } = modules;
   const random = modules.createRandomPort();
   const recorded = { seed: options.seed, random, raft, record: true };
   const run = new modules.TestRun(test, { ...recorded, ignoreExpectedViolation: true });
-  while (!run.advance(PORTION_TICKS)) {
-    await breathe();
+  while (!run.advance(SLICE_TICKS)) {
+    await yieldToEventLoop();
     if (watcher.isStopped()) return undefined;
   }
   if (run.result().failure === undefined) return undefined;
   const recording = modules.recordingText(test, run.recording, { withoutExpectation: true });
-  // Counted as `replay --save` counts what it saves; a seed that was not written is no line of the test.
+  // Count the statements as `replay --save` does, except a `seed` line that recording has added.
   const before = statementsIn(recording) - (test.seed === null ? 1 : 0);
-  // A test that needs another file or the generator is shrunk as what it did.
+  // If a test uses another file or generates random steps, shrink its recorded run and not its
+  // text.
   const own = test.sources.get(test.file) ?? '';
   const isRandom = reachableStatements(test.statements, test.define).some(
     ({ action }) => action.kind === 'runRandom',
   );
   const isWhole = test.sources.size === 1 && !modules.explores(test) && !isRandom;
   const [text, place] = isWhole ? [own, test.index] : [recording, 0];
-  // Candidates have no name, so they get the known bugs that count in this test.
+  // The shrinker's candidate scenarios have no test name that a list of known bugs could match, so
+  // pass them the known bugs that apply to this test.
   const { known } = run.scope.world.setup;
   const shrunk = await shrinkText(modules, text, { known, ...options, test: place }, watcher);
   return shrunk && { ...shrunk, before };

@@ -1,6 +1,9 @@
 // The statements of a saved scenario, as reports show and count them.
 
-/** Whether a line is neither comment, title nor blank, nor says how its scenario is run: as a plan, in which edition, and what fails. */
+/**
+ * Whether a line is a statement: not a comment, title or blank, and not a line that only says how
+ * the scenario is run (`plan`, `edition`, `fail on`, `waive`, `stage`).
+ */
 export function isStatement(line: string): boolean {
   return !/^\s*(#|$|plan$|edition \d+\.|fail on |waive |stage |test ")/.test(line);
 }

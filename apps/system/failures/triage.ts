@@ -1,4 +1,4 @@
-// Takes the bugs of a search to their files: saves each recorded run, shrinks it, and runs the result once more.
+// Turns the bugs of a fuzz session into files: saves each recorded run, and shrinks it.
 
 import { bugKeyOfSymptom, type Symptom } from '../../../sim/index.ts';
 import { fingerprinted, hasFingerprint } from '../files/fingerprint.ts';
@@ -9,19 +9,19 @@ import { statementsIn } from './statements.ts';
 /** A failed run. */
 export interface RecordedRun extends Symptom {
   readonly index: number;
-  /** Everything that the run did, as a scenario; null if the run did not come back. */
+  /** Everything that the run did, as a scenario. Null if its worker returned no result. */
   readonly plan: string | null;
 }
 
-/** What shrinking came to. The text is null if there is no scenario. */
+/** The result of shrinking. `text` is null if there is no shrunk scenario. */
 export interface ShrinkAnswer {
   readonly text: string | null;
-  /** What ended shrinking early, unless that was an interruption or its budget. */
+  /** What ended shrinking early, other than an interruption or the budget. */
   readonly problem?: string | undefined;
 }
 
-/** What triage needs of its command. */
-export interface Ports<Run> {
+/** What the class `Triage` needs from a command to save and shrink its failed runs. */
+export interface TriageContext<Run> {
   readonly folder: FailureFolder;
   readonly signal: AbortSignal;
   filesOf(run: Run): BugFiles;
@@ -29,26 +29,29 @@ export interface Ports<Run> {
   readonly shrink?: ((run: Run, plan: string) => Promise<ShrinkAnswer>) | undefined;
 }
 
-/** The files of a bug, as people type them. */
+/** The files of a bug, with paths as the user would type them. */
 export interface SavedBug {
-  /** Everything that the run did. */
+  /** The file of the whole recorded run. */
   readonly plan: string | null;
-  /** What that was shrunk to, and its text. */
+  /** The file of the shrunk scenario, and its text. */
   readonly shrunk: string | null;
   readonly text: string | null;
   /** Why a file is missing, or larger than it could be. */
   readonly problem?: string | undefined;
 }
 
-/** No scenario that is complete is shrunk again, so whatever is repeated after an interruption changes nothing. */
+/**
+ * Saves and shrinks failed runs. A fully shrunk scenario is never shrunk again, so it is safe to
+ * repeat the work after an interruption.
+ */
 export class Triage<Run extends RecordedRun> {
-  private readonly ports: Ports<Run>;
+  private readonly ports: TriageContext<Run>;
 
-  constructor(ports: Ports<Run>) {
+  constructor(ports: TriageContext<Run>) {
     this.ports = ports;
   }
 
-  /** Saves a recorded run. Returns why not, if it does not parse. */
+  /** Saves a recorded run unless its file exists. Returns the reason if it could not be saved. */
   record(run: Run): string | undefined {
     const { folder } = this.ports;
     const { plan } = this.ports.filesOf(run);
@@ -56,7 +59,7 @@ export class Triage<Run extends RecordedRun> {
     return folder.save(plan, withRemarks(run.plan, { key: bugKeyOfSymptom(run) }));
   }
 
-  /** Removes a recorded run whose bug has a shorter one on disk now, unless it was shrunk. */
+  /** Removes a recorded run once a shorter run of the same bug is on disk, unless it was shrunk. */
   replace(run: Run, shorter: Run): void {
     const { folder } = this.ports;
     const [old, kept] = [run, shorter].map((one) => this.ports.filesOf(one));
@@ -64,7 +67,10 @@ export class Triage<Run extends RecordedRun> {
       folder.remove(old.plan);
   }
 
-  /** Saves and shrinks a run, as far as that has not been done. After an interruption, it keeps the smallest so far. */
+  /**
+   * Saves and shrinks a run, skipping what is already done. If interrupted, it saves the smallest
+   * scenario so far.
+   */
   async save(run: Run, rate?: SearchRate): Promise<SavedBug> {
     const { folder } = this.ports;
     const names = this.ports.filesOf(run);
@@ -80,18 +86,19 @@ export class Triage<Run extends RecordedRun> {
     const saved = folder.textOf(name);
     if (!folder.isFree(name)) return undefined;
     if (saved !== null && remarksIn(saved).unfinished !== 'interrupted') {
-      // A shard or a shorter search has saved it, and knew fewer runs.
+      // A shard or a shorter session may have saved the scenario with a rate from fewer runs.
       const isOlder = (remarksIn(saved).rate?.runs ?? Infinity) < (rate?.runs ?? 0);
       const text = withRemarks(saved, { rate });
       if (isOlder) folder.write(name, hasFingerprint(saved) ? fingerprinted(text) : text);
       return undefined;
     }
-    // Without a finding, the implementation did not answer, and each candidate would wait as long.
+    // A stall that violates no rule means that the adapter did not answer. Do not shrink such a
+    // run, because each candidate would wait for the whole timeout.
     const isSilent = run.verdict === 'stalled' && run.finding === undefined;
     if (shrink === undefined || run.plan === null || isSilent || signal.aborted) return undefined;
     const { text, problem } = await shrink(run, run.plan);
     if (text === null) return problem;
-    // A second interruption may have come sooner than the first.
+    // Keep the saved scenario if this attempt was interrupted sooner, and so is larger.
     const isWorse =
       remarksIn(text).unfinished === 'interrupted' &&
       saved !== null &&
@@ -102,10 +109,10 @@ export class Triage<Run extends RecordedRun> {
 }
 
 /**
- * Begins the work on the items in their order, on at most `width` at a time, and yields each result as soon as it is
- * ready. If the work or the caller throws, `stop` is called, and nothing is under way afterwards.
+ * Starts `work` on the items in order, at most `width` at a time, and yields each result as soon as
+ * it is ready. If the work or the caller throws, it calls `stop` and waits for all started work.
  */
-export async function* asReady<Item, Result>(
+export async function* resultsAsReady<Item, Result>(
   items: readonly Item[],
   work: (item: Item) => Promise<Result>,
   { width, stop }: { readonly width: number; readonly stop: () => void },
@@ -116,7 +123,8 @@ export async function* asReady<Item, Result>(
     for (; underWay.size < width && next < items.length; next += 1) {
       const item = items[next];
       const done = work(item).then((result) => [item, result] as const);
-      // The race below hears of an error, but may begin later.
+      // The race below receives the error, but may start too late to prevent an unhandled
+      // rejection.
       done.catch(() => undefined);
       underWay.set(item, done);
     }

@@ -9,10 +9,10 @@ import {
   type TestTargetOptions,
   targetFlagsText,
 } from '../../../sim/view/index.ts';
-import type { Checked, NextStep } from './recheck.ts';
+import type { RecheckCounts, NextStep } from './recheck.ts';
 
 /** A clause such as `not seen in its scenario on 11 seeds, or in 180 runs with one more fault`. */
-export function checkedText(checked: Checked): string {
+export function checkedText(checked: RecheckCounts): string {
   const { scenarios, seeds, faults, edits, related, runs } = checked;
   const own = scenarios === 1 ? 'its scenario' : `its ${scenarios} scenarios`;
   const places = [
@@ -30,7 +30,9 @@ export function checkedText(checked: Checked): string {
   return faults === 0 ? `${text}; no run with one more fault got to its end` : text;
 }
 
-/** `replayOf` selects the test of a scenario, or for a saved run, its file. */
+/**
+ * The command line for a next step. `replayOf` selects a scenario's test, or a saved run's file.
+ */
 export function commandFor<Scenario>(
   next: NextStep<Scenario>,
   tested: TestTargetOptions,
@@ -58,7 +60,10 @@ export function commandFor<Scenario>(
   return `${reproduceCommandLine({ ...replay, seed: next.seed ?? replay.seed, tested })} --trace`;
 }
 
-/** Whether a search that a file names can be printed as a command. A file must not get a user to type anything else. */
-export function isPlainSearch(search: string): boolean {
+/**
+ * Whether fuzz arguments from a file are safe to print as a command. A file must not be able to
+ * make a user type anything else.
+ */
+export function areSafeFuzzArguments(search: string): boolean {
   return /^fuzz --edition [\d.]+ --profile [\w-]+$/.test(search);
 }

@@ -1,4 +1,4 @@
-// From what the user typed (files, folders, globs, `-`) to the list of scenario files.
+// Expands what the user typed (files, folders, globs, `-`) into a list of scenario files.
 
 import { type Dirent, existsSync, lstatSync, readdir, statSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
@@ -11,25 +11,25 @@ import { FILE_BYTES_MAX, readText } from './read.ts';
 
 /** A file to work on. */
 export interface FoundFile {
-  /** Absolute. */
+  /** The absolute path. */
   readonly path: string;
-  /** As messages and reports write it: relative to the current folder when it lies in it, `/`-separated. */
+  /** The path as reports write it: `/`-separated, and relative if it is in the current folder. */
   readonly shown: string;
   /** Lines of the tests that were asked for, as in `my-test.raft:4`; all tests when absent. */
   readonly lines?: readonly number[] | undefined;
-  /** What standard input held, if this is that. */
+  /** The file's text, if it came from standard input. */
   readonly text?: string;
 }
 
-/** What scenario files are called. */
-const ENDING = '.raft';
+/** The extension of scenario files. */
+const SCENARIO_EXTENSION = '.raft';
 
 /** Folders never looked into unless they are named. */
-const SKIPPED = ['**/node_modules/**', '**/.*/**'];
+const SKIPPED_FOLDERS = ['**/node_modules/**', '**/.*/**'];
 
 /**
- * A file of this name lists, a path or glob a line, what a search of its folder, or of one above it, leaves
- * out. What is named by itself is taken all the same, as is all below a folder that is.
+ * A file of this name lists paths or globs, one per line, that a search of its folder or of a
+ * parent folder skips. A file or folder that the user names directly is never skipped.
  */
 const IGNORE_FILE = '.whitewaterignore';
 
@@ -42,20 +42,20 @@ export interface SearchOptions {
 }
 
 /**
- * The files that some paths name, each once. Order: as typed; within a folder or a glob, by path. A folder that
- * a search may not read stands among them, so that reading it says why. Throws a `UsageError` for a path that names
- * nothing.
+ * The files that some paths name, without duplicates. They are in the order typed, and sorted by
+ * path within a folder or a glob. An unreadable folder is listed too, so that reading it reports
+ * the reason. Errors: a `UsageError` for a path that matches nothing.
  */
 export async function collectFiles(
   paths: readonly string[],
   folder: string,
-  { picksTests = false, endings = [ENDING] }: SearchOptions = {},
+  { picksTests = false, endings = [SCENARIO_EXTENSION] }: SearchOptions = {},
 ): Promise<FoundFile[]> {
   const found = new Map<string, FoundFile>();
   for (const typed of paths) {
     const picked = picksTests ? pickedLine(typed, folder) : undefined;
     for (const path of await filesOf(picked?.path ?? typed, folder, endings)) {
-      const lines = linesOf(found.get(path), picked?.line);
+      const lines = withRequestedLine(found.get(path), picked?.line);
       found.set(path, { path, shown: shownPath(path, folder), lines });
     }
   }
@@ -81,7 +81,10 @@ export async function filesOrInput(paths: readonly string[], host: Host): Promis
   return [{ path, shown: STANDARD_INPUT, text: read.text }];
 }
 
-/** `my-test.raft:4` as its two parts; undefined for everything else, also for a file that is called so. */
+/**
+ * Splits `my-test.raft:4` into path and line. Undefined for anything else, including a file that
+ * really has such a name.
+ */
 export function pickedLine(
   typed: string,
   folder: string,
@@ -92,8 +95,11 @@ export function pickedLine(
   return isFile(path) ? { path: parts[1], line: Number(parts[2]) } : undefined;
 }
 
-/** The lines asked for of a file named once more; a file without one is asked for as a whole. */
-function linesOf(
+/**
+ * Adds a line number, as in `my-test.raft:4`, to those already requested of a file. Undefined means
+ * all tests of the file, and overrides any line numbers.
+ */
+function withRequestedLine(
   known: FoundFile | undefined,
   line: number | undefined,
 ): readonly number[] | undefined {
@@ -108,13 +114,13 @@ async function filesOf(
 ): Promise<string[]> {
   if (typed === '') throw new UsageError('a path is empty', 'name a file, a folder or a glob');
   const path = resolve(folder, typed);
-  const kind = kindOf(path, typed);
+  const kind = pathKindOf(path, typed);
   if (kind === 'file') return [path];
   if (kind === 'folder') return filesInFolder(path, typed, endings);
   return filesOfGlob(typed, folder);
 }
 
-function kindOf(path: string, typed: string): 'file' | 'folder' | 'none' {
+function pathKindOf(path: string, typed: string): 'file' | 'folder' | 'none' {
   try {
     return statSync(path).isDirectory() ? 'folder' : 'file';
   } catch (error) {
@@ -132,10 +138,10 @@ async function filesInFolder(
   endings: readonly string[],
 ): Promise<string[]> {
   const patterns = endings.map((ending) => `**/*${ending}`);
-  // Otherwise a folder such as `My.Raft` would stand for all files in it.
+  // Without `expandDirectories: false`, a folder such as `My.Raft` would match all files in it.
   const ofFiles = { caseSensitiveMatch: false, expandDirectories: false };
-  const { found, refused } = await search(patterns, path, ofFiles);
-  const { found: ignoreFiles } = await search([`**/${IGNORE_FILE}`], path, { dot: true });
+  const { found, refused } = await searchFolder(patterns, path, ofFiles);
+  const { found: ignoreFiles } = await searchFolder([`**/${IGNORE_FILE}`], path, { dot: true });
   const ignored = new Set<string>();
   for (const file of ignoreFiles) for (const each of await ignoredBy(file)) ignored.add(each);
   const left = [...found.filter((file) => !ignored.has(file)), ...refused];
@@ -157,13 +163,15 @@ async function ignoredBy(ignoreFile: string): Promise<readonly string[]> {
   const patterns = lines.filter((line) => line !== '' && !line.startsWith('#'));
   if (patterns.length === 0) return [];
   return (
-    await search([...patterns, ...patterns.map(literally)], dirname(ignoreFile), { dot: true })
+    await searchFolder([...patterns, ...patterns.map(escapeGlobBrackets)], dirname(ignoreFile), {
+      dot: true,
+    })
   ).found;
 }
 
 async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
   const { isDynamicPattern } = await import('tinyglobby');
-  // The name of a folder that exists is no pattern, whatever characters it has.
+  // Leading folders that exist are taken literally, whatever characters their names have.
   const parts = typed.split(sep).join('/').split('/');
   const startOf = (length: number): string =>
     resolve(folder, [...parts.slice(0, length), ''].join('/'));
@@ -171,33 +179,39 @@ async function filesOfGlob(typed: string, folder: string): Promise<string[]> {
   const pattern = parts.slice(named).join('/');
   if (!isDynamicPattern(pattern)) throw unknownPath(typed, folder);
   const matches = async (glob: string): Promise<string[]> => {
-    const { found, refused } = await search([glob], startOf(named), {
+    const { found, refused } = await searchFolder([glob], startOf(named), {
       ignore: ['**/node_modules/**'],
       expandDirectories: !/\*\.\w+$/.test(glob),
     });
     return [...found, ...refused];
   };
   let files = await matches(pattern);
-  if (files.length === 0 && literally(pattern) !== pattern)
-    files = await matches(literally(pattern));
+  if (files.length === 0 && escapeGlobBrackets(pattern) !== pattern)
+    files = await matches(escapeGlobBrackets(pattern));
   if (files.length === 0) {
     throw new UsageError(
       `no file matches ${typed}`,
-      `a glob such as 'scenarios/**/*${ENDING}' goes in quotes, so that the shell leaves it alone`,
+      `a glob such as 'scenarios/**/*${SCENARIO_EXTENSION}' goes in quotes, so that the shell leaves it alone`,
     );
   }
   return byPath(files);
 }
 
-/** A glob in which brackets stand for themselves, as in `copy (1)`. */
-function literally(glob: string): string {
+/** Escapes the brackets and parentheses of a glob, so that it matches a name like `copy (1)`. */
+function escapeGlobBrackets(glob: string): string {
   return glob.replace(/[[\]()]/g, '\\$&');
 }
 
-/** A missing path: says which part of it is missing, or proposes the ending. */
+/** The error for a missing path. It names the missing part, or suggests the extension. */
 function unknownPath(typed: string, folder: string): UsageError {
-  if (!typed.endsWith(ENDING) && existsSync(resolve(folder, typed + ENDING))) {
-    return new UsageError(`there is no file or folder ${typed}`, `did you mean ${typed}${ENDING}?`);
+  if (
+    !typed.endsWith(SCENARIO_EXTENSION) &&
+    existsSync(resolve(folder, typed + SCENARIO_EXTENSION))
+  ) {
+    return new UsageError(
+      `there is no file or folder ${typed}`,
+      `did you mean ${typed}${SCENARIO_EXTENSION}?`,
+    );
   }
   if (isDangling(resolve(folder, typed))) {
     return new UsageError(`${typed} is a symbolic link that leads nowhere`);
@@ -206,13 +220,16 @@ function unknownPath(typed: string, folder: string): UsageError {
   for (let length = 1; length < parts.length; length += 1) {
     const part = parts.slice(0, length).join('/');
     if (part !== '' && !existsSync(resolve(folder, part))) {
-      return new UsageError(`there is no ${typed}: the folder ${part} does not exist`, LOOK);
+      return new UsageError(
+        `there is no ${typed}: the folder ${part} does not exist`,
+        CHECK_PATH_HINT,
+      );
     }
   }
-  return new UsageError(`there is no file or folder ${typed}`, LOOK);
+  return new UsageError(`there is no file or folder ${typed}`, CHECK_PATH_HINT);
 }
 
-const LOOK = 'check the spelling, and the folder you are in';
+const CHECK_PATH_HINT = 'check the spelling, and the folder you are in';
 
 function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
@@ -222,28 +239,28 @@ function isDangling(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
 }
 
-/** By code units: the order must not depend on the machine's language. */
+/** Sorts by code units, because the order must not depend on the machine's locale. */
 function byPath(files: readonly string[]): string[] {
   return files.map((file) => resolve(file)).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }
 
 /** Searches a folder and those below it. `refused` are the folders that could not be listed. */
-async function search(
+async function searchFolder(
   patterns: readonly string[],
   cwd: string,
   options: Pick<GlobOptions, 'ignore' | 'dot' | 'caseSensitiveMatch' | 'expandDirectories'> = {},
 ): Promise<{ readonly found: readonly string[]; readonly refused: ReadonlySet<string> }> {
   const { glob } = await import('tinyglobby');
   const refused = new Set<string>();
-  const list = (path: string, listing: { withFileTypes: true }, answer: OnList): void =>
+  const list = (path: string, listing: { withFileTypes: true }, answer: ReaddirCallback): void =>
     readdir(path, listing, (error, entries) => {
       if (error !== null && error.code !== 'ENOENT') refused.add(path);
       answer(error, entries);
     });
-  // Of the many ways to call it, the search uses one.
+  // `readdir` has many overloads, but tinyglobby uses only this one.
   const fs = { readdir: list as typeof readdir };
-  const usual = { cwd, fs, absolute: true, followSymbolicLinks: false, ignore: SKIPPED };
+  const usual = { cwd, fs, absolute: true, followSymbolicLinks: false, ignore: SKIPPED_FOLDERS };
   return { found: await glob(patterns, { ...usual, ...options }), refused };
 }
 
-type OnList = (error: NodeJS.ErrnoException | null, entries: Dirent[]) => void;
+type ReaddirCallback = (error: NodeJS.ErrnoException | null, entries: Dirent[]) => void;

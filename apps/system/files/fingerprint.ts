@@ -1,5 +1,6 @@
-// Proves that Whitewater wrote a scenario, and that nobody has edited it since. Unlike a seal, a
-// fingerprint also covers the comments, and means nothing for how the scenario runs.
+// A fingerprint is a checksum in a comment, which proves that Whitewater wrote a scenario and that
+// nobody has edited it since. Unlike the checksum of seal.ts, it also covers the comments, and
+// means nothing for how the scenario runs.
 
 import { createHash } from 'node:crypto';
 
@@ -7,7 +8,11 @@ const OWN_LINE = '# Whitewater may replace this file until you edit it; fingerpr
 const FINGERPRINT = new RegExp(`(?:^${OWN_LINE} (\\w+)\\r?\\n?|, fingerprint (\\w+))`, 'm');
 const END_OF_SEAL = /^edition .*# saved by Whitewater \S+, checksum \w+/m;
 
-/** The fingerprint follows the seal or else the last line, so that every line keeps its number. */
+/**
+ * Adds or renews the checksum comment that marks a scenario as unedited. It goes on the `edition`
+ * line if that has a seal (see seal.ts), or else after the last line, so no line changes its
+ * number.
+ */
 export function fingerprinted(scenario: string): string {
   const text = scenario.replace(FINGERPRINT, '');
   const sum = sumOf(text);
@@ -24,7 +29,7 @@ export function isUnedited(text: string): boolean {
   return found?.slice(1).includes(sumOf(text.replace(FINGERPRINT, ''))) === true;
 }
 
-/** Git changes line endings, and `fmt` changes spaces. */
+/** The checksum ignores differences in white space, which Git and `fmt` both change. */
 function sumOf(text: string): string {
   return createHash('sha256').update(text.trim().replace(/\s+/g, ' ')).digest('hex').slice(0, 8);
 }

@@ -6,8 +6,8 @@ import { readText } from './read.ts';
 import { type OutputKind, usersWorkAt } from './users-work.ts';
 
 /**
- * The first of `a.raft`, `a-2.raft` and so on that is unused, or holds what an output of this kind
- * may replace. Names are paths from `folder`. A symbolic link is never free.
+ * The first of `a.raft`, `a-2.raft` and so on that is unused, or whose file `replaces` allows to be
+ * overwritten. Names are relative to `folder`. A symbolic link is never free.
  */
 export function freeName(
   wanted: string,
@@ -19,13 +19,13 @@ export function freeName(
   for (let count = 1; ; count++) {
     const name = count === 1 ? wanted : numbered(wanted, count);
     const path = resolve(folder, name);
-    const found = foundAt(path);
+    const found = pathKindAt(path);
     if (found === 'nothing' || (found === 'file' && mayReplace(path))) return name;
   }
 }
 
-/** For `freeName`: replaces only a file that has this text already. */
-export function holding(text: string): (path: string) => boolean {
+/** A predicate for `freeName` that allows replacing only a file that already has this text. */
+export function hasSameText(text: string): (path: string) => boolean {
   return (path) => {
     const read = readText(path, path);
     return read.ok && read.text.replaceAll('\r\n', '\n') === text;
@@ -36,7 +36,7 @@ export function holding(text: string): (path: string) => boolean {
 export function unusedName(taken: string, folder: string): string {
   for (let count = 2; ; count++) {
     const name = numbered(taken, count);
-    if (foundAt(resolve(folder, name)) === 'nothing') return name;
+    if (pathKindAt(resolve(folder, name)) === 'nothing') return name;
   }
 }
 
@@ -44,8 +44,8 @@ function numbered(name: string, count: number): string {
   return name.replace(/((\.plan|\.shrunk)?\.\w+)?$/, `-${count}$&`);
 }
 
-/** Writing will say what is wrong with a path that cannot be examined. */
-function foundAt(path: string): 'nothing' | 'file' | 'other' {
+/** A path that cannot be examined counts as unused. The write will then report what is wrong. */
+function pathKindAt(path: string): 'nothing' | 'file' | 'other' {
   try {
     return lstatSync(path).isFile() ? 'file' : 'other';
   } catch {

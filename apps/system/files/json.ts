@@ -1,4 +1,5 @@
-// JSON that people edit. Node names the place of a mistake only for some mistakes, and before version 22 never its line.
+// Parses JSON that people edit, and locates mistakes. Node gives a position for only some mistakes,
+// and before version 22 never a line.
 
 /** Why a text is not JSON, and where. Lines and columns count from 1. */
 interface JsonMistake {
@@ -31,23 +32,23 @@ function mistakeAt(text: string, offset: number): { offset: number; problem: str
   if (/^\/[/*]/.test(text.slice(offset, offset + 2)))
     return { offset, problem: 'comments are not allowed' };
   if (/[\r\n]/.test(found)) return { offset, problem: 'the line ends inside a value' };
-  const isSeparable = canBegin(`${text.slice(0, offset)},${found}`);
+  const isSeparable = isJsonPrefix(`${text.slice(0, offset)},${found}`);
   if (isSeparable && '"{['.includes(found)) return { offset: end, problem: 'a comma is missing' };
   return { offset, problem: `${JSON.stringify(found)} is not expected here` };
 }
 
-/** The length of the longest start of a text that could still become JSON. */
+/** The length of the longest prefix of a text that could still become valid JSON. */
 function validLengthOf(text: string): number {
   let [low, high] = [0, text.length];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    if (canBegin(text.slice(0, middle))) low = middle;
+    if (isJsonPrefix(text.slice(0, middle))) low = middle;
     else high = middle - 1;
   }
   return low;
 }
 
-function canBegin(start: string): boolean {
+function isJsonPrefix(start: string): boolean {
   try {
     JSON.parse(start);
     return true;

@@ -1,12 +1,12 @@
-// Folders, one after the other from the outermost.
+// Creates a folder and its missing parents, the outermost first.
 
 import { mkdirSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 /**
- * Makes a folder and those above it that are not there. `mode`: of those that are made. Errors: throws what the system
- * says of the first that it refuses. (Node's own way to make several never ends where a folder like `/proc` takes in
- * nothing new and says that there is no such file.)
+ * Creates a folder and its missing parents with the given `mode`. Node's recursive `mkdir` is not
+ * used, because it loops for ever below a folder like `/proc`, where creating anything fails with
+ * ENOENT. Errors: the system's error for the first folder that cannot be created.
  */
 export function makeFolder(path: string, mode = 0o777): void {
   if (isFolder(path)) return;

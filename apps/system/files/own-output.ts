@@ -34,8 +34,8 @@ const BEGINNINGS = [
 ];
 
 /**
- * A text report has both. That of `suite` begins with an empty line if no test has failed. Notes
- * that only quote a report begin otherwise.
+ * A text report must match both `FIRST_LINE` and `SUMMARY`. The report of `suite` begins with an
+ * empty line if no test has failed. A user's notes that only quote a report begin differently.
  */
 const FIRST_LINE =
   /^(\r?\n|[✓✗?] |- +[\d,]+ ticks? |tests \S|seed \S+, drawn|trace of |error: |.+:\d+:\d+: (error|warning)|not checked|skipped|\d[\d,]* (passed|skipped|tests?)\b)/;
@@ -47,7 +47,7 @@ export function isOwnOutput({ head, tail }: FileEnds): boolean {
   return FIRST_LINE.test(head) && SUMMARY.test(tail);
 }
 
-/** Such as `adapter.log` and `stderr.txt`. */
+/** Whether a file's name marks it as a log, such as `adapter.log` or `stderr.txt`. */
 export function isNameOfLog(path: string): boolean {
   return /(^|[\\/._-])(log|err|stderr|out)(\.txt)?$/i.test(path);
 }

@@ -1,25 +1,29 @@
-// Which files `use` can reach: only those below the folder of the run, after symbolic links are followed.
+// Limits the files that a scenario's `use` statement can read, after symbolic links are followed.
+// They must be below the current folder, or below the scenario's own folder if that is elsewhere.
 
 import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import type { FilePort } from '../../../dsl/index.ts';
 import { readText } from './read.ts';
 
-/** Reads files for `use`, and remembers what happened. */
-export interface GuardedPort extends FilePort {
+/** Reads files for `use`, and records which were requested and which were refused. */
+export interface GuardedFileReader extends FilePort {
   /** Absolute paths of all files that were asked for, existing or not. */
   readonly asked: ReadonlySet<string>;
-  /** Sentences about files that exist but may not or cannot be used. */
+  /** A message for each file that exists but may not or cannot be read. */
   readonly refusals: readonly string[];
 }
 
-/** The folder of a run: the current one if the file is in it, otherwise the file's own. */
+/** The folder below which `use` may read: the current one if the file is in it, else the file's. */
 export function runFolder({ path }: { readonly path: string }, folder: string): string {
   return isInside(folder, path) ? folder : dirname(path);
 }
 
-/** The port for one file. Relative paths are resolved from the current folder. */
-export function portFor(file: { readonly path: string }, folder: string): GuardedPort {
+/**
+ * Makes the reader for the `use` statements of one scenario file. Relative paths are resolved from
+ * the current folder.
+ */
+export function fileReaderFor(file: { readonly path: string }, folder: string): GuardedFileReader {
   const root = runFolder(file, folder);
   const asked = new Set<string>();
   const refusals: string[] = [];
@@ -30,7 +34,7 @@ export function portFor(file: { readonly path: string }, folder: string): Guarde
       const target = resolve(folder, path);
       asked.add(target);
       const real = realPath(target);
-      // The diagnostic of the `use` line says that there is no such file.
+      // A missing file needs no message here, because the parser reports it at the `use` line.
       if (real === undefined) return undefined;
       if (!isInside(realPath(root) ?? root, real)) {
         refusals.push(`${path} is outside the folder of the run, ${root}, so it is not read`);
@@ -49,7 +53,7 @@ export function shownPath(path: string, folder: string): string {
   return withSlashes(isInside(folder, path) ? relative(folder, path) : path);
 }
 
-/** A path of this system as the language needs it, which finds the folder of a file by its slashes. */
+/** Converts a path to forward slashes, by which the language finds a file's folder. */
 export function withSlashes(path: string, separator = sep): string {
   return path.replaceAll(separator, '/');
 }

@@ -4,10 +4,10 @@ import { isUtf8 } from 'node:buffer';
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
 import { systemReason } from '../exit.ts';
 
-/** Bytes a file may have. Larger ones are refused unread. */
+/** The largest file that is read, in bytes. */
 export const FILE_BYTES_MAX = 10_000_000;
 
-/** A file's text, or why it cannot be had. */
+/** A file's text, or why it cannot be read. */
 export type FileText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: string; readonly isTooLarge?: true };
@@ -15,27 +15,27 @@ export type FileText =
 /** Turns the bytes of a file into its text. `shown` names the file in a problem. */
 export type Decode = (bytes: Buffer, shown: string) => FileText;
 
-/** What becomes of bytes that are not UTF-8. A file that we may write again must not be guessed at. */
-type ForeignBytes = 'refused' | 'latin1';
+/** How to treat bytes that are not UTF-8. For a file that we may rewrite, never guess. */
+type InvalidUtf8Policy = 'refused' | 'latin1';
 
 /** Reads a file. Never throws. `shown` is the path as messages write it. */
 export function readText(path: string, shown: string, decode: Decode = decoded): FileText {
-  // Such a name could pretend to be another line of a report.
+  // A name with control characters could forge a line of a report.
   if (/[\p{Cc}\u2028-\u202e\u2066-\u2069]/u.test(shown)) {
-    return refused(`cannot read ${JSON.stringify(shown)}: its name holds a control character`);
+    return refusedFile(`cannot read ${JSON.stringify(shown)}: its name holds a control character`);
   }
   let descriptor: number | undefined;
   try {
     // Without O_NONBLOCK, opening a pipe without a writer would hang.
     descriptor = openSync(path, O_READ_NONBLOCK);
     const status = fstatSync(descriptor);
-    if (status.isDirectory()) return refused(`${shown} is a folder, not a file`);
-    if (!status.isFile()) return refused(`${shown} is not a regular file`);
+    if (status.isDirectory()) return refusedFile(`${shown} is a folder, not a file`);
+    if (!status.isFile()) return refusedFile(`${shown} is not a regular file`);
     if (status.size > FILE_BYTES_MAX)
       return { ok: false, problem: tooLarge(shown, status.size), isTooLarge: true };
     return decode(readFileSync(descriptor), shown);
   } catch (error) {
-    return refused(`cannot read ${shown}: ${systemReason(error)}`);
+    return refusedFile(`cannot read ${shown}: ${systemReason(error)}`);
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
@@ -50,34 +50,38 @@ function tooLarge(shown: string, size: number): string {
 }
 
 /**
- * The text of some bytes in UTF-8, or in UTF-16 with a byte order mark, as Windows PowerShell writes it. What is not text
- * is refused by name, not shown as garbage.
+ * Decodes UTF-8, or UTF-16 with a byte order mark, as Windows PowerShell writes it. A binary file
+ * is refused with a message that names it, and is not shown as garbage.
  */
-export function decoded(bytes: Buffer, shown: string, foreign: ForeignBytes = 'refused'): FileText {
-  const encoding = MARKS.get(bytes.toString('hex', 0, 2));
+export function decoded(
+  bytes: Buffer,
+  shown: string,
+  foreign: InvalidUtf8Policy = 'refused',
+): FileText {
+  const encoding = BYTE_ORDER_MARKS.get(bytes.toString('hex', 0, 2));
   if (encoding !== undefined) return fromUtf16(bytes, shown, encoding);
   if (bytes.includes(0)) {
     const isUnmarked = /^(?:(?:[^\0]\0){4}|(?:\0[^\0]){4})/.test(bytes.toString('latin1', 0, 8));
     return isUnmarked
-      ? refused(`${shown} seems to be UTF-16 without a byte order mark; save it as UTF-8`)
-      : refused(`${shown} is not a text file: it has bytes of value 0`);
+      ? refusedFile(`${shown} seems to be UTF-16 without a byte order mark; save it as UTF-8`)
+      : refusedFile(`${shown} is not a text file: it has bytes of value 0`);
   }
   if (isUtf8(bytes)) return { ok: true, text: new TextDecoder().decode(bytes) };
   const letters = bytes.toString('latin1');
-  if (foreign === 'latin1') return { ok: true, text: letters.replace(SEQUENCE, utf8IfValid) };
+  if (foreign === 'latin1') return { ok: true, text: letters.replace(UTF8_SEQUENCE, utf8IfValid) };
   const line = letters.split('\n').findIndex((each) => !isUtf8(Buffer.from(each, 'latin1'))) + 1;
-  return refused(
+  return refusedFile(
     `${shown} is not a text file: its bytes are not UTF-8, first in line ${line}; save it as UTF-8`,
   );
 }
 
-const MARKS = new Map([
+const BYTE_ORDER_MARKS = new Map([
   ['fffe', 'utf-16le'],
   ['feff', 'utf-16be'],
 ]);
 
 /** Bytes, read as Latin-1, that have the form of one character of UTF-8. */
-const SEQUENCE = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
+const UTF8_SEQUENCE = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
 
 function utf8IfValid(letters: string): string {
   const bytes = Buffer.from(letters, 'latin1');
@@ -88,12 +92,12 @@ function fromUtf16(bytes: Buffer, shown: string, encoding: string): FileText {
   const problem = `${shown} is not a text file: it begins like UTF-16, but is cut off, damaged or in another encoding; save it as UTF-8`;
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return text.includes('\0') ? refused(problem) : { ok: true, text };
+    return text.includes('\0') ? refusedFile(problem) : { ok: true, text };
   } catch {
-    return refused(problem);
+    return refusedFile(problem);
   }
 }
 
-function refused(problem: string): FileText {
+function refusedFile(problem: string): FileText {
   return { ok: false, problem };
 }

@@ -1,5 +1,6 @@
-// A saved failure that is cut off is often still a scenario, and then passes. So a comment on its `edition` line has a
-// checksum of its statements, which ignores comments and what `fmt` changes.
+// A saved failure that was cut off often still parses, and then passes. To detect that, its
+// `edition` line gets a seal: a comment with a checksum of the statements. The checksum ignores
+// comments and whatever `fmt` changes.
 
 import type { Diagnostic } from '../../../dsl/index.ts';
 import { foldText } from '../../../sim/index.ts';
@@ -7,7 +8,7 @@ import { packageVersion } from '../version.ts';
 
 const SEAL = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 
-/** A scenario with that comment. */
+/** Adds the seal to a scenario's `edition` line. */
 export function sealed(text: string): string {
   const comment = `# saved by Whitewater ${packageVersion()}, checksum ${checksumOf(text)}`;
   return text.replace(/^edition [\d.]+$/m, `$&  ${comment}`);
@@ -17,7 +18,7 @@ export function isSealed(text: string): boolean {
   return SEAL.test(text);
 }
 
-/** A warning if a text has the comment, but other statements than when it was saved. */
+/** A warning if a scenario has a seal, but its statements have changed since it was saved. */
 export function brokenSeal(file: string, text: string): Diagnostic | undefined {
   const found = SEAL.exec(text);
   if (found === null || found[2] === checksumOf(text)) return undefined;

@@ -5,7 +5,10 @@ import { systemReason, UsageError } from '../exit.ts';
 import { isStream, refuseUsersWork } from './target.ts';
 import { openToWrite } from './write.ts';
 
-/** It may be a device or a pipe. Errors: a `UsageError`, also from the returned functions. */
+/**
+ * Opens the output, which may be a device or a pipe. Errors: a `UsageError`, also from the returned
+ * functions.
+ */
 export function openStream(
   typed: string,
   option: string,

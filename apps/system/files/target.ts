@@ -6,35 +6,38 @@ import { printable, shellQuoted } from '../../../sim/view/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { freeName, unusedName } from './free-name.ts';
 import { type OutputKind, usersWorkAt } from './users-work.ts';
-import { refuseOddFile } from './write.ts';
+import { requireRegularFile } from './write.ts';
 
-interface Naming {
+interface OutputOption {
   /** The option that names the file, such as `--save`. */
   readonly option: string;
   readonly folder: string;
 }
 
-interface TargetOptions extends Naming {
+interface TargetOptions extends OutputOption {
   readonly writes: OutputKind;
 }
 
-/** As many as Linux follows. */
+/** The most symbolic links that are followed in a row, as on Linux. */
 const LINKS_MAX = 40;
 
-/** The path for `replaceFile`. Errors: a `UsageError` if it cannot or must not be written. */
+/**
+ * Checks an output file that the user has named, and returns its absolute path. Errors: a
+ * `UsageError` if it cannot be written, or if it holds the user's own work.
+ */
 export function targetPath(typed: string, options: TargetOptions): string {
   refuseUsersWork(typed, options);
   return writablePath(typed, options);
 }
 
-/** The same for a file that is edited in place. */
-export function writablePath(typed: string, { option, folder }: Naming): string {
+/** Like `targetPath`, for a file that is edited in place and so may be the user's work. */
+export function writablePath(typed: string, { option, folder }: OutputOption): string {
   if (typed === '') {
     throw new UsageError(`${option} needs the name of a file`, `such as ${option} found.raft`);
   }
-  const path = behindLinks(resolve(folder, typed));
+  const path = followLinks(resolve(folder, typed));
   try {
-    const found = refuseOddFile(path, typed);
+    const found = requireRegularFile(path, typed);
     accessSync(dirname(path), constants.W_OK);
     if (found !== undefined) accessSync(path, constants.W_OK);
   } catch (error) {
@@ -47,12 +50,12 @@ export function writablePath(typed: string, { option, folder }: Naming): string 
   return path;
 }
 
-/** Errors: a `UsageError` if the output would replace the user's work. */
+/** Throws a `UsageError` if an output would replace a file that the user wrote or edited. */
 export function refuseUsersWork(typed: string, { option, folder, writes }: TargetOptions): void {
   const path = resolve(folder, typed);
-  const work = isStream(path) ? undefined : usersWorkAt(behindLinks(path), writes);
+  const work = isStream(path) ? undefined : usersWorkAt(followLinks(path), writes);
   if (work === undefined) return;
-  // After `-o tests/*.raft`, the name of the report is missing, and no other .raft name would help.
+  // With `-o tests/*.raft`, the user forgot the report's name, so do not suggest a .raft name.
   const isMisplaced = writes !== 'scenario' && /\.raft$/i.test(typed);
   const other = isMisplaced
     ? freeName(`${writes}.txt`, folder, () => false)
@@ -63,15 +66,18 @@ export function refuseUsersWork(typed: string, { option, folder, writes }: Targe
   );
 }
 
-/** Such as `/dev/stdout`, even if the shell has led it into a file, or a named pipe of Windows. */
+/**
+ * Whether a path is a stream such as `/dev/stdout`, even if the shell has redirected it to a file,
+ * or a named pipe of Windows.
+ */
 export function isStream(path: string): boolean {
   return /^(\/dev\/std(out|err)|\/(dev|proc\/self)\/fd\/\d+)$|^\\\\(\.|\?(?=\\pipe\\))\\/.test(
     path,
   );
 }
 
-/** Where a path that the user has named leads, also if nothing is there yet. */
-export function behindLinks(named: string): string {
+/** Follows the symbolic links of a path that the user has named, even if the target is missing. */
+export function followLinks(named: string): string {
   let path = named;
   for (let links = 0; links < LINKS_MAX && !isStream(path); links++) {
     try {

@@ -32,12 +32,15 @@ export function usersWorkAt(path: string, kind: OutputKind): string | undefined 
   if (/^\s*\{[^]*"findings"\s*:/.test(ends.head)) return 'is a list of known bugs';
   if (/\.raft$/i.test(path) || hasFingerprint(ends.head + ends.tail)) return scenarioAt(path, kind);
   if (kind === 'log' && isNameOfLog(path)) return undefined;
-  // A history has only typed lines, none of them empty.
+  // The REPL's history holds only typed lines, none of them empty.
   if (kind === 'history' && !/^\s*[{<#/]|\n\r?\n/.test(ends.head)) return undefined;
   return 'exists, and is not an output of Whitewater';
 }
 
-/** A saved failure may have become one of the user's tests, so only a scenario takes its place. */
+/**
+ * Why a scenario must not be replaced. A saved failure may have become one of the user's tests, so
+ * only another scenario may replace it, and only if it is unedited.
+ */
 function scenarioAt(path: string, kind: OutputKind): string | undefined {
   if (kind !== 'scenario') return 'is a scenario';
   const read = readText(path, path);
@@ -47,7 +50,7 @@ function scenarioAt(path: string, kind: OutputKind): string | undefined {
     : 'is a scenario that may be your own work';
 }
 
-/** 0 unless it is an ordinary file. Writing will say what is wrong with a path. */
+/** A file's size in bytes, or 0 if it is not a regular file. A later write reports any problem. */
 function sizeOfFile(path: string): number {
   try {
     const found = statSync(path);
@@ -57,7 +60,7 @@ function sizeOfFile(path: string): number {
   }
 }
 
-/** A trace can have gigabytes. */
+/** Reads only the start and the end of a file, because a trace can have gigabytes. */
 function endsOf(path: string): FileEnds {
   const descriptor = openSync(path, 'r');
   try {

@@ -22,15 +22,15 @@ import { UsageError } from '../exit.ts';
  *
  * The first two never follow a symbolic link. The others do, so they are only for the user's paths.
  */
-type Existing = 'create' | 'replace' | 'truncate' | 'append';
+type ExistingFilePolicy = 'create' | 'replace' | 'truncate' | 'append';
 
 interface WriteOptions {
-  readonly existing: Existing;
+  readonly existing: ExistingFilePolicy;
   /** The path as messages write it. */
   readonly shown?: string;
   /** The mode of a new file. */
   readonly mode?: number;
-  /** The file that a new one will replace later, and whose mode and owner it gets. */
+  /** The stats of a file that the new file will replace later, and whose mode and owner it gets. */
   readonly accessOf?: Stats | undefined;
   /** Whether `close` waits for the disk. */
   readonly syncs?: boolean;
@@ -45,13 +45,16 @@ interface OpenFile {
 
 const FLAGS = { create: 'wx', replace: 'wx', truncate: 'w', append: 'a' } as const;
 
-/** Errors: those of the system, or a `UsageError` if what is to be replaced is no ordinary file. */
+/**
+ * Opens a file for writing. Errors: the system's, or a `UsageError` if the path to replace is not a
+ * regular file.
+ */
 export function openToWrite(path: string, options: WriteOptions): OpenFile {
   const { existing, shown = path, mode, syncs = false } = options;
   const isDraft = existing === 'replace';
-  const old = isDraft ? refuseOddFile(path, shown) : options.accessOf;
+  const old = isDraft ? requireRegularFile(path, shown) : options.accessOf;
   const opened = isDraft ? `${path}.${process.pid}.tmp` : path;
-  // A killed process with the same number may have left it.
+  // A killed process with the same pid may have left this temporary file behind.
   if (isDraft) rmSync(opened, { force: true });
   const descriptor = openSync(opened, FLAGS[existing], old === undefined ? mode : 0o600);
   let isOpen = true;
@@ -87,23 +90,26 @@ export function writeText(path: string, text: string, options: WriteOptions): vo
   }
 }
 
-/** Returns what is at a path. Errors: a `UsageError` if that is no ordinary file. */
-export function refuseOddFile(path: string, shown: string): Stats | undefined {
+/** Returns the path's stats, if it exists. Errors: a `UsageError` if it is not a regular file. */
+export function requireRegularFile(path: string, shown: string): Stats | undefined {
   const found = lstatSync(path, { throwIfNoEntry: false });
   if (found === undefined || found.isFile()) return found;
   throw new UsageError(
-    `cannot write ${shown}: it is ${kindOf(found)}, and an ordinary file would take its place`,
+    `cannot write ${shown}: it is ${fileKindText(found)}, and an ordinary file would take its place`,
     'name an ordinary file, or one that is not there yet',
   );
 }
 
-function kindOf(found: Stats): string {
+function fileKindText(found: Stats): string {
   if (found.isDirectory()) return 'a folder';
   if (found.isSymbolicLink()) return 'a symbolic link';
   return found.isFIFO() ? 'a pipe' : 'a device';
 }
 
-/** Only root may give a file away, and some file systems have no modes. Neither costs the text. */
+/**
+ * Copies a file's owner and mode where possible. Only root may change the owner, and some file
+ * systems have no modes. Neither should make the write fail.
+ */
 function copyAccess({ uid, gid, mode }: Stats, descriptor: number): void {
   const steps = [
     () => fchownSync(descriptor, -1, gid),

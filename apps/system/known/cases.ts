@@ -1,4 +1,5 @@
-// From the cases of a list to findings, and back.
+// Converts between findings and the cases of a list of known bugs. An entry of the list is one bug,
+// and each of its cases is one way in which the bug shows, with a scenario that shows it.
 
 import {
   type Finding,
@@ -7,16 +8,16 @@ import {
   isRecognizableInAnyTest,
 } from '../../../sim/index.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
-import { presentForms } from './former-lines.ts';
-import { type Reference, shippedName } from './scenarios.ts';
+import { currentPatternsOfLine } from './former-lines.ts';
+import { type TestReference, shippedName } from './scenarios.ts';
 
-/** A case, with the place of its entry. */
-export interface Listed {
+/** A case, with the index of its entry in the list. */
+export interface ListedCase {
   readonly one: KnownCase;
   readonly entry: number;
 }
 
-export function casesOf({ findings }: KnownFile): Listed[] {
+export function casesOf({ findings }: KnownFile): ListedCase[] {
   return findings.flatMap(({ cases }, entry) => cases.map((one) => ({ one, entry })));
 }
 
@@ -32,13 +33,14 @@ export function patternOf(one: KnownCase): FindingPattern {
 }
 
 /**
- * The findings that a case may stand for, first the one that it names. In version 2, a line does not depend on what broke
- * earlier: the line counts only in its own test anyway, and must stay known when an unrelated defect is fixed.
+ * The failures that a case of a known bug matches, as patterns, with the listed one first. From
+ * format 2 of the list, a failed statement does not depend on earlier violations: it applies only
+ * in its own test anyway, and must stay known when an unrelated bug is fixed.
  */
-export function formsOf(one: KnownCase, version: KnownFile['version']): FindingPattern[] {
+export function patternsOfCase(one: KnownCase, version: KnownFile['version']): FindingPattern[] {
   const [pattern, scenario] = [patternOf(one), shippedName(one)];
-  if (!isOfLine(pattern)) return [pattern];
-  if (scenario !== undefined) return presentForms(scenario, pattern);
+  if (!isFailedStatement(pattern)) return [pattern];
+  if (scenario !== undefined) return currentPatternsOfLine(scenario, pattern);
   return [version === 1 ? pattern : { ...pattern, after: [] }];
 }
 
@@ -47,7 +49,7 @@ export function signaturesOf({ cases }: KnownEntry): string[] {
   return cases.map(patternOf).filter(isRecognizableInAnyTest).map(findingName);
 }
 
-export function isOfLine({ property }: Pick<Finding, 'property'>): boolean {
+export function isFailedStatement({ property }: Pick<Finding, 'property'>): boolean {
   return property === 'statement';
 }
 
@@ -64,18 +66,18 @@ export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
   };
 }
 
-/** Makes a case name another finding, apart from its details. */
-export function restate(one: KnownCase, { property, rule, facts, after }: Finding): void {
+/** Rewrites a case in place to describe another finding. The case keeps its `details`. */
+export function rewriteCase(one: KnownCase, { property, rule, facts, after }: Finding): void {
   delete one.facts;
   delete one.after;
   Object.assign(one, fieldsOf({ property, rule, facts, after }));
 }
 
-export function referenceOf({ scenario, test, seed, edition }: KnownCase): Reference {
+export function referenceOf({ scenario, test, seed, edition }: KnownCase): TestReference {
   return { scenario, ...(test && { test }), ...(seed && { seed }), ...(edition && { edition }) };
 }
 
-/** Cases with the same key are verified by one run. */
-export function runKeyOf({ scenario, test, seed, edition }: Reference): string {
+/** A key that is equal for cases with the same test, seed and edition. One run checks them all. */
+export function runKeyOf({ scenario, test, seed, edition }: TestReference): string {
   return JSON.stringify([scenario, test, seed, edition]);
 }

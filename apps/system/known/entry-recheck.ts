@@ -2,37 +2,40 @@
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { type FaultSearch, withOneMoreFault } from '../failures/more-faults.ts';
-import { inNeighbours } from '../failures/neighbours.ts';
-import type { Checks } from '../failures/recheck-run.ts';
+import { recheckWithSimilarScenarios } from '../failures/neighbours.ts';
+import type { RuleSettings } from '../failures/recheck-run.ts';
 import {
   type Rate,
   recheck,
   type Recheck,
   runsToRuleOut,
-  type Search,
-  type Suspect,
+  type RandomRunEvidence,
+  type BugToRecheck,
 } from '../failures/recheck.ts';
-import { isPlainSearch } from '../failures/verdict-words.ts';
-import { isOfLine, patternOf, runKeyOf, signaturesOf } from './cases.ts';
+import { areSafeFuzzArguments } from '../failures/verdict-words.ts';
+import { isFailedStatement, patternOf, runKeyOf, signaturesOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile, Rates } from './format.ts';
 
-/** An entry, and the means to look for its bug. */
-export interface SuspectEntry extends Pick<
-  Suspect<KnownCase>,
+/** An entry to recheck, and the means to run its scenarios. */
+export interface EntryToRecheck extends Pick<
+  BugToRecheck<KnownCase>,
   'run' | 'search' | 'signal' | 'isMetElsewhere'
 > {
   readonly cases: readonly KnownCase[];
-  readonly checks: Checks;
-  /** The test of a case, or a clause if it cannot be read. */
+  readonly checks: RuleSettings;
+  /** The test of a case, or the reason why it cannot be read. */
   testOf(one: KnownCase): TestCase | string;
   /** Whether a run of a case's scenario shows any case of the entry. */
   shows(one: KnownCase, result: TestResult): boolean;
-  /** How to run the scenarios of some cases with one more fault, and their neighbours. */
+  /** Sets up the search that reruns the cases' scenarios with one more fault, and with edits. */
   faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase>;
 }
 
-/** Each case has a rule of its own, which must be silent in its own scenario. */
-export async function recheckEntry(entry: SuspectEntry): Promise<Recheck<KnownCase>> {
+/**
+ * An entry is fixed only if no case's rule is violated in that case's own scenario, and no variant
+ * of the scenarios shows the bug.
+ */
+export async function recheckEntry(entry: EntryToRecheck): Promise<Recheck<KnownCase>> {
   const { cases, checks } = entry;
   const tests = cases.map((one) => entry.testOf(one));
   const needSeeds = cases.every((one, at) => {
@@ -62,10 +65,13 @@ export async function recheckEntry(entry: SuspectEntry): Promise<Recheck<KnownCa
   const checked = { ...whole.checked, scenarios: scenarios.length };
   // Runs with one more fault and edited scenarios leave out the test's own assertions, so they
   // cannot show a failure of such a line.
-  if (cases.every(isOfLine)) return { answer: 'fixed', checked };
+  if (cases.every(isFailedStatement)) return { answer: 'fixed', checked };
   const search = entry.faultSearch(scenarios);
   const faulted = await withOneMoreFault(search, checked);
-  const last = faulted.answer === 'fixed' ? await inNeighbours(search, faulted.checked) : faulted;
+  const last =
+    faulted.answer === 'fixed'
+      ? await recheckWithSimilarScenarios(search, faulted.checked)
+      : faulted;
   if (last.answer !== 'cannot-tell' || last.next === undefined || last.next.kind === 'search')
     return last;
   return { ...last, reason: `${last.next.scenario.scenario}: ${last.reason}` };
@@ -76,16 +82,22 @@ export function rateOf(entry: KnownEntry, { runs, signatures }: Rates): Rate {
   return { count: Math.max(0, ...signaturesOf(entry).map((name) => signatures[name] ?? 0)), runs };
 }
 
-/** The words of the fuzz session to which some rates apply. */
-export function wordsOf({ edition, options }: Pick<Rates, 'edition' | 'options'>): string {
+/** The arguments of the `fuzz` command whose runs are comparable with these recorded rates. */
+export function fuzzArgumentsOf({ edition, options }: Pick<Rates, 'edition' | 'options'>): string {
   return `fuzz --edition ${edition} ${options}`;
 }
 
-/** The shortest search that would rule an entry out, for a command that has made none. */
-export function searchFor({ findings, rates = [] }: KnownFile, entry: number): Search | undefined {
+/**
+ * The shortest fuzz session that could show that an entry's bug is gone, judged by the list's
+ * rates. It is suggested by commands that make no random runs.
+ */
+export function shortestSessionToRuleOut(
+  { findings, rates = [] }: KnownFile,
+  entry: number,
+): RandomRunEvidence | undefined {
   return rates
-    .map((one) => ({ runs: 0, rate: rateOf(findings[entry], one), words: wordsOf(one) }))
-    .filter(({ rate, words }) => rate.count > 0 && isPlainSearch(words))
+    .map((one) => ({ runs: 0, rate: rateOf(findings[entry], one), words: fuzzArgumentsOf(one) }))
+    .filter(({ rate, words }) => rate.count > 0 && areSafeFuzzArguments(words))
     .sort((one, other) => runsToRuleOut(one.rate) - runsToRuleOut(other.rate))
     .at(0);
 }

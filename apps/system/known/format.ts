@@ -18,7 +18,7 @@ import { packageVersion } from '../version.ts';
 export const FORMAT = { format: 'whitewater known findings', version: 3 } as const;
 
 const RUNS_MAX = 2 ** 32;
-const CLOSED = { additionalProperties: false, description: 'an object' };
+const CLOSED_OBJECT = { additionalProperties: false, description: 'an object' };
 const Text = Type.String({ pattern: '\\S', description: 'a text that is not empty' });
 const Codes = Type.Optional(Type.Array(Text, { description: 'a list of texts' }));
 
@@ -63,7 +63,7 @@ const Case = Type.Object(
       ),
     ),
   },
-  CLOSED,
+  CLOSED_OBJECT,
 );
 
 const Entry = Type.Object(
@@ -74,7 +74,7 @@ const Entry = Type.Object(
     certainty: Type.Optional(Text),
     cases: Type.Array(Case, { minItems: 1, description: 'a list of at least one case' }),
   },
-  CLOSED,
+  CLOSED_OBJECT,
 );
 
 export const RatesSchema = Type.Object(
@@ -88,16 +88,16 @@ export const RatesSchema = Type.Object(
       { description: 'an object' },
     ),
   },
-  CLOSED,
+  CLOSED_OBJECT,
 );
 
-const File = Type.Object(
+const KnownFileSchema = Type.Object(
   {
     format: Type.Literal(FORMAT.format),
     version: Type.Union([Type.Literal(1), Type.Literal(2), Type.Literal(FORMAT.version)], {
       description: '1, 2 or 3',
     }),
-    implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED),
+    implementation: Type.Object({ name: Text, version: Type.Optional(Text) }, CLOSED_OBJECT),
     reports: Type.Optional(
       Type.Array(oneOf(ADAPTER_REPORTS, `"${ADAPTER_REPORTS.join('" or "')}"`), {
         description: 'a list',
@@ -106,31 +106,34 @@ const File = Type.Object(
     findings: Type.Array(Entry, { description: 'a list' }),
     rates: Type.Optional(Type.Array(RatesSchema, { description: 'a list' })),
   },
-  CLOSED,
+  CLOSED_OBJECT,
 );
 
-/** One way in which a finding shows, with a test that shows it. `line` is where that test panics today, and is not stored. */
+/**
+ * One way in which a known bug shows, with a test that shows it. `line` is the source line at which
+ * that test now panics, and is not stored.
+ */
 export type KnownCase = Static<typeof Case> & { line?: number };
-/** Something that a team has accepted. */
+/** One known bug that a team has accepted, with its cases. */
 export type KnownEntry = Static<typeof Entry>;
 /** In how many of the runs of one fuzz session each signature occurred. */
 export type Rates = Static<typeof RatesSchema>;
-export type KnownFile = Static<typeof File>;
+export type KnownFile = Static<typeof KnownFileSchema>;
 
-/** How the reasons begin that `--update-known` writes. */
+/** The prefix of the placeholder reasons that `--update-known` writes. */
 export const UNEXPLAINED = 'Not explained yet';
 
-const REPAIR = 'correct it or restore it; docs/reference/files.md describes the file';
-const CREATE = 'to start a list, name a file that does not exist, and add --update-known';
+const REPAIR_HINT = 'correct it or restore it; docs/reference/files.md describes the file';
+const CREATE_HINT = 'to start a list, name a file that does not exist, and add --update-known';
 
 /** Reads a list. Errors: a `UsageError` that names the first mistake. */
 export function readKnownFile(path: string, shown: string): KnownFile {
   const read = readText(path, shown);
-  if (!read.ok) throw new UsageError(read.problem, CREATE);
-  const data = parsed(read.text, shown);
+  if (!read.ok) throw new UsageError(read.problem, CREATE_HINT);
+  const data = parseListJson(read.text, shown);
   const { format, version } = (data ?? {}) as Record<string, unknown>;
   if (format !== FORMAT.format)
-    throw new UsageError(`${shown} is not a list of known bugs`, CREATE);
+    throw new UsageError(`${shown} is not a list of known bugs`, CREATE_HINT);
   if (typeof version === 'number' && version > FORMAT.version) {
     throw new UsageError(
       `${shown} has version ${version} of the format, but this Whitewater reads version ${FORMAT.version}`,
@@ -138,14 +141,18 @@ export function readKnownFile(path: string, shown: string): KnownFile {
     );
   }
   refuseNewerEdition(data, shown);
-  const error = Errors(File, data).First();
+  const error = Errors(KnownFileSchema, data).First();
   const file = data as KnownFile;
   const problem = error ? problemOf(error) : (newerFieldIn(file) ?? impossibleRateIn(file));
   if (problem === undefined) return file;
-  throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR);
+  throw new UsageError(`${shown} is damaged: ${problem}`, REPAIR_HINT);
 }
 
-/** Comes before the schema, because a later release may also have written properties that this one lacks. */
+/**
+ * Throws a `UsageError` if a list of known bugs uses an edition newer than this release. Call it
+ * before the schema check, because a later release may also have written fields that this one
+ * lacks.
+ */
 function refuseNewerEdition(data: unknown, shown: string): void {
   const edition = editionsIn(data).reduce(
     (newest, one) => (isNewerVersion(one, newest) ? one : newest),
@@ -167,12 +174,12 @@ function editionsIn(data: unknown): string[] {
   );
 }
 
-/** The version that brought each later field. */
-export const SINCE = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
+/** The version of the format that introduced each newer field. */
+export const FIELD_SINCE_VERSION = { details: 2, alsoIn: 2, site: 3, reports: 3, rates: 3 };
 
 function newerFieldIn(file: KnownFile): string | undefined {
   const objects = [file, ...file.findings.flatMap((entry) => entry.cases)];
-  const newer = Object.entries(SINCE).find(
+  const newer = Object.entries(FIELD_SINCE_VERSION).find(
     ([name, since]) => since > file.version && objects.some((one) => name in one),
   );
   return (
@@ -191,14 +198,14 @@ function impossibleRateIn({ rates = [] }: KnownFile): string | undefined {
   return undefined;
 }
 
-function parsed(text: string, shown: string): unknown {
+function parseListJson(text: string, shown: string): unknown {
   const read = parseJson(text);
-  if (read.ok) return JSON.parse(JSON.stringify(read.value, withEditionMeant));
+  if (read.ok) return JSON.parse(JSON.stringify(read.value, withNormalizedEdition));
   const why = `line ${read.line}, column ${read.column}: ${read.problem}`;
-  throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR);
+  throw new UsageError(`${shown} is damaged: it is not JSON (${why})`, REPAIR_HINT);
 }
 
-function withEditionMeant(field: string, value: unknown): unknown {
+function withNormalizedEdition(field: string, value: unknown): unknown {
   return field === 'edition' ? normalizeEditionName(value) : value;
 }
 

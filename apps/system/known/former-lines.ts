@@ -1,26 +1,31 @@
-// Lists name a failed line by its text. They outlast releases, and the lines of the scenarios that ship do not, so
-// `scenarios/former-lines.json` says what became of each line that a release had.
+// A list of known bugs names a failed statement by its text. Lists outlive releases, but a release
+// may reword the bundled scenarios. `scenarios/former-lines.json` therefore maps each released line
+// to its successor.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FindingPattern } from '../../../sim/index.ts';
 import { packageRoot } from '../version.ts';
 
-/** By scenario, pairs of a former line and its successor. The second of equal lines of a test ends in ` #2`. */
+/**
+ * By scenario, pairs of a former line and its successor. If a test has two equal lines, the second
+ * is written with the suffix ` #2`.
+ */
 export type FormerLines = Readonly<Partial<Record<string, readonly (readonly [string, string])[]>>>;
 
-let table: FormerLines | undefined;
+let cachedFormerLines: FormerLines | undefined;
 
 export function formerLines(): FormerLines {
   const path = join(packageRoot(), 'scenarios', 'former-lines.json');
-  return (table ??= JSON.parse(readFileSync(path, 'utf8')) as FormerLines);
+  return (cachedFormerLines ??= JSON.parse(readFileSync(path, 'utf8')) as FormerLines);
 }
 
 /**
- * What a listed line of a scenario such as `commit/figure-8.raft` may be today: its successors, or itself. A list does not
- * say which release wrote it. What broke before the line does not count, because a release can report a rule later.
+ * The patterns that a listed line of a bundled scenario, such as `commit/figure-8.raft`, may match
+ * today: the line itself and its successors, since a list does not say which release wrote it.
+ * Earlier violations are ignored, because a newer release may report a rule later.
  */
-export function presentForms(scenario: string, listed: FindingPattern): FindingPattern[] {
+export function currentPatternsOfLine(scenario: string, listed: FindingPattern): FindingPattern[] {
   const isOccurrence = (fact: string): boolean => fact.startsWith('occurrence-');
   const number = listed.facts.find(isOccurrence)?.replace('occurrence-', ' #') ?? '';
   const others = listed.facts.filter((fact) => !isOccurrence(fact));

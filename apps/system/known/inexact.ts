@@ -5,8 +5,11 @@ import { crashFacts, type InexactPanicMatch } from '../../../sim/index.ts';
 /** The most messages that are quoted for an entry, because a message with a random word is new in every run. */
 const QUOTED_MAX = 5;
 
-/** The first messages of each entry that differ in more than numbers. `index` is that of a random run. */
-export function joinedInexact<One extends InexactPanicMatch & { readonly index?: number }>(
+/**
+ * Keeps each entry's first few messages that differ in more than numbers. `index` is the number of
+ * the random run that had the message.
+ */
+export function distinctInexactMatches<One extends InexactPanicMatch & { readonly index?: number }>(
   all: readonly One[],
 ): One[] {
   const kept: One[] = [];

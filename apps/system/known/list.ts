@@ -23,10 +23,17 @@ import { type NextStep, runsToRuleOut } from '../failures/recheck.ts';
 import { commandFor } from '../failures/verdict-words.ts';
 import { shownPath } from '../files/port.ts';
 import { writablePath } from '../files/target.ts';
-import { casesOf, isOfLine, patternOf, referenceOf, signaturesOf, titleOf } from './cases.ts';
-import { rateOf, wordsOf } from './entry-recheck.ts';
+import {
+  casesOf,
+  isFailedStatement,
+  patternOf,
+  referenceOf,
+  signaturesOf,
+  titleOf,
+} from './cases.ts';
+import { rateOf, fuzzArgumentsOf } from './entry-recheck.ts';
 import { FORMAT, type KnownCase, type KnownFile, type Rates, readKnownFile } from './format.ts';
-import { joinedInexact } from './inexact.ts';
+import { distinctInexactMatches } from './inexact.ts';
 import {
   finalCheckNotes,
   runFinalCheck,
@@ -34,31 +41,33 @@ import {
   unlistedSuiteTestNote,
 } from './own-test-notes.ts';
 import { placeOfTest } from './own-tests.ts';
-import { ratesFor, type Sample, whyNoneApply } from './rates.ts';
-import { type NewFailure, type Recording, recordRates } from './record-rates.ts';
-import { lostReports, reliesOn, reportsField } from './reports.ts';
+import { ratesFor, type SignatureCounts, whyNoRatesApply } from './rates.ts';
+import { type NewFailure, type RateRecordingResult, recordRates } from './record-rates.ts';
+import { missingAdapterReports, listNeedsAdapterReports, reportsField } from './reports.ts';
 import { saveList } from './save.ts';
 import { type ScenarioRun, Scenarios } from './scenarios.ts';
-import { type Standing, standingOf } from './standing.ts';
+import { type EntryVerdicts, entryVerdictsOf } from './standing.ts';
 import { shippedNameOf, testAt } from './suite-tests.ts';
 import type { KnownSummary } from './summary.ts';
 import { Updater } from './updater.ts';
 import { Verifier } from './verifier.ts';
 
-/** What is known about a test, with the reason of each entry. */
+/** The known bugs that a test's result matches, with the title or reason of each entry. */
 export type KnownMatch = KnownBugMatch & { readonly reasons: readonly string[] };
 
 /** The scenario of an entry, which now ends in a user-visible failure that the list does not have. */
 export interface FailingScenario extends TestName {
   readonly title: string;
-  /** The test's place among the tests of the file. */
+  /** The test's index among the tests of its file. */
   readonly index: number;
   readonly seed: string;
   readonly edition: TestCase['edition'];
 }
 
 export class KnownFindings {
-  /** The cases that count, and those that have not been verified yet. The array stays the same. */
+  /**
+   * The patterns of the known bugs that have not been found fixed. The array is updated in place.
+   */
   readonly patterns: readonly KnownPattern[];
   private readonly shown: string;
   private readonly tested: EngineOptions;
@@ -68,18 +77,22 @@ export class KnownFindings {
   private readonly scenarios: Scenarios;
   private readonly verifier: Verifier;
   private readonly updater: Updater;
-  /** What the file had at the start; undefined if there was none. */
+  /** The list as it was read at the start. Undefined if the file did not exist. */
   private readonly read: KnownFile | undefined;
   private readonly versionRead: number;
-  /** The reports that the list may rely on, and the adapter lacks. */
+  /**
+   * The optional data about nodes that the list's adapter may have reported, and this one omits.
+   */
   private readonly lost: readonly AdapterReport[];
-  /** A run at a stage cannot meet every bug, so it neither changes the list nor has its rates. */
+  /**
+   * A run with `--stage` cannot show every bug, so it neither updates the list nor uses its rates.
+   */
   private readonly isStaged: boolean;
   private readonly whyUnchanged: string | undefined;
   private readonly met = new Map<string, Finding>();
   private inexact: InexactPanicMatch[] = [];
-  private recording: Recording | undefined;
-  private saved: (Pick<KnownSummary, 'needsSuite'> & Recording) | undefined;
+  private recording: RateRecordingResult | undefined;
+  private saved: (Pick<KnownSummary, 'needsSuite'> & RateRecordingResult) | undefined;
 
   /** Reads a list. Errors: a `UsageError` if it is damaged, or for another implementation. */
   constructor(shown: string, options: EngineOptions, modules: Modules, folder: string) {
@@ -105,7 +118,7 @@ export class KnownFindings {
       this.file.implementation = tested;
     }
     this.versionRead = this.file.version;
-    this.lost = lostReports(this.file, about);
+    this.lost = missingAdapterReports(this.file, about);
     const lack = `the adapter does not report ${this.lost.map((one) => `\`${one}\``).join(', ')}`;
     const doubt = this.lost.length === 0 ? undefined : `${lack}, which the list may rely on`;
     this.scenarios = new Scenarios(this.path, this.folder, modules);
@@ -115,7 +128,7 @@ export class KnownFindings {
     this.verifier = new Verifier(this.file, this.scenarios, checks, staged ?? doubt);
     const looser = `--fail-on ${failOn ?? ''} lets some of its rules only warn; leave that option out`;
     const less = `${doubt ?? lack}; use the adapter that wrote it, or start a new list`;
-    const other = reliesOn(this.file, this.lost)
+    const other = listNeedsAdapterReports(this.file, this.lost)
       ? less
       : this.verifier.isLooser
         ? looser
@@ -134,19 +147,22 @@ export class KnownFindings {
     return this.file.version;
   }
 
-  /** A run that began with an earlier revision may have relied on a stale case. */
+  /**
+   * Increases whenever a known bug stops accepting failures, as when it is found fixed. A run that
+   * began at an earlier revision may have been accepted because of that bug.
+   */
   get revision(): number {
     return this.verifier.revision;
   }
 
-  /** Runs the scenario of each case, to see whether the case counts. */
+  /** Runs the scenario of each case, to see whether its bug is still there. */
   verify(signal?: AbortSignal): Promise<void> {
     return this.verifier.verify(() => true, signal);
   }
 
   /**
-   * Reruns the scenarios of the cases that may have accepted some findings. That includes listed
-   * panics that may accept a finding once the rerun has shown their function and line.
+   * Reruns the scenarios of the cases that may have accepted these violations. That includes known
+   * panics that may accept a violation once the rerun has shown their function and line.
    */
   verifyFindings(findings: readonly Finding[], signal: AbortSignal): Promise<void> {
     const hasNewPanic = findings.some(
@@ -164,7 +180,10 @@ export class KnownFindings {
     }, signal);
   }
 
-  /** Verifies the cases whose scenario a test may be. Comes before the test, because its lines count only then. */
+  /**
+   * Reruns the cases that may have this test as their scenario. Call it before the test runs,
+   * because a known failure of a statement is accepted only after its own scenario has shown it.
+   */
   verifyTest({ file, name }: Pick<TestCase, 'file' | 'name'>, signal: AbortSignal): Promise<void> {
     const path = resolve(this.folder, file);
     const isOwn = shippedNameOf(path) === undefined;
@@ -174,7 +193,10 @@ export class KnownFindings {
     );
   }
 
-  /** From now on, `verify` asks `madeAhead` for a result first. Returns a function that lists the runs that it has yet to make. */
+  /**
+   * Lets worker threads run the scenarios of known bugs in advance: `verify` asks `madeAhead` for a
+   * result before it runs a scenario itself. Returns a function that lists the runs still needed.
+   */
   runAhead(madeAhead: Scenarios['madeAhead']): () => ScenarioRun[] {
     this.scenarios.madeAhead = madeAhead;
     return () => this.verifier.openRuns();
@@ -189,7 +211,10 @@ export class KnownFindings {
     );
   }
 
-  /** Repeats a run until the result has relied only on cases that count. */
+  /**
+   * Calls `run`, and reruns the scenarios of the known bugs that its result matched. If one of them
+   * turns out to be fixed, calls `run` again.
+   */
   async settled<Result extends TestResult>(
     run: () => Promise<Result>,
     signal: AbortSignal,
@@ -198,14 +223,14 @@ export class KnownFindings {
       const { revision } = this;
       const result = await run();
       await this.verifyFindings(findingsOf(result), signal);
-      // In version 1, any case may have moved to this failure.
+      // In a list of format 1, any case may be rewritten to match this failure: see `movedFinding`.
       const mayHaveMoved = this.version === 1 && result.failure?.finding !== undefined;
       if (mayHaveMoved && !this.match(result).isAccepted) await this.verify(signal);
       if (revision === this.revision || signal.aborted) return result;
     }
   }
 
-  /** Of the scenarios that have run. */
+  /** The scenarios that have run so far and ended in an unlisted user-visible failure. */
   failing(): FailingScenario[] {
     return this.verifier.unlistedOutcomes().map(({ one, entry, test, result }) => ({
       title: titleOf(this.file.findings[entry]),
@@ -217,27 +242,31 @@ export class KnownFindings {
     }));
   }
 
-  /** A test as the suite runs it. */
+  /** Prepares a test for the suite, by attaching those of its statements that are known to fail. */
   inSuite(test: TestCase): TestCase {
     const path = resolve(this.folder, test.file);
     const knownLines = this.patterns.filter(
-      (one) => isOfLine(one) && one.path === path && one.test === test.name,
+      (one) => isFailedStatement(one) && one.path === path && one.test === test.name,
     );
     return { ...test, suite: { knownLines } };
   }
 
-  /** The known bugs of a test from a file, with their reasons. A test that the user wrote must be given. */
+  /**
+   * Matches a test's result against the list. `test` is required for a test that the user wrote.
+   */
   match(result: TestResult, test?: TestCase): KnownMatch {
     const where = test
       ? placeOfTest(test, this.folder)
       : testAt(resolve(this.folder, result.file), result.test);
     const match = matchKnownBugs(this.patterns, result, where);
     if (!match.isAccepted && result.failure?.finding) this.meet([result.failure.finding]);
-    if (match.inexact) this.inexact = joinedInexact([...this.inexact, match.inexact]);
+    if (match.inexact) this.inexact = distinctInexactMatches([...this.inexact, match.inexact]);
     return { ...match, reasons: match.entries.map((entry) => titleOf(this.file.findings[entry])) };
   }
 
-  /** Adds to the result of a test what the list suggests, but cannot confirm. */
+  /**
+   * Adds notes to a test's result about listed bugs that it resembles, but does not match for sure.
+   */
   async noted(test: TestCase, result: TestResult, signal: AbortSignal): Promise<TestResult> {
     const { patterns, shown, file, scenarios } = this;
     const place = placeOfTest(test, this.folder);
@@ -259,7 +288,10 @@ export class KnownFindings {
     return { ...result, notes: [...result.notes, ...notes] };
   }
 
-  /** Prepares `--update-known`: verifies all cases, converts the list, and accepts how its own scenarios now end. */
+  /**
+   * Prepares `--update-known`: verifies all cases, converts the list to the current version, and
+   * adds the unlisted failures of its own scenarios.
+   */
   async beginUpdate(signal?: AbortSignal): Promise<void> {
     await this.verify(signal);
     if (signal?.aborted === true || this.whyUnchanged !== undefined) return;
@@ -270,8 +302,9 @@ export class KnownFindings {
   }
 
   /**
-   * Accepts the failure of a test. Returns whether the list has changed, which it does not for what is known or cannot be
-   * recognised again. `text` is a scenario to save, if the test's own file will not stay.
+   * Adds a test's failure to the list. Returns whether the list has changed: not if the failure is
+   * known already, or could not be recognised again. `text` is a scenario to save if the test has
+   * no lasting file.
    */
   add(test: TestCase, result: TestResult, text?: string): boolean {
     const { finding } = result.failure ?? {};
@@ -288,10 +321,13 @@ export class KnownFindings {
     return this.match(result, staying).isAccepted;
   }
 
-  /** Takes a test out of the cases that its run with the default seed no longer shows. */
+  /**
+   * If a test no longer shows a case with the default seed, removes it from that case's `alsoIn`,
+   * the list of further tests in which the case is accepted.
+   */
   prune(test: TestCase, result: TestResult): void {
     const place = placeOfTest(test, this.folder);
-    // `run` is stricter than `suite` with a test that ships, so that test may have ended early.
+    // Ignore a bundled test outside `suite`. The command `run` is stricter, and may end it early.
     if (test.suite === undefined && place.needs !== 'name') return;
     const hasEnded = result.verdict === 'passed' || this.match(result, test).isAccepted;
     if (this.whyUnchanged !== undefined) return;
@@ -299,32 +335,38 @@ export class KnownFindings {
     this.updater.prune(place, result);
   }
 
-  /** Notes findings that no entry has accepted. An entry that has such a signature is not called fixed. */
+  /**
+   * Records findings that no entry has accepted. An entry with such a signature is not called
+   * fixed.
+   */
   meet(findings: readonly Finding[]): void {
     for (const finding of findings) this.met.set(findingNameWithDetails(finding), finding);
   }
 
   /** The rates that the list had, when it was read, for the runs of a fuzz session. */
-  ratesFor(runs: Pick<Sample, 'edition' | 'options'>): Rates | undefined {
+  ratesFor(runs: Pick<SignatureCounts, 'edition' | 'options'>): Rates | undefined {
     return this.lost.length > 0 || this.isStaged ? undefined : ratesFor(this.read?.rates, runs);
   }
 
-  /** Why `ratesFor` has none, unless the list has nothing that random runs can show. */
-  whyUnrated(runs: Pick<Sample, 'edition' | 'options'>): string | undefined {
+  /** Why the list has no rates for a fuzz session. Undefined if it has, or needs none. */
+  whyUnrated(runs: Pick<SignatureCounts, 'edition' | 'options'>): string | undefined {
     const { findings = [], rates } = this.read ?? {};
     if (this.isStaged || this.ratesFor(runs) || findings.flatMap(signaturesOf).length === 0)
       return undefined;
     if (this.lost.length > 0) return 'it may rely on reports that this adapter lacks';
-    return whyNoneApply(rates, runs);
+    return whyNoRatesApply(rates, runs);
   }
 
   /** Whether `--update-known` would refuse this adapter, or this `--fail-on`. */
   get refusesUpdate(): boolean {
-    return reliesOn(this.file, this.lost) || this.verifier.isLooser;
+    return listNeedsAdapterReports(this.file, this.lost) || this.verifier.isLooser;
   }
 
-  /** Rechecks the entries that a whole fuzz session has not shown, although their rates make that unlikely. */
-  async searched(sample: Sample, signal: AbortSignal): Promise<void> {
+  /**
+   * Rechecks the entries that a whole fuzz session has missed, although their rates make that
+   * unlikely.
+   */
+  async searched(sample: SignatureCounts, signal: AbortSignal): Promise<void> {
     const rates = this.ratesFor(sample);
     if (rates === undefined) return;
     for (const [entry, listed] of this.file.findings.entries()) {
@@ -334,18 +376,18 @@ export class KnownFindings {
       if (sample.runs >= runsToRuleOut(rate))
         await this.verifier.verify((one) => one.entry === entry, signal);
       const found = this.verifier.answers.get(entry);
-      // A search removes no other doubt.
+      // Missing the bug in random runs decides an entry only if it has passed all other rechecks.
       if (found?.answer !== 'cannot-tell' || !found.needsSearch) continue;
       await this.verifier.searched(
         entry,
-        { runs: sample.runs, rate, words: wordsOf(sample) },
+        { runs: sample.runs, rate, words: fuzzArgumentsOf(sample) },
         signal,
       );
     }
   }
 
-  /** Takes the rates of a fuzz session for `save`, unless they say less than those that the list has. */
-  record(sample: Sample, failures: readonly NewFailure[]): void {
+  /** Records a fuzz session's rates for `save`, unless the list already has better ones. */
+  record(sample: SignatureCounts, failures: readonly NewFailure[]): void {
     if (this.isStaged) return;
     const undecided = [...this.verifier.answers]
       .filter(([, { answer }]) => answer === 'cannot-tell')
@@ -384,9 +426,11 @@ export class KnownFindings {
       tests: size,
     }));
     const { fixed, unfixed, undecided } = this.standing(runs);
-    const inexact = joinedInexact([...this.inexact, ...verifier.inexact, ...ofThreads]).map(
-      ({ entry, message }) => ({ entry, reason: reasonOf(entry), message }),
-    );
+    const inexact = distinctInexactMatches([
+      ...this.inexact,
+      ...verifier.inexact,
+      ...ofThreads,
+    ]).map(({ entry, message }) => ({ entry, reason: reasonOf(entry), message }));
     return {
       file: this.shown,
       version: saved === undefined ? this.versionRead : file.version,
@@ -414,7 +458,7 @@ export class KnownFindings {
     };
   }
 
-  private standing(runs: Readonly<Record<string, number>>): Standing {
+  private standing(runs: Readonly<Record<string, number>>): EntryVerdicts {
     const commandOf = (next: NextStep<KnownCase>): string | undefined => {
       if (next.kind !== 'saved')
         return commandFor(next, this.tested, (one) => this.scenarios.replayOf(one));
@@ -422,13 +466,17 @@ export class KnownFindings {
       if (file === undefined) return undefined;
       return commandFor(next, this.tested, () => ({ file, seed: null, line: null, name: null }));
     };
-    return standingOf(this.file, this.verifier, { met: this.met.values(), runs, commandOf });
+    return entryVerdictsOf(this.file, this.verifier, { met: this.met.values(), runs, commandOf });
   }
 }
 
-type Named = KnownFile['implementation'];
+type ListedImplementation = KnownFile['implementation'];
 
-function otherImplementation(shown: string, listed: Named, tested: Named): UsageError {
+function otherImplementation(
+  shown: string,
+  listed: ListedImplementation,
+  tested: ListedImplementation,
+): UsageError {
   const [one, other] = [listed, tested].map(({ name, version = '' }) =>
     `${name} ${version}`.trim(),
   );

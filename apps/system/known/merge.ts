@@ -6,34 +6,42 @@ import { patternOf, runKeyOf, titleOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile, Rates } from './format.ts';
 
 /** Merges a part that both sides have changed. `base` is undefined if both have added it. */
-type Join<Part> = (base: Part | undefined, ours: Part, theirs: Part) => Part;
+type MergePart<Part> = (base: Part | undefined, ours: Part, theirs: Part) => Part;
 
 /** Both sides have changed the part that the message names. */
 export class Conflict extends Error {}
 
-/** `base` is the list as it was read, if there was one. Errors: a `Conflict`. */
+/** Merges two lists. `base` is the list as it was read, if it existed. Errors: a `Conflict`. */
 export function mergedList(
   base: KnownFile | undefined,
   ours: KnownFile,
   theirs: KnownFile,
 ): KnownFile {
-  // What we have found says nothing about another library, or another version of it.
+  // Our results say nothing about another library, or another version of it.
   const { name, version } = theirs.implementation;
   const versions = [undefined, base?.implementation.version, ours.implementation.version];
   if (name !== ours.implementation.name || !versions.includes(version))
     throw new Conflict('`implementation`');
-  const findings = byKey((entry) => entryKey(entry, base?.findings ?? []), entryName, mergedEntry);
-  const rates = byKey(ratesName, ratesName, mergedRates);
-  return byField<KnownFile>('the list', { findings, rates })(base, ours, theirs);
+  const findings = mergedByKey(
+    (entry) => entryKey(entry, base?.findings ?? []),
+    entryName,
+    mergedEntry,
+  );
+  const rates = mergedByKey(ratesName, ratesName, mergedRates);
+  return mergedByField<KnownFile>('the list', { findings, rates })(base, ours, theirs);
 }
 
-const mergedEntry: Join<KnownEntry> = (base, ours, theirs) => {
+const mergedEntry: MergePart<KnownEntry> = (base, ours, theirs) => {
   const name = entryName(theirs);
-  const alsoIn = byKey<string>(String, String);
-  const cases = byKey(caseKey, () => `a case of ${name}`, byField<KnownCase>(name, { alsoIn }));
-  // Of an entry that both have added, ours is not explained yet.
+  const alsoIn = mergedByKey<string>(String, String);
+  const cases = mergedByKey(
+    caseKey,
+    () => `a case of ${name}`,
+    mergedByField<KnownCase>(name, { alsoIn }),
+  );
+  // If both sides have added the entry, take their reason, because ours is only a placeholder.
   const own = base === undefined ? { ...ours, reason: theirs.reason } : ours;
-  const entry = byField<KnownEntry>(name, { cases })(base, own, theirs);
+  const entry = mergedByField<KnownEntry>(name, { cases })(base, own, theirs);
   if (entry.cases.length === 0) throw new Conflict(name);
   return entry;
 };
@@ -42,7 +50,7 @@ const mergedEntry: Join<KnownEntry> = (base, ours, theirs) => {
  * Takes the counts of both sides, because each fuzz session has counted only the signatures that it
  * knew.
  */
-const mergedRates: Join<Rates> = (base, ours, theirs) => {
+const mergedRates: MergePart<Rates> = (base, ours, theirs) => {
   if (ours.runs !== theirs.runs) throw new Conflict(ratesName(ours));
   const isOld = (name: string): boolean =>
     base?.runs === ours.runs && base.signatures[name] === ours.signatures[name];
@@ -50,7 +58,10 @@ const mergedRates: Join<Rates> = (base, ours, theirs) => {
   return { ...ours, signatures: { ...theirs.signatures, ...Object.fromEntries(counted) } };
 };
 
-/** Entries have no ids, and people reorder and reword them. So one is known by the old entry with which it shares most cases. */
+/**
+ * Entries have no ids, and people reorder and reword them. An entry is therefore identified by the
+ * old entry with which it shares the most cases.
+ */
 function entryKey({ cases }: KnownEntry, old: readonly KnownEntry[]): string {
   const keys = cases.map(caseKey);
   const shares = old.map(
@@ -72,11 +83,11 @@ function ratesName({ edition, options }: Rates): string {
   return `the rates for edition ${edition} with ${options}`;
 }
 
-/** Undefined stands for a part that is not there. */
-function merged<Part>(
+/** Merges one part. Undefined stands for a part that is absent on that side. */
+function mergedPart<Part>(
   [base, ours, theirs]: readonly (Part | undefined)[],
   name: string,
-  join?: Join<Part>,
+  join?: MergePart<Part>,
 ): Part | undefined {
   if (isSame(ours, base) || isSame(ours, theirs)) return theirs;
   if (isSame(theirs, base)) return ours;
@@ -84,15 +95,15 @@ function merged<Part>(
   return join(base, ours, theirs);
 }
 
-function byField<Whole extends object>(
+function mergedByField<Whole extends object>(
   name: string,
-  joins: { [Field in keyof Whole]?: Join<NonNullable<Whole[Field]>> },
-): Join<Whole> {
+  joins: { [Field in keyof Whole]?: MergePart<NonNullable<Whole[Field]>> },
+): MergePart<Whole> {
   return (base, ours, theirs) => {
     const fields = Object.keys({ ...theirs, ...ours }) as (keyof Whole & string)[];
     const pairs = fields.map((field) => {
       const sides = [base, ours, theirs].map((side) => side?.[field] ?? undefined);
-      return [field, merged(sides, `\`${field}\` of ${name}`, joins[field])] as const;
+      return [field, mergedPart(sides, `\`${field}\` of ${name}`, joins[field])] as const;
     });
     return Object.fromEntries(pairs.filter(([, value]) => value !== undefined)) as Whole;
   };
@@ -102,11 +113,11 @@ function byField<Whole extends object>(
  * Merges lists by key. It keeps the order of `theirs`, and appends what `ours` has added. Items
  * with the same key are paired in the order in which they occur.
  */
-function byKey<Item>(
+function mergedByKey<Item>(
   keyOf: (item: Item) => string,
   nameOf: (item: Item) => string,
-  join?: Join<Item>,
-): Join<Item[]> {
+  join?: MergePart<Item>,
+): MergePart<Item[]> {
   return (...lists) => {
     const sides = lists.map((items = []) => {
       const side = new Map<string, Item>();
@@ -120,7 +131,7 @@ function byKey<Item>(
     const [, ours, theirs] = sides;
     return [...new Map([...theirs, ...ours])]
       .map(([key, item]) =>
-        merged(
+        mergedPart(
           sides.map((side) => side.get(key)),
           nameOf(item),
           join,

@@ -1,16 +1,23 @@
-// A release can report a rule later than the one before, or not at all, and can blame another rule for the same act. A case
-// of a list of version 1 follows such a change as far as its own scenario shows it.
+// A newer release can report a violation later or not at all, or blame another rule for the same
+// behaviour. In a list of known bugs of format 1, a case is rewritten to follow such a change, as
+// far as its own scenario shows the change.
 
 import { type Finding, type FindingPattern, matchesFinding } from '../../../sim/index.ts';
 
-/** Since 0.7.0, an answer that acknowledges or applies entries and then truncates them is blamed for the truncation. */
+/**
+ * Maps a rule to those that may be reported instead. Since 0.7.0, an answer that acknowledges or
+ * applies entries and then truncates them is blamed for the truncation.
+ */
 const SUCCESSORS: Readonly<Partial<Record<string, readonly string[]>>> = {
   'acknowledges-other-entries': ['acknowledged-entry-removed', 'entry-removed'],
   'entries-not-durable': ['acknowledged-entry-removed', 'entry-removed'],
   'uncommitted-entry-applied': ['entry-removed'],
 };
 
-/** What has become of a listed finding that is not among those `found` in its scenario. Undefined if it is gone. */
+/**
+ * For a listed violation that its scenario no longer shows, the violation among `found` that has
+ * taken its place. Undefined if there is none.
+ */
 export function movedFinding(
   listed: FindingPattern,
   found: readonly Finding[],
@@ -20,7 +27,7 @@ export function movedFinding(
     found.find(({ rule }) => SUCCESSORS[listed.rule]?.includes(rule));
   if (moved === undefined) return undefined;
   const { property, rule, facts } = moved;
-  // It has just come up without the others, so it does not follow from them.
+  // Drop the earlier violations that did not occur this time: the finding cannot depend on them.
   return {
     property,
     rule,

@@ -13,19 +13,19 @@ import {
 import { shellQuoted } from '../../../sim/view/index.ts';
 import type { Modules } from '../engine-loader.ts';
 import { runToEnd } from '../execute.ts';
-import { type Stranded, strandedIn } from './stranded.ts';
+import { type StalledMajority, stalledMajorityIn } from './stranded.ts';
 
-interface List {
+interface KnownListInfo {
   readonly patterns: readonly KnownPattern[];
   /** The list's path, as the user gave it. */
   readonly shown: string;
-  /** By entry. */
+  /** The title of each entry, by its index. */
   readonly titles: readonly string[];
 }
 
 /** A note for each entry that has the signature of a finding, but does not name the test. */
 export function signatureNotes(
-  list: List,
+  list: KnownListInfo,
   result: TestResult,
   place: TestBeingMatched,
   namesakeLine?: number,
@@ -58,7 +58,7 @@ export function signatureNotes(
 
 /** An upgrade can add a test of a listed bug to the suite, and no list names that test yet. */
 export function unlistedSuiteTestNote(
-  list: List,
+  list: KnownListInfo,
   result: TestResult,
   place: TestBeingMatched,
 ): string | undefined {
@@ -69,7 +69,7 @@ export function unlistedSuiteTestNote(
   const alike = titleBySignature(list, result);
   if (alike !== undefined)
     return `this failure has the signature of “${alike}”, but ${unnamed} for it; if this is that bug, run \`suite\` with --update-known`;
-  // A failed line has no signature to compare.
+  // A failed statement has no signature to compare, so it could be any known bug.
   const isUnknown = result.verdict === 'failed' && !patterns.some((one) => namesTest(one, place));
   return isUnknown
     ? `${unnamed}; if it shows a listed bug, run \`suite\` with --update-known`
@@ -77,10 +77,13 @@ export function unlistedSuiteTestNote(
 }
 
 interface FinalCheck extends TestResult {
-  readonly stranded?: Stranded | undefined;
+  readonly stranded?: StalledMajority | undefined;
 }
 
-/** Repeats a test up to its failed line, and then makes the final check, which that failure had left out. */
+/**
+ * Repeats a test up to its failed statement, and then runs the final check that the failure had
+ * skipped.
+ */
 export async function runFinalCheck(
   { TestRun, createRandomPort, raft }: Modules,
   test: TestCase,
@@ -92,13 +95,13 @@ export async function runFinalCheck(
   const run = new TestRun(test, { seed, raft, known, random: createRandomPort(), open: true });
   const failed = await runToEnd(run, signal, {});
   if (failed.verdict !== 'failed' || !run.reopen()) return failed;
-  const stranded = strandedIn(run.scope.world);
+  const stranded = stalledMajorityIn(run.scope.world);
   run.close();
   return { ...(await runToEnd(run, signal, {})), stranded };
 }
 
-/** Names the listed bug with which `runFinalCheck` has ended, if there is one. */
-export function finalCheckNotes(list: List, result: FinalCheck): string[] {
+/** A note that names the listed bug with which `runFinalCheck` ended, if there is one. */
+export function finalCheckNotes(list: KnownListInfo, result: FinalCheck): string[] {
   const title = titleBySignature(list, result);
   if (title === undefined) return result.stranded ? strandedNotes(list, result.stranded) : [];
   return [
@@ -106,7 +109,10 @@ export function finalCheckNotes(list: List, result: FinalCheck): string[] {
   ];
 }
 
-function strandedNotes(list: List, { nodes, tolerated, finding }: Stranded): string[] {
+function strandedNotes(
+  list: KnownListInfo,
+  { nodes, tolerated, finding }: StalledMajority,
+): string[] {
   const stall = { verdict: 'stalled', tolerated, failure: { message: '', finding } };
   const title = titleBySignature(list, stall);
   if (title === undefined) return [];
@@ -116,7 +122,7 @@ function strandedNotes(list: List, { nodes, tolerated, finding }: Stranded): str
 }
 
 function titleBySignature(
-  { patterns, titles }: List,
+  { patterns, titles }: KnownListInfo,
   result: Parameters<typeof matchKnownBugs>[1],
 ): string | undefined {
   const { entries, isAccepted } = matchKnownBugs(patterns, result);

@@ -16,10 +16,14 @@ import { testAt } from './suite-tests.ts';
 
 const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
 
-/** `folder` is the current folder. A variant, a recorded run and a saved failure are matched as random runs are. */
+/**
+ * Describes a test for matching against known bugs. `folder` is the current folder. A test with an
+ * added fault, a recorded run and a saved failure are matched as random runs are.
+ */
 export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
   const { file, sources, edition = DEFAULT_EDITION } = test;
-  // In a list, a name means the first test that has it. No name has a line break.
+  // A list of known bugs means the first test with a given name. Later tests with that name get a
+  // line break in theirs here, so that they match no listed name.
   const name = test.namesakeLine === undefined ? test.name : `${test.name}\n${test.line}`;
   const place = testAt(resolve(folder, file), name);
   if (place.suiteName !== undefined) return place;
@@ -29,13 +33,19 @@ export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
   return { ...place, needs: EDITIONS[edition].listsNameOwnTests === true ? 'name' : 'signature' };
 }
 
-/** `./tests/reads.raft: NAME`. The dot tells it from a test of the suite. `list` is the list's absolute path. */
+/**
+ * How a list names a user's test: `./tests/reads.raft: NAME`. The leading dot distinguishes it from
+ * a test of the suite. `list` is the list's absolute path.
+ */
 export function ownNameOf({ path, test }: TestBeingMatched, list: string): string {
   const file = withSlashes(relative(dirname(list), path));
   return `${file.startsWith('../') ? '' : './'}${file}: ${test}`;
 }
 
-/** The reverse of `ownNameOf`. Undefined for a test of the suite. */
+/**
+ * Parses a listed name such as `./tests/reads.raft: NAME` into an absolute path and a test's name.
+ * Undefined for a test of the suite.
+ */
 export function ownPlaceOf(name: string, list: string): TestName | undefined {
   const found = OWN_NAME.exec(name);
   return found === null ? undefined : { path: resolve(dirname(list), found[1]), test: found[2] };

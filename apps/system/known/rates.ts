@@ -11,19 +11,19 @@ import {
 } from '../../../sim/index.ts';
 import type { Rates } from './format.ts';
 
-/** The runs of a fuzz session that showed a known signature, and the first of them. */
-interface Tally {
+/** How many runs of a fuzz session showed a known signature, and the index of the first. */
+interface SignatureTally {
   readonly runs: number;
   readonly first: number;
 }
 
-/** What the runs of a fuzz session have shown. `edition` and `options` say which rates apply to it. */
-export interface Sample extends Pick<Rates, 'edition' | 'options' | 'runs'> {
-  readonly signatures: Readonly<Record<string, Tally>>;
+/** The signature counts of a fuzz session. `edition` and `options` select the rates that apply. */
+export interface SignatureCounts extends Pick<Rates, 'edition' | 'options' | 'runs'> {
+  readonly signatures: Readonly<Record<string, SignatureTally>>;
 }
 
-/** A signature that is more frequent than the list has it. */
-export interface Rise {
+/** A signature that is more frequent in this session than the list's rates say. */
+export interface RateRise {
   readonly signature: string;
   readonly count: number;
   readonly runs: number;
@@ -31,12 +31,15 @@ export interface Rise {
   readonly recordedRuns: number;
 }
 
-/** The most that chance alone may trip a session, over all its signatures. */
+/** The highest allowed chance that noise alone fails a session, over all its signatures. */
 const FALSE_ALARM_CHANCE = 0.001;
-/** A harmless change can move a rate a little, which a long session would prove. A large rise multiplies the odds by this. */
+/**
+ * A rise must multiply the odds by at least this factor. A harmless change can move a rate a
+ * little, and a long session would find even that significant.
+ */
 const ODDS_FACTOR_MIN = 2;
 
-/** The signatures of the cases that have accepted something in a random run, each once. */
+/** The distinct signatures of the known bugs that a random run has shown. */
 export function signaturesIn(patterns: readonly KnownPattern[], result: TestResult): string[] {
   return [
     ...new Set(
@@ -45,8 +48,11 @@ export function signaturesIn(patterns: readonly KnownPattern[], result: TestResu
   ];
 }
 
-/** The patterns without those that accept the finding for which a run counts with a signature, so that the run fails by that finding. */
-export function patternsAgainst(
+/**
+ * The patterns of known bugs, without those that accept a run's violation with `signature`. With
+ * the rest, a rerun fails at that violation.
+ */
+export function patternsWithoutSignature(
   patterns: readonly KnownPattern[],
   signature: string,
   result: TestResult,
@@ -58,9 +64,9 @@ export function patternsAgainst(
 }
 
 export function joinedTallies(
-  one: Sample['signatures'],
-  other: Sample['signatures'],
-): Sample['signatures'] {
+  one: SignatureCounts['signatures'],
+  other: SignatureCounts['signatures'],
+): SignatureCounts['signatures'] {
   const names = [...new Set([...Object.keys(one), ...Object.keys(other)])].sort();
   return Object.fromEntries(
     names.map((name) => {
@@ -78,8 +84,8 @@ export function ratesFor(
   return all?.find((rates) => rates.edition === edition && rates.options === options);
 }
 
-/** A clause about a list for which `ratesFor` finds nothing. */
-export function whyNoneApply(
+/** Why `ratesFor` finds no rates, as a clause about the list. */
+export function whyNoRatesApply(
   all: readonly Rates[] | undefined,
   { options }: Pick<Rates, 'options'>,
 ): string {
@@ -89,8 +95,8 @@ export function whyNoneApply(
   return `its rates are for edition ${nearest.edition}${other}`;
 }
 
-/** Every rise, however small. A signature without a recorded rate has none. */
-export function risesIn({ runs, signatures }: Sample, recorded: Rates): Rise[] {
+/** Every rise, however small. Signatures without a recorded rate are ignored. */
+export function risesIn({ runs, signatures }: SignatureCounts, recorded: Rates): RateRise[] {
   return Object.entries(recorded.signatures)
     .map(([signature, recordedCount]) => {
       const count = signature in signatures ? signatures[signature].runs : 0;
@@ -100,13 +106,15 @@ export function risesIn({ runs, signatures }: Sample, recorded: Rates): Rise[] {
 }
 
 /** The rises that fail a session. Each signature gets an equal share of the chance of a false alarm. */
-export function largeRisesIn(sample: Sample, recorded: Rates | undefined): Rise[] {
+export function largeRisesIn(sample: SignatureCounts, recorded: Rates | undefined): RateRise[] {
   if (recorded === undefined) return [];
   const share = FALSE_ALARM_CHANCE / Object.keys(recorded.signatures).length;
-  return risesIn(sample, recorded).filter((rise) => multipliesOdds(rise) && chanceOf(rise) < share);
+  return risesIn(sample, recorded).filter(
+    (rise) => multipliesOdds(rise) && pValueOfRise(rise) < share,
+  );
 }
 
-function multipliesOdds({ count, runs, recordedCount, recordedRuns }: Rise): boolean {
+function multipliesOdds({ count, runs, recordedCount, recordedRuns }: RateRise): boolean {
   return count * (recordedRuns - recordedCount) >= ODDS_FACTOR_MIN * recordedCount * (runs - count);
 }
 
@@ -114,7 +122,7 @@ function multipliesOdds({ count, runs, recordedCount, recordedRuns }: Rise): boo
  * Fisher's exact test, one-sided: if both samples have the same rate, the chance that so many or more of all their hits
  * fall into this sample. The test needs no estimate of the rate, so the noise of the recorded count is allowed for.
  */
-function chanceOf({ count, runs, recordedCount, recordedRuns }: Rise): number {
+function pValueOfRise({ count, runs, recordedCount, recordedRuns }: RateRise): number {
   const hits = count + recordedCount;
   let term = Math.exp(
     logChoose(runs, count) +

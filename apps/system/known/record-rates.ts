@@ -4,32 +4,36 @@ import { type Finding, findingName, type Level, matchesFinding } from '../../../
 import { counted } from '../../../sim/view/index.ts';
 import { casesOf, patternOf, signaturesOf } from './cases.ts';
 import type { KnownFile } from './format.ts';
-import { ratesFor, risesIn, type Sample } from './rates.ts';
-import type { Update } from './summary.ts';
+import { ratesFor, risesIn, type SignatureCounts } from './rates.ts';
+import type { KnownListUpdate } from './summary.ts';
 
-export type Recording = Pick<Update, 'recorded' | 'whyUnrecorded'>;
+export type RateRecordingResult = Pick<KnownListUpdate, 'recorded' | 'whyUnrecorded'>;
 
-/** Runs that failed in a way that was not known while they were made. */
+/** A group of runs whose failure was not in the list while they ran. */
 export interface NewFailure {
   readonly runs: number;
   readonly level?: Level | undefined;
   readonly finding?: Finding | undefined;
 }
 
-/** Comes after the failures were added to the list. `undecided`: the signatures of such entries that no run has shown. */
+/**
+ * Stores a session's rates in `file`. Call it after the failures were added to the list.
+ * `undecided` are the signatures of undecided entries that no run has shown.
+ */
 export function recordRates(
   file: KnownFile,
-  sample: Sample,
+  sample: SignatureCounts,
   failures: readonly NewFailure[],
   undecided: readonly string[],
-): Recording {
+): RateRecordingResult {
   const { edition, options, runs } = sample;
   const old = ratesFor(file.rates, sample);
   const names = [...new Set(file.findings.flatMap(signaturesOf))].sort();
   if (names.length === 0 || runs === 0) return {};
-  const whyUnrecorded = whyTooLow(failures) ?? whyTooFew(runs, old?.runs);
+  const whyUnrecorded = whyCountsAreTooLow(failures) ?? whyRunsAreTooFew(runs, old?.runs);
   if (whyUnrecorded !== undefined) return { whyUnrecorded };
-  // A rate of zero could never show that such a bug is fixed.
+  // Keep the old rates if they cover an entry that may or may not be fixed. That entry would get a
+  // rate of zero, after which no fuzz session could show its fix.
   if (undecided.some((name) => old?.signatures[name]))
     return { whyUnrecorded: 'an undecided entry needs the old ones; settle that entry first' };
   const counts = names.map((name) => {
@@ -44,22 +48,26 @@ export function recordRates(
   return { recorded: { runs, raised: raised ?? [] } };
 }
 
-/** A user-visible failure ends its run, known or not. Other runs have not shown all that they will. */
-function whyTooLow(failures: readonly NewFailure[]): string | undefined {
+/**
+ * Why this session's counts of known bugs are too low to record; undefined if they are right. A
+ * user-visible failure ends its run whether it is known or not, but any other new failure has cut
+ * short a run that will go on once it is listed.
+ */
+function whyCountsAreTooLow(failures: readonly NewFailure[]): string | undefined {
   if (failures.some(({ finding }) => finding === undefined)) return 'some runs did not finish';
   if (failures.some(({ level }) => level !== 'harm'))
     return 'some runs ended at a rule that was not known yet; repeat this command';
   return undefined;
 }
 
-/** Fewer runs would make a larger rise look like chance. */
-function whyTooFew(runs: number, before = 0): string | undefined {
+/** Rates from fewer runs must not replace the old ones: a larger rise would then pass as chance. */
+function whyRunsAreTooFew(runs: number, before = 0): string | undefined {
   if (runs >= before) return undefined;
   return `it has those of ${counted(before, 'run')}; to replace them, use --runs ${before}`;
 }
 
 function newRunsOf(file: KnownFile, name: string, failures: readonly NewFailure[]): number {
-  // The runs of one bug can differ in their details, and in what came before.
+  // Match without `details` and earlier violations, which can differ between the runs of one bug.
   const patterns = casesOf(file)
     .map(({ one }) => ({ ...patternOf(one), details: [], after: [] }))
     .filter((pattern) => findingName(pattern) === name);

@@ -1,4 +1,6 @@
-// An adapter that reports less than the one that wrote a list makes other runs, and sees fewer rules break in them.
+// An adapter may omit some data about its nodes ("reports"). It then produces different runs, in
+// which fewer violations can be seen. So a list of known bugs records which reports its adapter
+// provided.
 
 import {
   findRule,
@@ -12,21 +14,33 @@ import {
 import { casesOf } from './cases.ts';
 import type { KnownFile } from './format.ts';
 
-/** What a list says about the reports of its adapter: nothing if it has all. */
+/**
+ * The field of a list of known bugs that says which optional data its adapter reports. It is left
+ * out if the adapter reports everything.
+ */
 export function reportsField(about: Implementation | undefined): Pick<KnownFile, 'reports'> {
   if (about === undefined || !omitsSomeReport(about)) return {};
   return { reports: ADAPTER_REPORTS.filter((report) => isReported(about, report)) };
 }
 
-/** The reports that the list may rely on, and the adapter lacks. */
-export function lostReports(file: KnownFile, about: Implementation | undefined): AdapterReport[] {
+/** The optional data about nodes that a list's adapter may have reported, and this one omits. */
+export function missingAdapterReports(
+  file: KnownFile,
+  about: Implementation | undefined,
+): AdapterReport[] {
   return about
     ? (file.reports ?? ADAPTER_REPORTS).filter((report) => !isReported(about, report))
     : [];
 }
 
-/** Whether the list is known to rely on some reports. Before version 3, only the rules of its cases show that. */
-export function reliesOn(file: KnownFile, reports: readonly AdapterReport[]): boolean {
+/**
+ * Whether a list of known bugs certainly depends on any of `reports`, the optional data that an
+ * adapter gives about its nodes. Before format 3, only the rules of its cases show that.
+ */
+export function listNeedsAdapterReports(
+  file: KnownFile,
+  reports: readonly AdapterReport[],
+): boolean {
   if (file.version >= 3) return reports.length > 0;
   return casesOf(file).some(({ one }) => {
     const rule = findRule(one.rule);

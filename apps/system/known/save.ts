@@ -4,18 +4,21 @@ import { createHash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { systemReason, UsageError } from '../exit.ts';
-import { freeName, holding } from '../files/free-name.ts';
+import { freeName, hasSameText } from '../files/free-name.ts';
 import { replaceFile } from '../files/replace.ts';
-import { behindLinks } from '../files/target.ts';
+import { followLinks } from '../files/target.ts';
 import { writeText } from '../files/write.ts';
 import { type KnownFile, readKnownFile } from './format.ts';
 import { Conflict, mergedList } from './merge.ts';
 
-/** The lock is held only from reading the file to replacing it. */
+/** How long to wait for the lock, which others hold only while they read and replace the file. */
 const LOCK_WAIT_MS = 3000;
 const LOCK_POLL_MS = 20;
 
-/** `read` is what the file had when the update began. Errors: a `UsageError`, which says where `ours` is kept instead. */
+/**
+ * Merges `ours` into the file. `read` is the list as it was when the update began. Errors: a
+ * `UsageError`, which names the file in which `ours` was saved instead.
+ */
 export function saveList(
   path: string,
   shown: string,
@@ -23,7 +26,7 @@ export function saveList(
   ours: KnownFile,
 ): void {
   try {
-    const file = behindLinks(path);
+    const file = followLinks(path);
     whileLocked(file, shown, () => {
       const isNew = read === undefined && !existsSync(path);
       const list = isNew ? ours : mergedList(read, ours, readKnownFile(path, shown));
@@ -35,10 +38,10 @@ export function saveList(
       error instanceof Conflict
         ? `${error.message} has changed meanwhile, in conflict with this update`
         : error.message;
-    // Beside the list, so that the paths of its scenarios hold.
+    // Save beside the list, so that the relative paths of its scenarios stay valid.
     const text = textOf(ours);
     const wanted = `${path}.${createHash('sha256').update(text).digest('hex').slice(0, 8)}.unmerged`;
-    const ending = freeName(wanted, '.', holding(text)).slice(path.length);
+    const ending = freeName(wanted, '.', hasSameText(text)).slice(path.length);
     replaceFile(path + ending, text, shown + ending);
     throw new UsageError(
       `${shown} was not updated: ${why}`,
@@ -53,7 +56,7 @@ function textOf(list: KnownFile): string {
 
 function whileLocked(path: string, shown: string, work: () => void): void {
   const lock = `${path}.lock`;
-  for (let waited = 0; !takes(lock, `${shown}.lock`); waited += LOCK_POLL_MS) {
+  for (let waited = 0; !tryLock(lock, `${shown}.lock`); waited += LOCK_POLL_MS) {
     if (waited >= LOCK_WAIT_MS)
       throw new UsageError(`it is locked; if no other update is running, delete ${shown}.lock`);
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCK_POLL_MS);
@@ -65,7 +68,7 @@ function whileLocked(path: string, shown: string, work: () => void): void {
   }
 }
 
-function takes(lock: string, shown: string): boolean {
+function tryLock(lock: string, shown: string): boolean {
   try {
     writeText(lock, '', { existing: 'create' });
     return true;

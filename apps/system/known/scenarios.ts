@@ -9,33 +9,34 @@ import type { Modules } from '../engine-loader.ts';
 import { type RunListener, runToEnd } from '../execute.ts';
 import { systemReason, UsageError } from '../exit.ts';
 import { FailureFolder } from '../failures/folder.ts';
-import { freeName, holding } from '../files/free-name.ts';
+import { freeName, hasSameText } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
-import { portFor, shownPath, withSlashes } from '../files/port.ts';
+import { fileReaderFor, shownPath, withSlashes } from '../files/port.ts';
 import { readText } from '../files/read.ts';
 import { replaceFile } from '../files/replace.ts';
-import { breathe } from '../host.ts';
+import { yieldToEventLoop } from '../host.ts';
 import type { KnownCase } from './format.ts';
 import { ownNameOf, ownPlaceOf } from './own-tests.ts';
 import { shippedFolder, shippedNameOf } from './suite-tests.ts';
 
-/** Stands for the scenarios that ship, wherever the package is installed. */
-const SHIPPED = 'whitewater:scenarios/';
+/** The path prefix that stands for the bundled scenarios, wherever the package is installed. */
+const BUNDLED_PREFIX = 'whitewater:scenarios/';
 
-/** Fuzz sessions do not run the files in there. */
-const NOT_FIXED = join('whitewater-out', 'not-fixed');
+/** The folder for runs that show that a bug is not fixed. Fuzz sessions do not rerun its files. */
+const NOT_FIXED_FOLDER = join('whitewater-out', 'not-fixed');
 
-/** `commit/figure-8.raft`; undefined for a scenario that does not ship. */
+/** The name of a case's bundled scenario, such as `commit/figure-8.raft`. Undefined for others. */
 export function shippedName({ scenario }: KnownCase): string | undefined {
-  return scenario.startsWith(SHIPPED) ? scenario.slice(SHIPPED.length) : undefined;
+  return scenario.startsWith(BUNDLED_PREFIX) ? scenario.slice(BUNDLED_PREFIX.length) : undefined;
 }
 
 /** How a case refers to its test. */
-export type Reference = Pick<KnownCase, 'scenario' | 'test' | 'seed' | 'edition'>;
+export type TestReference = Pick<KnownCase, 'scenario' | 'test' | 'seed' | 'edition'>;
 
 /** The file of a case. `list` is the absolute path of its list. */
-export function scenarioPath(list: string, { scenario }: Reference): string {
-  if (scenario.startsWith(SHIPPED)) return join(shippedFolder(), scenario.slice(SHIPPED.length));
+export function scenarioPath(list: string, { scenario }: TestReference): string {
+  if (scenario.startsWith(BUNDLED_PREFIX))
+    return join(shippedFolder(), scenario.slice(BUNDLED_PREFIX.length));
   return resolve(dirname(list), scenario);
 }
 
@@ -45,7 +46,7 @@ export interface ScenarioRun {
   readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
 }
 
-/** Waivers of the command do not apply, because they fix no bug. */
+/** Runs a case's scenario without the command's waivers, because a waiver fixes no bug. */
 export function runScenario(
   { raft, TestRun, createRandomPort }: Modules,
   { test, options }: ScenarioRun,
@@ -57,7 +58,7 @@ export function runScenario(
 }
 
 export class Scenarios {
-  /** Returns the result of a run that a thread has made. */
+  /** Returns a run's result if a worker thread has made that run in advance. */
   madeAhead: ((run: ScenarioRun) => Promise<TestResult | undefined>) | undefined;
   readonly modules: Modules;
   private readonly list: string;
@@ -72,11 +73,14 @@ export class Scenarios {
     this.modules = modules;
   }
 
-  pathOf(reference: Reference): string {
+  pathOf(reference: TestReference): string {
     return scenarioPath(this.list, reference);
   }
 
-  /** How `alsoIn` names a test. Undefined if a case counts there without a name. */
+  /**
+   * The name by which a case lists a further test that shows it (`alsoIn`). Undefined if known bugs
+   * apply to the test without naming it.
+   */
   nameOf(place: TestBeingMatched): string | undefined {
     return place.needs === 'name' ? ownNameOf(place, this.list) : place.suiteName;
   }
@@ -89,14 +93,14 @@ export class Scenarios {
     return { alsoIn: alsoIn.filter((_, at) => !places[at]), ...(alsoAt.length > 0 && { alsoAt }) };
   }
 
-  /** How the list names a test that stays where it is. */
-  referTo({ file, name, edition, seed: own }: TestCase, seed: string): Reference {
+  /** A reference to a test in its own file, which is not copied. */
+  referTo({ file, name, edition, seed: own }: TestCase, seed: string): TestReference {
     const path = resolve(this.folder, file);
     const inside = shippedNameOf(path);
     const scenario =
       inside === undefined
         ? withSlashes(relative(dirname(this.list), path))
-        : `${SHIPPED}${inside}`;
+        : `${BUNDLED_PREFIX}${inside}`;
     return {
       scenario,
       test: name,
@@ -106,10 +110,10 @@ export class Scenarios {
   }
 
   /** Saves a scenario in a folder that is named after the list. Errors: a `UsageError`. */
-  copy(text: string, property: string): Reference {
+  copy(text: string, property: string): TestReference {
     const { dir, name, ext } = parse(this.list);
     const wanted = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hashOf(text)}.raft`;
-    const scenario = freeName(wanted, dir, holding(text));
+    const scenario = freeName(wanted, dir, hasSameText(text));
     const path = join(dir, scenario);
     const shown = shownPath(path, this.folder);
     try {
@@ -121,11 +125,14 @@ export class Scenarios {
     return { scenario };
   }
 
-  /** Saves a run that was made from a scenario, and returns its path for a command. A folder that is read-only fails no test. */
-  keep(text: string, origin: Reference): string | undefined {
-    const folder = new FailureFolder(NOT_FIXED, this.folder);
+  /**
+   * Saves a run that was derived from a scenario, and returns its path. Returns undefined if it
+   * cannot be saved, because a read-only folder must not fail a test.
+   */
+  keep(text: string, origin: TestReference): string | undefined {
+    const folder = new FailureFolder(NOT_FIXED_FOLDER, this.folder);
     const name = folder.freeName(
-      `${parse(origin.scenario.replace(SHIPPED, '')).name}-${hashOf(text)}.raft`,
+      `${parse(origin.scenario.replace(BUNDLED_PREFIX, '')).name}-${hashOf(text)}.raft`,
     );
     try {
       return folder.save(name, text) === undefined ? folder.shownFile(name) : undefined;
@@ -135,7 +142,10 @@ export class Scenarios {
     }
   }
 
-  /** Runs the test of a case, as the suite would if it ships. `otherSeed` also replaces a `seed` line. */
+  /**
+   * Runs the scenario of a case. A bundled test runs as it does in the suite. `otherSeed` also
+   * overrides a `seed` line.
+   */
   async run(
     one: KnownCase,
     found: TestCase,
@@ -145,9 +155,10 @@ export class Scenarios {
   ): Promise<TestResult> {
     const run = this.runOf(one, found, known, otherSeed);
     const result = (await this.madeAhead?.(run)) ?? (await runScenario(this.modules, run, signal));
-    // Ctrl-C also ends the adapter, which is no finding. The first turn may end before signals are read.
-    await breathe();
-    await breathe();
+    // Ctrl-C also ends the adapter, which is not a failure. Yield twice, because the first turn of
+    // the event loop may end before signals are read.
+    await yieldToEventLoop();
+    await yieldToEventLoop();
     return result;
   }
 
@@ -165,12 +176,12 @@ export class Scenarios {
     };
   }
 
-  /** The test of a case, or a sentence if it cannot be run. */
+  /** The test of a case, or the reason why it cannot be run. */
   testOf(one: KnownCase): TestCase | string {
     const tests = this.files.get(one.scenario) ?? this.read(one);
     this.files.set(one.scenario, tests);
     if (typeof tests === 'string') return tests;
-    // A test without a name is called after its line, which a new comment moves.
+    // An unnamed test is named after its line number, which changes when a comment is added.
     if (tests.length === 1 && /^test at line \d+$/.test(one.test ?? '')) return tests[0];
     const test = tests.find(
       ({ name }) => one.test === undefined || name.normalize() === one.test.normalize(),
@@ -198,9 +209,10 @@ export class Scenarios {
     const path = this.pathOf(one);
     const read = readText(path, shownPath(path, this.folder));
     if (!read.ok) return read.problem;
-    // `use` reaches as far as it does for `run`, in the current folder or else in that of the list.
+    // As in `run`, `use` may read below the current folder. For a scenario outside that folder, it
+    // may read below the list's folder.
     const root = isAbsolute(shownPath(path, this.folder)) ? dirname(this.list) : this.folder;
-    const files = portFor({ path }, root);
+    const files = fileReaderFor({ path }, root);
     const { tests, diagnostics } = this.modules.parseFile(shownPath(path, root), read.text, files);
     const mistake = diagnostics.find(({ severity }) => severity === 'error');
     return mistake === undefined ? tests : `line ${mistake.span.line}: ${mistake.message}`;

@@ -22,7 +22,10 @@ export function shippedListFor({ name, version }: Library): string | undefined {
     });
 }
 
-/** A list that someone has broken must not hide the result of a run that does not use it. */
+/**
+ * The library that a list of known bugs is for. Undefined if the list is damaged, which must not
+ * hide the result of a run that does not use it.
+ */
 function libraryIn(path: string): Library | undefined {
   try {
     return (JSON.parse(readFileSync(path, 'utf8')) as { implementation?: Library }).implementation;

@@ -1,4 +1,4 @@
-// What a command can say in the end about the entries whose scenarios no longer show them.
+// The final verdict of a command on the entries whose scenarios no longer show their bugs.
 
 import {
   type Finding,
@@ -9,18 +9,18 @@ import {
 import type { NextStep } from '../failures/recheck.ts';
 import { patternOf, titleOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
-import type { FixedEntry, KnownSummary, OpenEntry } from './summary.ts';
+import type { FixedEntry, KnownSummary, UnresolvedEntry } from './summary.ts';
 import type { Verifier } from './verifier.ts';
 
-export type Standing = Required<Pick<KnownSummary, 'fixed' | 'unfixed' | 'undecided'>>;
+export type EntryVerdicts = Required<Pick<KnownSummary, 'fixed' | 'unfixed' | 'undecided'>>;
 
 /** What the command knows besides the scenarios of the list. */
-interface Command {
-  /** The failures that no entry has accepted. */
+interface CommandEvidence {
+  /** The failures of this command that no entry has accepted. */
   readonly met: Iterable<Finding>;
   /** How many runs each entry has accepted. */
   readonly runs: Readonly<Record<string, number>>;
-  /** Undefined if the command needs a file that cannot be saved. */
+  /** The command line for a next step. Undefined if it needs a file that cannot be saved. */
   readonly commandOf: (next: NextStep<KnownCase>) => string | undefined;
 }
 
@@ -29,17 +29,21 @@ interface Command {
  * the signature of a failure that no other entry accepts, its fix is incomplete or another bug
  * looks alike. Either way the failure stays new.
  */
-export function standingOf(
+export function entryVerdictsOf(
   { findings }: KnownFile,
   { answers, metWithFaults }: Verifier,
-  { met, runs, commandOf }: Command,
-): Standing {
+  { met, runs, commandOf }: CommandEvidence,
+): EntryVerdicts {
   const counting = findings.filter((_, entry) => answers.get(entry)?.answer !== 'fixed');
   const failures = [...met];
-  const [fixed, unfixed, undecided]: [FixedEntry[], OpenEntry[], OpenEntry[]] = [[], [], []];
+  const [fixed, unfixed, undecided]: [FixedEntry[], UnresolvedEntry[], UnresolvedEntry[]] = [
+    [],
+    [],
+    [],
+  ];
   for (const [entry, listed] of findings.entries()) {
     const [found, reason] = [answers.get(entry), titleOf(listed)];
-    const open = (why: string, next?: NextStep<KnownCase>): OpenEntry => {
+    const open = (why: string, next?: NextStep<KnownCase>): UnresolvedEntry => {
       const command = next && commandOf(next);
       return { entry, reason, why, ...(command !== undefined && { command }) };
     };
@@ -72,7 +76,7 @@ export function standingOf(
  * The fixed and undecided entries over all shards of a fuzz session, each of which has seen only
  * its own runs. `command` is suggested for the undecided entries.
  */
-export function jointStanding(
+export function entryVerdictsOfShards(
   parts: readonly KnownSummary[],
   runs: Readonly<Record<string, number>>,
   command: string,

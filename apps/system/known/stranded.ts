@@ -1,6 +1,7 @@
-// The final check restarts nodes and heals links, which can end the very stall that has failed a line.
-// For example, the leader of two nodes removes itself and crashes. A library may leave the survivor
-// waiting for its vote, but only until the old leader is back. So this check leaves the lost nodes out.
+// Finds stalls that the final check would hide. That check restarts nodes and heals links, which
+// can end the very stall that failed a statement. For example, the leader of two nodes removes
+// itself and crashes. A library may leave the survivor waiting for its vote, but only until the old
+// leader is back. So this check leaves out the crashed and disconnected nodes.
 
 import type { NodeId } from '../../../core/index.ts';
 import {
@@ -11,15 +12,18 @@ import {
   type World,
 } from '../../../sim/index.ts';
 
-export interface Stranded {
+export interface StalledMajority {
   readonly nodes: readonly NodeId[];
-  /** The listed violations that the run has gone on past. */
+  /** The known violations that the run continued past. */
   readonly tolerated: readonly Finding[];
   readonly finding: Finding;
 }
 
-/** The connected running nodes that are a majority, and still do not recover alone. Tried in a copy. */
-export function strandedIn(world: World): Stranded | undefined {
+/**
+ * Finds connected running nodes that are a majority, and still do not recover on their own. It runs
+ * on copies of the world.
+ */
+export function stalledMajorityIn(world: World): StalledMajority | undefined {
   if (!world.checker.checks('convergence')) return undefined;
   try {
     return connectedGroups(world)
@@ -27,15 +31,16 @@ export function strandedIn(world: World): Stranded | undefined {
       .flatMap((nodes) => stallOf(world.copy(), nodes) ?? [])
       .at(0);
   } catch (error) {
-    // A crash in the copy says nothing about the failed line.
+    // A crash in the copied cluster says nothing about the statement that failed in the real run.
     if (error instanceof ImplementationFailure) return undefined;
     throw error;
   }
 }
 
-function stallOf(copy: World, nodes: readonly NodeId[]): Stranded | undefined {
+function stallOf(copy: World, nodes: readonly NodeId[]): StalledMajority | undefined {
   const check = Convergence.alone(copy, nodes);
-  // Other exemptions are for stalls that any Raft has. This one is for a library's design, which a list can name.
+  // Most exemptions cover stalls that any Raft has. `no-known-majority` covers a library's design,
+  // which a list can name, so it counts as stuck.
   const isStuck = check.finish() === 'stalled' || check.code === 'no-known-majority';
   if (!isStuck || copy.halted) return undefined;
   const { tolerated } = copy;

@@ -11,13 +11,13 @@ export function shippedFolder(): string {
   return (folder ??= join(packageRoot(), 'scenarios'));
 }
 
-/** `commit/figure-8.raft`; undefined for a scenario that does not ship. */
+/** The name of a bundled scenario, such as `commit/figure-8.raft`. Undefined for other paths. */
 export function shippedNameOf(path: string): string | undefined {
   const inside = shownPath(path, shippedFolder());
   return isAbsolute(inside) ? undefined : inside;
 }
 
-/** `path` is the absolute path of the test's file. */
+/** Describes a test for matching against known bugs. `path` is the absolute path of its file. */
 export function testAt(path: string, test: string): TestBeingMatched {
   const scenario = shippedNameOf(path);
   return { path, test, suiteName: scenario && `${scenario}: ${test}` };

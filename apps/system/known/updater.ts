@@ -16,42 +16,42 @@ import {
 import {
   casesOf,
   fieldsOf,
-  isOfLine,
+  isFailedStatement,
   patternOf,
   referenceOf,
   runKeyOf,
   signaturesOf,
 } from './cases.ts';
 import { FORMAT, type KnownCase, type KnownFile, UNEXPLAINED } from './format.ts';
-import type { Reference, Scenarios } from './scenarios.ts';
+import type { TestReference, Scenarios } from './scenarios.ts';
 import { testAt } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';
 
-/** What a test has shown. */
-interface Observation {
-  readonly reference: Reference;
+/** The violations that one run of a test has shown, and how a list refers to that test. */
+interface TestRunFindings {
+  readonly reference: TestReference;
   readonly place: TestBeingMatched;
   readonly findings: readonly Finding[];
 }
 
-/** What a new case takes from elsewhere than its finding. */
-type Model = Pick<KnownPattern, 'after' | 'ignoring'>;
+/** The fields of a new case that do not come from its finding. */
+type InheritedFields = Pick<KnownPattern, 'after' | 'ignoring'>;
 
-const ORDER = [
+const FIELD_ORDER = [
   ...['property', 'rule', 'facts', 'site', 'details', 'ignoring', 'after'],
   ...['scenario', 'test', 'seed', 'edition', 'alsoIn'],
 ];
 
-/** All cases must have been verified. */
+/** Edits a list of known bugs in memory. The scenarios of all its cases must have run first. */
 export class Updater {
   /** How many cases the update has written. */
   added = 0;
-  /** By entry: the tests that its cases now name as well. */
+  /** By entry: the tests that the update has added to its cases' `alsoIn`. */
   readonly named = new Map<number, Set<string>>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
   private readonly verifier: Verifier;
-  /** The cases that the conversion has given details. */
+  /** The cases that the conversion from format 1 has made more specific, by adding `details`. */
   private readonly narrowed = new Set<KnownCase>();
 
   constructor(file: KnownFile, scenarios: Scenarios, verifier: Verifier) {
@@ -68,7 +68,10 @@ export class Updater {
     verifier.refresh();
   }
 
-  /** Narrows each case to what its scenario shows, and adds what that scenario needs to get there under the new rules. */
+  /**
+   * Converts from version 1: narrows each case to the details that its scenario shows, and adds the
+   * cases that the scenario needs to get that far under the stricter matching.
+   */
   private narrow(): void {
     const { file, verifier } = this;
     const before = [...verifier.patterns];
@@ -79,12 +82,12 @@ export class Updater {
     file.version = FORMAT.version;
     for (const { one, result } of trials) {
       const { details } = findingsOf(result).find((it) => matchesFinding(patternOf(one), it)) ?? {};
-      // What follows another case is tied to its cause by that.
+      // A case that requires an earlier violation (`after`) is specific enough without `details`.
       if (details !== undefined && one.after === undefined) {
         one.details = [...details];
         this.narrowed.add(one);
       }
-      if (isOfLine(one)) delete one.after;
+      if (isFailedStatement(one)) delete one.after;
     }
     verifier.refresh();
     for (const { one, entry, result } of trials) {
@@ -98,7 +101,7 @@ export class Updater {
         const isCovered = own.length === 0 && this.acceptors(observation, at).length > 0;
         const model = own.at(0) ?? some.at(0);
         if (model === undefined || isCovered) continue;
-        // If another entry no longer accepts the finding, it has another cause: that of this scenario.
+        // If the stricter matching leaves a violation to no entry, add it to this scenario's entry.
         this.widen(observation.findings[at], entry);
         this.cover(entry, observation, at, model);
       }
@@ -106,7 +109,7 @@ export class Updater {
   }
 
   /** Makes the list accept the failure of a test. */
-  add(reference: Reference, result: TestResult, place?: TestBeingMatched): void {
+  add(reference: TestReference, result: TestResult, place?: TestBeingMatched): void {
     const observation = { ...this.observationOf(reference, result), ...(place && { place }) };
     const last = observation.findings.length - 1;
     const finding = observation.findings[last];
@@ -114,11 +117,14 @@ export class Updater {
     const unnamed = this.acceptors(observation, last, true).at(0);
     const old = unnamed === undefined ? this.takeStale(finding, reference) : undefined;
     const entry = unnamed?.entry ?? old?.entry ?? this.entryFor(reference, result, finding);
-    const after = isOfLine(finding) ? [] : finding.after;
+    const after = isFailedStatement(finding) ? [] : finding.after;
     this.cover(entry, observation, last, { after, ignoring: old?.one.ignoring ?? [] });
   }
 
-  /** Gives each entry that only one more fault still shows a case for that run, so that its bug has a scenario again. */
+  /**
+   * If an entry's bug now shows only with an added fault or an edit, adds that changed scenario as
+   * a case, so that the bug has a scenario again.
+   */
   addVariants(): void {
     const { file, verifier } = this;
     for (const [entry, found] of verifier.answers) {
@@ -138,7 +144,7 @@ export class Updater {
     }
   }
 
-  /** Takes a test out of the cases that it no longer shows. */
+  /** Removes a test from the further tests (`alsoIn`) of each case that it no longer shows. */
   prune(place: TestBeingMatched, result: TestResult): void {
     const name = this.scenarios.nameOf(place);
     for (const { one } of casesOf(this.file)) {
@@ -150,11 +156,11 @@ export class Updater {
     this.verifier.refresh();
   }
 
-  /** The list as it is saved: without some entries, and without the rates that no case has any more. */
+  /** The list to save: without the `removed` entries, and without rates for unlisted signatures. */
   result(removed: readonly number[]): KnownFile {
     const { format, version, implementation, reports } = this.file;
     const kept = this.file.findings.filter((_, entry) => !removed.includes(entry));
-    const findings = kept.map((entry) => ({ ...entry, cases: entry.cases.map(tidy) }));
+    const findings = kept.map((entry) => ({ ...entry, cases: entry.cases.map(caseForSaving) }));
     const names = kept.flatMap(signaturesOf);
     const rates = this.file.rates?.map((one) => {
       const counts = Object.entries(one.signatures).filter(([name]) => names.includes(name));
@@ -170,7 +176,10 @@ export class Updater {
     };
   }
 
-  /** If a case has accepted a finding before its conversion, it does not need the details that this finding lacks. */
+  /**
+   * Makes a case less specific, if it accepted this violation before the conversion from format 1.
+   * The case loses those of its `details` that the violation lacks.
+   */
   private widen(finding: Finding, ofEntry?: number): void {
     const alike = casesOf(this.file)
       .filter(({ one, entry }) => this.narrowed.has(one) && entry === (ofEntry ?? entry))
@@ -183,8 +192,16 @@ export class Updater {
     this.verifier.refresh();
   }
 
-  /** Makes an entry accept a finding of a test, and first the rules that the finding follows. */
-  private cover(entry: number, observation: Observation, at: number, given: Model): void {
+  /**
+   * Makes an entry accept a run's violation at index `at`, and first the earlier violations on
+   * which that one depends.
+   */
+  private cover(
+    entry: number,
+    observation: TestRunFindings,
+    at: number,
+    given: InheritedFields,
+  ): void {
     const { findings, reference, place } = observation;
     const ofEntry = (index: number, isAnywhere = false): KnownPattern | undefined =>
       this.acceptors(observation, index, isAnywhere).find((one) => one.entry === entry);
@@ -201,7 +218,7 @@ export class Updater {
     }
     if (ofEntry(at) !== undefined) return;
     const { cases } = this.file.findings[entry];
-    // With another seed, the test gets a case of its own, which has that seed.
+    // A test that ran with another seed gets a case of its own, because `alsoIn` stores no seeds.
     const name = reference.seed === undefined ? this.scenarios.nameOf(place) : undefined;
     const unnamed = name === undefined ? undefined : this.caseOf(ofEntry(at, true));
     if (name !== undefined && unnamed !== undefined) {
@@ -222,9 +239,12 @@ export class Updater {
     this.verifier.refresh();
   }
 
-  /** `isAnywhere`: also the cases that would count if they named the test. */
+  /**
+   * The patterns of known bugs that accept a run's violation at index `at`. `isAnywhere` includes
+   * the cases that would accept it if they named the run's test.
+   */
   private acceptors(
-    { findings, place }: Observation,
+    { findings, place }: TestRunFindings,
     at: number,
     isAnywhere = false,
   ): KnownPattern[] {
@@ -236,19 +256,25 @@ export class Updater {
     return acceptingPatternsOf(counting, findings)[at];
   }
 
-  /** Once all cases are verified, each that counts has one pattern, in the order of the list. */
+  /**
+   * The case from which a pattern was made. Once all scenarios have run, each case that accepts
+   * failures has exactly one pattern, in the order of the list.
+   */
   private caseOf(pattern: KnownPattern | undefined): KnownCase | undefined {
     const counting = casesOf(this.file).filter((listed) => this.verifier.counts(listed));
     return pattern && counting[this.verifier.patterns.indexOf(pattern)].one;
   }
 
-  private observationOf(reference: Reference, result: TestResult): Observation {
+  private observationOf(reference: TestReference, result: TestResult): TestRunFindings {
     const place = testAt(this.scenarios.pathOf(reference), result.test);
     return { reference, place, findings: findingsOf(result) };
   }
 
-  /** Removes a case for the same finding that no longer counts, whose entry the new case can take, so that its reason stays. */
-  private takeStale(finding: Finding, { scenario }: Reference) {
+  /**
+   * Removes and returns a case that matches this violation, but no longer accepts failures. The new
+   * case then joins that case's entry, which keeps its reason.
+   */
+  private takeStale(finding: Finding, { scenario }: TestReference) {
     const { stale } = this.verifier;
     const old = casesOf(this.file).find(
       ({ one, entry }) =>
@@ -263,9 +289,11 @@ export class Updater {
     return old;
   }
 
-  /** A new entry, unless the same test has begun an entry that nobody has explained yet. */
+  /**
+   * The index of a new entry, or of an unexplained entry that the same test has already started.
+   */
   private entryFor(
-    reference: Reference,
+    reference: TestReference,
     { failure, tolerated }: TestResult,
     finding: Finding,
   ): number {
@@ -283,8 +311,10 @@ export class Updater {
   }
 }
 
-function tidy({ line: _line, ...one }: KnownCase): KnownCase {
-  const fields = Object.entries(one).sort(([a], [b]) => ORDER.indexOf(a) - ORDER.indexOf(b));
+function caseForSaving({ line: _line, ...one }: KnownCase): KnownCase {
+  const fields = Object.entries(one).sort(
+    ([a], [b]) => FIELD_ORDER.indexOf(a) - FIELD_ORDER.indexOf(b),
+  );
   // The first spread sets the order of the fields.
   return { ...Object.fromEntries(fields), ...one };
 }

@@ -1,5 +1,7 @@
-// An entry counts until its scenarios show that it is fixed, so that it cannot hide another bug afterwards. Scenarios
-// take time, so an entry is trusted until a result relies on it. If the entry then expires, that run is repeated.
+// Verifies a list of known bugs against its scenarios. An entry counts, which means that it accepts
+// failures, until its scenarios show that it is fixed. It then expires, so that it cannot hide
+// another bug. Scenarios take time, so an entry is verified only once a result relies on it. If the
+// entry then expires, that run is repeated.
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
@@ -22,52 +24,67 @@ import {
   type Variation,
 } from '../../../sim/index.ts';
 import type { FaultSearch } from '../failures/more-faults.ts';
-import { type Checks, isKilled, onlyWarns } from '../failures/recheck-run.ts';
-import type { Recheck, Search } from '../failures/recheck.ts';
-import { casesOf, formsOf, isOfLine, type Listed, patternOf, restate, runKeyOf } from './cases.ts';
-import { recheckEntry, searchFor } from './entry-recheck.ts';
+import { type RuleSettings, isKilled, onlyWarns } from '../failures/recheck-run.ts';
+import type { Recheck, RandomRunEvidence } from '../failures/recheck.ts';
+import {
+  casesOf,
+  patternsOfCase,
+  isFailedStatement,
+  type ListedCase,
+  patternOf,
+  rewriteCase,
+  runKeyOf,
+} from './cases.ts';
+import { recheckEntry, shortestSessionToRuleOut } from './entry-recheck.ts';
 import type { KnownCase, KnownFile } from './format.ts';
 import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
 import { testAt } from './suite-tests.ts';
 
-/** What the scenario of a case does instead, on its own seed. */
-export interface Stale {
+/**
+ * A case is stale if its scenario no longer shows it on its own seed. This says what happens
+ * instead.
+ */
+export interface StaleReason {
   readonly problem: string;
   readonly passes?: true;
 }
 
 /** A run of the scenario of a case. */
-export interface Trial extends Listed {
+export interface CaseRun extends ListedCase {
   readonly test: TestCase;
   readonly result: TestResult;
 }
 
 export class Verifier {
-  /** The cases that count, and those that are trusted so far. The array stays the same. */
+  /** The patterns of the cases that have not been found fixed. The array is updated in place. */
   readonly patterns: KnownPattern[] = [];
-  /** Rises whenever a pattern is taken back. */
+  /** Increases whenever a pattern stops accepting failures, as when its bug is found fixed. */
   revision = 0;
   /** The cases that their scenarios have shown, each with the name of its test. */
   readonly shown = new Map<KnownCase, string>();
-  readonly stale = new Map<KnownCase, Stale>();
-  /** By entry, for the entries whose cases are all stale. An entry that is fixed has expired. */
+  readonly stale = new Map<KnownCase, StaleReason>();
+  /**
+   * By entry: whether its bug is fixed. Only for entries that none of their own scenarios shows.
+   */
   readonly answers = new Map<number, Recheck<KnownCase>>();
-  /** The panics that their own scenarios now show in other words. */
+  /** The listed panics that their own scenarios now show with another message. */
   readonly inexact: InexactPanicMatch[] = [];
-  /** By entry: a failure that fits it, and the scenario that leads there with one more fault. */
+  /**
+   * By entry: a matching failure that occurred with one more fault, and the scenario of that run.
+   */
   readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownCase }>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
-  private readonly checks: Checks;
+  private readonly checks: RuleSettings;
   /** Why no run of this command can show that an entry is fixed. */
   private readonly doubt: string | undefined;
-  private readonly trials = new Map<string, Trial>();
-  /** By scenario and seed, because the cases of an entry often share a scenario. */
+  private readonly trials = new Map<string, CaseRun>();
+  /** Cached results by scenario and seed, because the cases of an entry often share a scenario. */
   private readonly reruns = new Map<string, TestResult>();
   private queue: Promise<unknown> = Promise.resolve();
 
-  constructor(file: KnownFile, scenarios: Scenarios, checks: Checks, doubt?: string) {
+  constructor(file: KnownFile, scenarios: Scenarios, checks: RuleSettings, doubt?: string) {
     this.file = file;
     this.scenarios = scenarios;
     this.checks = checks;
@@ -75,42 +92,53 @@ export class Verifier {
     this.refresh();
   }
 
-  /** Runs the scenarios of some cases, unless that was done. Calls wait for each other, because they share the adapter. */
-  verify(isWanted: (listed: Listed) => boolean, signal?: AbortSignal): Promise<void> {
+  /**
+   * Runs the scenarios of the wanted cases, unless they have run already. Calls wait for each
+   * other, because they share the adapter.
+   */
+  verify(isWanted: (listed: ListedCase) => boolean, signal?: AbortSignal): Promise<void> {
     return this.inTurn(() => this.verifyNow(isWanted, signal));
   }
 
-  /** Asks again about an undecided entry, after random runs that have not shown it. */
-  searched(entry: number, search: Search, signal: AbortSignal) {
+  /** Rechecks an undecided entry after a fuzz session that has not shown its bug. */
+  searched(entry: number, search: RandomRunEvidence, signal: AbortSignal) {
     return this.inTurn(() => this.decide(entry, signal, search));
   }
 
-  /** Whether a case accepts failures. Without a scenario, nothing could ever show that it is fixed. */
-  counts({ one, entry }: Listed): boolean {
+  /**
+   * Whether a case accepts failures. A case whose scenario cannot be run does not, because nothing
+   * could ever show that it is fixed.
+   */
+  counts({ one, entry }: ListedCase): boolean {
     if (this.answers.get(entry)?.answer === 'fixed') return false;
     return !this.stale.has(one) || this.trialOf(one) !== undefined;
   }
 
-  /** Whether some of an entry's scenarios have missed it, and the others have not all had their turn. */
+  /**
+   * Whether an entry awaits a verdict: some of its scenarios missed the bug, and none has shown it.
+   */
   isPending(entry: number): boolean {
     const { cases } = this.file.findings[entry];
     if (this.answers.has(entry) || cases.some((one) => this.shown.has(one))) return false;
     return cases.some((one) => this.stale.has(one));
   }
 
-  trialOf(one: KnownCase): Trial | undefined {
+  trialOf(one: KnownCase): CaseRun | undefined {
     return this.trials.get(runKeyOf(one));
   }
 
-  /** Whether the command's --fail-on lets a listed rule only warn. The checks then see other findings in the same run. */
+  /**
+   * Whether the command's `--fail-on` turns the rule of some known bug into a mere warning. The
+   * same run then records different violations.
+   */
   get isLooser(): boolean {
     const { file, checks } = this;
     if (checks.failOn === undefined) return false;
     return casesOf(file).some(({ one }) => onlyWarns(patternOf(one), checks));
   }
 
-  /** The scenarios that have ended in a failure that users of the cluster see, and that the list does not have. */
-  unlistedOutcomes(): Trial[] {
+  /** The runs of scenarios that ended in a user-visible failure that the list does not have. */
+  unlistedOutcomes(): CaseRun[] {
     if (this.file.version === 1 || this.isLooser) return [];
     const firsts = casesOf(this.file).filter(({ one }) => this.trialOf(one)?.one === one);
     return firsts
@@ -123,7 +151,10 @@ export class Verifier {
       });
   }
 
-  /** Brings `patterns` up to date with the list. Only a verified case knows its test, which the others do not need yet. */
+  /**
+   * Rebuilds `patterns` from the list. A case that applies only in its own test is left out until
+   * its scenario has run, because only then is the test's name known.
+   */
   refresh(): void {
     const counting = casesOf(this.file).flatMap((listed) => {
       if (!this.counts(listed)) return [];
@@ -135,12 +166,12 @@ export class Verifier {
     this.patterns.splice(0, Infinity, ...counting);
   }
 
-  patternsOf({ one, entry }: Listed, test: string): KnownPattern[] {
+  patternsOf({ one, entry }: ListedCase, test: string): KnownPattern[] {
     const { version } = this.file;
     const own = { entry, test, path: this.scenarios.pathOf(one) };
     const newer = version === 1 ? {} : { version: 2 as const, ...this.scenarios.namedBy(one) };
     const rated = (this.file.rates?.length ?? 0) > 0 && { isRated: true };
-    return formsOf(one, version).map((form) => ({ ...form, ...own, ...newer, ...rated }));
+    return patternsOfCase(one, version).map((form) => ({ ...form, ...own, ...newer, ...rated }));
   }
 
   private inTurn(work: () => Promise<void>): Promise<void> {
@@ -149,11 +180,12 @@ export class Verifier {
     return done;
   }
 
-  private async verifyNow(isWanted: (listed: Listed) => boolean, signal?: AbortSignal) {
-    // In version 1, a stale case may depend on any case that has moved.
+  private async verifyNow(isWanted: (listed: ListedCase) => boolean, signal?: AbortSignal) {
+    // In format 1, a case that its scenario no longer shows may depend on any case that has been
+    // rewritten, so run the scenarios of all cases.
     const isDoubted = (entry: number): boolean =>
       this.file.version === 1 ? this.revision + this.stale.size > 0 : this.isPending(entry);
-    const isOpen = (listed: Listed): boolean =>
+    const isOpen = (listed: ListedCase): boolean =>
       !this.shown.has(listed.one) &&
       !this.stale.has(listed.one) &&
       (isWanted(listed) || isDoubted(listed.entry));
@@ -169,7 +201,7 @@ export class Verifier {
       if (this.isPending(entry)) await this.decide(entry, signal);
   }
 
-  private async decide(entry: number, signal?: AbortSignal, search?: Search) {
+  private async decide(entry: number, signal?: AbortSignal, search?: RandomRunEvidence) {
     const { cases } = this.file.findings[entry];
     if (this.doubt !== undefined) {
       const next = { kind: 'all-checks', scenario: cases[0] } as const;
@@ -178,9 +210,9 @@ export class Verifier {
     const found = await recheckEntry({
       cases,
       checks: this.checks,
-      search: search ?? searchFor(this.file, entry),
+      search: search ?? shortestSessionToRuleOut(this.file, entry),
       signal,
-      // What other runs meet is no reason to accept it: see `standingOf`.
+      // A similar failure in another run does not decide the entry: see `entryVerdictsOf`.
       isMetElsewhere: false,
       testOf: (one) => this.scenarios.testOf(one),
       run: (one, seed) => this.rerun(one, seed, signal),
@@ -188,7 +220,7 @@ export class Verifier {
         attributionsIn(this.rulesFor(own), result).some(({ entries }) => entries.includes(entry)) ||
         cases.some(
           (one) =>
-            isOfLine(one) &&
+            isFailedStatement(one) &&
             one.scenario === own.scenario &&
             this.shownBy({ one, entry }, result) !== undefined,
         ),
@@ -213,7 +245,7 @@ export class Verifier {
         : { scenario, ...this.scenarios.runOf(scenario, test, known) };
     });
     const specific = this.rulesFor(cases[0]).filter(isRecognizableInAnyTest);
-    const bearingOf = (
+    const reproductionOf = (
       one: KnownCase,
       result: TestResult,
       variation: Variation,
@@ -224,15 +256,18 @@ export class Verifier {
         for (const other of entries) this.metWithFaults.set(other, { finding, scenario: one });
       return reproductionOfKnownBug(entry, patterns, result, variation);
     };
-    return { modules: this.scenarios.modules, scenarios, bearingOf, signal };
+    return { modules: this.scenarios.modules, scenarios, reproductionOf, signal };
   }
 
-  /** The cases for a run that is like a scenario: those that count anywhere, and those of that scenario. */
+  /**
+   * The known bugs that apply when a case's scenario runs with an added fault or an edit: those
+   * that apply in any test and those of that scenario, without failed statements.
+   */
   rulesFor(one: KnownCase): KnownPattern[] {
     const path = this.scenarios.pathOf(one);
     return this.listedFor(one).filter(
       (pattern) =>
-        !isOfLine(pattern) && (isRecognizableInAnyTest(pattern) || pattern.path === path),
+        !isFailedStatement(pattern) && (isRecognizableInAnyTest(pattern) || pattern.path === path),
     );
   }
 
@@ -246,8 +281,8 @@ export class Verifier {
     return result;
   }
 
-  /** Returns a sentence if the scenario cannot be run. */
-  private async attempt(listed: Listed, signal?: AbortSignal): Promise<Trial | string> {
+  /** Runs a case's scenario. Returns the reason if it cannot be run. */
+  private async attempt(listed: ListedCase, signal?: AbortSignal): Promise<CaseRun | string> {
     const { one } = listed;
     const test = this.scenarios.testOf(one);
     if (typeof test === 'string') return test;
@@ -256,7 +291,9 @@ export class Verifier {
     return trial;
   }
 
-  /** An adapter can end for reasons of its machine, so a crash that is not listed counts only if it repeats. */
+  /**
+   * An adapter can die for reasons outside its code, so a run with an unlisted crash is repeated.
+   */
   private async run(one: KnownCase, test: TestCase, signal?: AbortSignal, seed?: string) {
     const { place, patterns, known } = this.knownFor(one, test);
     const result = await this.scenarios.run(one, test, known, signal, seed);
@@ -265,7 +302,7 @@ export class Verifier {
     return this.scenarios.run(one, test, known, signal, seed);
   }
 
-  /** The first runs of the cases that are not verified yet. */
+  /** The runs that are still needed: one for each case whose scenario has not run yet. */
   openRuns(): ScenarioRun[] {
     return casesOf(this.file).flatMap(({ one }) => {
       const test = this.trialOf(one) === undefined ? this.scenarios.testOf(one) : '';
@@ -278,11 +315,14 @@ export class Verifier {
   private knownFor(one: KnownCase, test: TestCase) {
     const place = testAt(this.scenarios.pathOf(one), test.name);
     const patterns = patternsApplyingIn(this.listedFor(one), place);
-    const known = { rules: patternsWithRules(patterns), lines: patterns.filter(isOfLine) };
+    const known = { rules: patternsWithRules(patterns), lines: patterns.filter(isFailedStatement) };
     return { place, patterns, known };
   }
 
-  /** A scenario runs with stale cases too, so that its result does not depend on which others have run. */
+  /**
+   * The patterns of all cases, including those that their scenarios no longer show, so that a
+   * scenario's result does not depend on which other scenarios have run.
+   */
   private listedFor({ scenario }: KnownCase): KnownPattern[] {
     return casesOf(this.file).flatMap((listed) => {
       const test = listed.one.scenario === scenario ? this.scenarios.testOf(listed.one) : '';
@@ -290,28 +330,31 @@ export class Verifier {
     });
   }
 
-  private judge(listed: Listed, { result }: Trial): void {
+  private judge(listed: ListedCase, { result }: CaseRun): void {
     const { one } = listed;
     this.locate(listed, result);
     const found = this.shownBy(listed, result);
     if (found !== undefined) {
-      // A line that was reworded takes its present text.
+      // If the statement was reworded, the case takes its current text.
       if (!matchesFinding(patternOf(one), found))
-        restate(one, this.file.version === 1 ? found : { ...found, after: [] });
+        rewriteCase(one, this.file.version === 1 ? found : { ...found, after: [] });
       this.shown.set(one, result.test);
       return;
     }
     const moved = this.file.version === 1 && movedFinding(patternOf(one), findingsOf(result));
-    if (!moved) return void this.stale.set(one, insteadOf(result));
-    restate(one, moved);
-    // Once a case has moved, scenarios run further.
+    if (!moved) return void this.stale.set(one, staleReasonOf(result));
+    rewriteCase(one, moved);
+    // With the changed case, other scenarios may run further, so discard all results.
     for (const known of [this.trials, this.reruns, this.shown, this.stale, this.answers])
       known.clear();
     this.revision += 1;
   }
 
-  /** A panic takes the function and line at which its scenario ends today. That place tells the panic from other assertions, in a list of any age. */
-  private locate({ one, entry }: Listed, result: TestResult): void {
+  /**
+   * Updates a listed panic with the function and line at which its scenario now ends. That location
+   * distinguishes the panic from other assertions, however old the list is.
+   */
+  private locate({ one, entry }: ListedCase, result: TestResult): void {
     const [listed, { finding }] = [patternOf(one), result.failure ?? {}];
     if (finding?.site === undefined || !isStillListedPanic(listed, finding)) return;
     const place = { site: finding.site, ...(finding.line && { line: finding.line }) };
@@ -321,13 +364,13 @@ export class Verifier {
     if (message !== undefined) this.inexact.push({ entry, message });
   }
 
-  private shownBy(listed: Listed, result: TestResult): Finding | undefined {
+  private shownBy(listed: ListedCase, result: TestResult): Finding | undefined {
     const { one } = listed;
     const findings = findingsOf(result);
     const own = this.patternsOf(listed, result.test);
-    if (isOfLine(one)) {
+    if (isFailedStatement(one)) {
       const tidy = (line: Finding): Finding => ({ ...line, rule: this.scenarios.tidy(line.rule) });
-      const line = findings.find(isOfLine);
+      const line = findings.find(isFailedStatement);
       if (line === undefined) return undefined;
       const isSame = (form: Finding): boolean =>
         matchesFinding(form, line) || matchesFinding(tidy(form), tidy(line));
@@ -338,7 +381,7 @@ export class Verifier {
   }
 }
 
-function insteadOf({ failure, skipped, unreached }: TestResult): Stale {
+function staleReasonOf({ failure, skipped, unreached }: TestResult): StaleReason {
   if (skipped !== undefined) return { problem: `it is skipped: ${skipped.reason}` };
   if (failure === undefined && unreached !== undefined)
     return { problem: `it is inconclusive: ${unreachedText(unreached)}` };

@@ -1,5 +1,5 @@
-// The files of a page as one compressed file. The gallery has an engine for each bug, and these are
-// almost equal, so they take a twentieth of the space together.
+// Packs the files of the browser viewer into one compressed archive. The bug gallery has a nearly
+// identical engine for each bug, so compressing them together takes a twentieth of the space.
 
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 
@@ -14,7 +14,7 @@ export function archiveOf(files: PageFiles): Buffer {
   return brotliCompressSync(JSON.stringify([...files]), { params });
 }
 
-/** Errors: throws if it is damaged. */
+/** Unpacks an archive. Errors: throws if the archive is damaged. */
 export function filesIn(archive: Uint8Array): PageFiles {
   return new Map(JSON.parse(brotliDecompressSync(archive).toString()) as [string, string][]);
 }

@@ -1,4 +1,5 @@
-// Reads the built page. The package contains it; a clone builds it when it is missing or older than its sources.
+// Reads the built files of the browser viewer. The package contains them, and a clone builds them
+// when they are missing or older than their sources.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,10 +12,13 @@ import { isCurrent } from './stamp.ts';
 
 const BUILDER = 'apps/web/build/main.ts';
 
-type Form = 'viewer' | 'playground';
+type PageKind = 'viewer' | 'playground';
 
-/** The viewer has only `index.html`, which is a template. Errors: a `UsageError` if it cannot be built or read. */
-export async function builtPage(form: Form, root = packageRoot()): Promise<PageFiles> {
+/**
+ * The built files of the viewer or the playground. The viewer has only `index.html`, which is a
+ * template. Errors: a `UsageError` if the files cannot be built or read.
+ */
+export async function builtPage(form: PageKind, root = packageRoot()): Promise<PageFiles> {
   const file = `dist/${form}.br`;
   const isClone = existsSync(join(root, BUILDER));
   const isBuilt = (): boolean =>
@@ -30,7 +34,7 @@ export async function builtPage(form: Form, root = packageRoot()): Promise<PageF
   }
 }
 
-async function build(form: Form, root: string): Promise<void> {
+async function build(form: PageKind, root: string): Promise<void> {
   process.stderr.write('building the viewer …\n');
   const builder = spawn(process.execPath, ['--import', 'tsx', BUILDER, form], {
     cwd: root,

@@ -1,4 +1,5 @@
-// Decides what the page of a test carries: only its scenario, or also its events.
+// Decides what a test's HTML page embeds: only the scenario, which the page then runs itself, or
+// also the recorded events.
 
 import { strictnessLines, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import type { RandomRun } from '../../../fuzz/index.ts';
@@ -16,7 +17,7 @@ import {
   scenarioOf,
 } from '../../web/data/index.ts';
 import type { Engine } from '../engine-loader.ts';
-import { executeTest, explainTest } from '../execute.ts';
+import { executeTest, withFailureCause } from '../execute.ts';
 import { UsageError } from '../exit.ts';
 import { otherLibraryNote } from '../other-library.ts';
 import { packageVersion } from '../version.ts';
@@ -25,17 +26,17 @@ import { packageVersion } from '../version.ts';
 const PREVIEW_EVENTS = 50_000;
 
 /** A test that has run. */
-export interface Finished {
+export interface FinishedTest {
   readonly test: TestCase;
   readonly result: TestResult;
   readonly replay: Replay;
-  /** Whether it ran with limits that the page does not know. */
+  /** Whether the test ran with custom limits, which the viewer would not apply if it reran it. */
   readonly hasOwnLimits?: boolean;
 }
 
-/** What its page carries. Runs the test again if the result does not have its events. */
+/** The data that a test's page embeds. Runs the test again if the result lacks its events. */
 export async function carriedRun(
-  finished: Finished,
+  finished: FinishedTest,
   engine: Engine,
   signal: AbortSignal,
 ): Promise<CarriedRun> {
@@ -44,7 +45,7 @@ export async function carriedRun(
   const window = new EventWindow();
   const notices: string[] = [];
   let nodes = failure?.state.length ?? 0;
-  // It threw or hung, and would do so again.
+  // The run threw or hung, and would do so again.
   const isLost = failure?.property?.source === 'internal' && nodes === 0;
   if (isLost || failure?.events.at(0)?.i === 0) window.add(failure?.events ?? []);
   else {
@@ -63,16 +64,16 @@ export async function carriedRun(
   const note = otherLibraryNote(test, engine.implementation);
   if (note !== undefined) notices.push(`${note[0].toUpperCase()}${note.slice(1)}.`);
   const implementation = testedName(replay.tested, engine.implementation);
-  // The page limits its time, so it might not reach the end of a long run.
+  // The page has a time limit, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
-  // The page takes the edition from the text alone.
+  // The viewer can rerun a test only if, among other things, no option or project set its edition.
   const isComputable =
     implementation === null &&
     (replay.tested?.edition ?? replay.tested?.projectEdition) === undefined &&
     failure?.doubt === undefined &&
     !(hasOwnLimits || isLost || isLong);
   const scenario = scenarioOf(test, seed);
-  // Recorded events name the lines of the file, so they go only with its own text.
+  // Recorded events refer to line numbers, so the text must not change if they are embedded.
   const text = isComputable ? withStrictness(scenario.text, test, replay.tested) : scenario.text;
   const isPreview = isComputable && text === scenario.text && window.count > PREVIEW_EVENTS;
   return {
@@ -86,7 +87,7 @@ export async function carriedRun(
   };
 }
 
-/** The text of a file, with the lines that make its test end as it did with `--fail-on`, `--waive` and `--stage`. */
+/** Inserts the lines that give a file's test the effect of `--fail-on`, `--waive` and `--stage`. */
 function withStrictness(
   text: string,
   test: TestCase,
@@ -108,13 +109,13 @@ function withStrictness(
   );
 }
 
-/** A random run that has ended, as the scenario of its statements, so that each fault has a line on the page. */
+/** Converts a finished random run to a scenario, so that each fault has a line on the page. */
 export async function asScenario(
   run: RandomRun,
   replay: Replay,
   engine: Engine,
   signal: AbortSignal,
-): Promise<Finished> {
+): Promise<FinishedTest> {
   const { tests } = engine.parseFile('ticket.raft', run.planText(), { read: () => undefined });
   const test = tests.at(0);
   if (test === undefined)
@@ -123,6 +124,6 @@ export async function asScenario(
       'record it with replay --trace-out trace.jsonl, and view that file',
     );
   const ran = await executeTest(engine, test, { seed: run.seed, trace: false }, signal);
-  const result = await explainTest(engine, test, ran, signal, { update: () => undefined });
+  const result = await withFailureCause(engine, test, ran, signal, { update: () => undefined });
   return { test, result, replay };
 }

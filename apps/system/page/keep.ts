@@ -3,19 +3,25 @@
 import type { Replay } from '../../../sim/view/index.ts';
 import type { Engine } from '../engine-loader.ts';
 import type { Host } from '../host.ts';
-import type { Finished } from './carry.ts';
+import type { FinishedTest } from './carry.ts';
 
-/** Writes the page of a test if it failed. Returns its `replay`, which then names the page. */
-export type KeepPage = (finished: Finished) => Promise<Replay>;
+/**
+ * Writes the HTML page of a test if it failed. Returns the test's `replay` with the page's path.
+ */
+export type KeepPage = (finished: FinishedTest) => Promise<Replay>;
 
-/** Prepares the folder and the viewer, so that a mistake shows before a long run. Undefined without `html`. Errors: a `UsageError`. */
+/**
+ * Returns the function that writes a page for each failure, or undefined without `--html`. It first
+ * creates the folder and builds the viewer, so that a problem with either shows before a long run.
+ * Errors: a `UsageError`.
+ */
 export async function pageKeeper(
   { html: pages }: { readonly html?: string | undefined },
   engine: Engine,
   { folder, interrupted }: Pick<Host, 'folder' | 'interrupted'>,
 ): Promise<KeepPage | undefined> {
   if (pages === undefined) return undefined;
-  // Loaded here, so that other runs start without them.
+  // Import these modules late, so that commands without `--html` start faster.
   const { builtPage } = await import('./built.ts');
   const { carriedRun } = await import('./carry.ts');
   const { freePage, makePagesFolder, writeViewer } = await import('./write.ts');

@@ -1,9 +1,12 @@
-// Whether a build of the page still matches its sources.
+// Checks whether a build of the browser viewer still matches its sources.
 
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The paths below `root` with the times of their last change. The lock files stand for the packages. */
+/**
+ * JSON with the modification time of each path below `root`. Files in node_modules are left out,
+ * because the lock files cover them.
+ */
 export function stampOf(root: string, paths: readonly string[]): string {
   const own = [...new Set(paths)].filter((path) => !path.includes('node_modules/'));
   const changed = (path: string): number =>
@@ -11,7 +14,10 @@ export function stampOf(root: string, paths: readonly string[]): string {
   return JSON.stringify(Object.fromEntries(own.map((path) => [path, changed(path)])));
 }
 
-/** Whether nothing has changed since `file` was written from `stampOf`. False if it is missing or damaged. */
+/**
+ * Whether the paths in `file`, which holds a result of `stampOf`, still have the same modification
+ * times. False if `file` is missing or damaged.
+ */
 export function isCurrent(root: string, file: string): boolean {
   try {
     const stamp = readFileSync(join(root, file), 'utf8');

@@ -7,7 +7,7 @@ import { systemReason, UsageError } from '../exit.ts';
 import { freeName } from '../files/free-name.ts';
 import { makeFolder } from '../files/make-folder.ts';
 import { replaceFile } from '../files/replace.ts';
-import { behindLinks } from '../files/target.ts';
+import { followLinks } from '../files/target.ts';
 import { builtPage } from './built.ts';
 
 /** Where pages go unless the user chooses a place. */
@@ -21,7 +21,7 @@ function pageName({ scenario, reproduce }: CarriedRun): string {
   return `${words.join('-').slice(0, 80)}-${hash.digest('hex').slice(0, 8)}.html`;
 }
 
-/** A free name in `pages`. Both are paths from `folder`. */
+/** A free path for a run's page in `pages`. Both paths are relative to `folder`. */
 export function freePage(run: CarriedRun, pages: string, folder: string): string {
   return freeName(join(pages, pageName(run)), folder, 'report');
 }
@@ -45,7 +45,7 @@ export async function writeViewer(run: CarriedRun, file: string, folder: string)
   const template = (await builtPage('viewer')).get('index.html') ?? '';
   makePagesFolder(dirname(file), folder);
   replaceFile(
-    behindLinks(resolve(folder, file)),
+    followLinks(resolve(folder, file)),
     template.replace(RUN_SLOT, await packRun(run)),
     file,
   );

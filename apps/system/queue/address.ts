@@ -6,19 +6,22 @@ import { UsageError } from '../exit.ts';
 
 export const QUEUE_VARIABLE = 'WHITEWATER_QUEUE';
 
-const FORM =
+const URL_FORMAT_HINT =
   'it looks like redis://HOST or rediss://USER:PASSWORD@HOST:PORT/DATABASE; in a password, write / as %2F, and likewise # ? and %';
 
-type Place = Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls'>;
+type RedisEndpoint = Pick<RedisOptions, 'host' | 'port' | 'db' | 'username' | 'password' | 'tls'>;
 
 export class Address {
   /** The URL without user and password. */
   readonly shown: string;
-  /** What to give `--queue` in a command that is printed: true stands for the variable. */
+  /** The value of `--queue` in a printed command. True means that the URL is in the environment. */
   readonly again: string | true;
-  readonly #options: Place;
+  readonly #options: RedisEndpoint;
 
-  /** `typed`: a URL, or true for that in the environment. Errors: a `UsageError`, which does not quote the URL. */
+  /**
+   * `typed` is a URL, or true to take the URL from the environment. Errors: a `UsageError`, which
+   * does not quote the URL.
+   */
   constructor(typed: string | true) {
     const text = typed === true ? (process.env[QUEUE_VARIABLE] ?? '') : typed;
     // Adapters inherit the environment, and what they print can end up in a report.
@@ -36,22 +39,22 @@ export class Address {
       this.again = typed === true || url.username + url.password !== '' ? true : this.shown;
     } catch {
       const where = typed === true ? `the variable ${QUEUE_VARIABLE}` : 'the value of --queue';
-      throw new UsageError(`${where} is not the URL of a Redis server`, FORM);
+      throw new UsageError(`${where} is not the URL of a Redis server`, URL_FORMAT_HINT);
     }
   }
 
-  options(): Place {
+  options(): RedisEndpoint {
     return this.#options;
   }
 
-  /** A server may quote what it was sent. */
+  /** Hides the password in a text, because a server's error may quote what it was sent. */
   masked(text: string): string {
     const { password } = this.#options;
     return password === undefined ? text : text.replaceAll(password, '***');
   }
 }
 
-function optionsOf(url: URL): Place {
+function optionsOf(url: URL): RedisEndpoint {
   const { protocol, hostname, port, pathname, username, password, search, hash } = url;
   const isValid = /^rediss?:$/.test(protocol) && /^(\/\d{0,4})?$/.test(pathname);
   if (!isValid || hostname === '' || search + hash !== '') throw new RangeError('not Redis');

@@ -6,32 +6,35 @@ import type { Redis } from 'ioredis';
 import { UsageError } from '../exit.ts';
 import { type Address, QUEUE_VARIABLE } from './address.ts';
 
-/** All keys begin with it. */
+/** The prefix of all Redis keys. */
 export const PREFIX = 'whitewater';
-/** Milliseconds for the first answer, between two attempts to connect again, and for an orderly end. */
+/** Milliseconds to wait for the first answer, between reconnects, and for a clean shutdown. */
 const FIRST_ANSWER_MS = 10_000;
 export const RETRY_MS = 250;
 const CLOSE_MS = 3_000;
 
-/** Which queue, and how long to wait for others. */
+/** The queue to use, and how long to wait for Redis or for workers. */
 export interface QueueOptions {
   readonly address: Address;
   readonly name: string;
   readonly patienceMs: number;
-  /** Gets a sentence when something happens that needs no action yet. */
+  /** Called with a message when something happens that needs no action yet. */
   readonly note: (text: string) => void;
 }
 
-/** Once it has worked, it connects again by itself for as long as it is open, and commands wait for that. */
+/**
+ * A connection to Redis. After its first success it reconnects until it is closed, and Redis
+ * commands wait meanwhile.
+ */
 export class Connection {
   readonly bull: typeof Bull;
   readonly redis: Redis;
   private readonly options: QueueOptions;
   private state: 'new' | 'up' | 'down' | 'closed' = 'new';
-  /** Why it is not up. */
+  /** The last connection error, until the connection is up again. */
   private error: Error | undefined;
 
-  /** Errors: a `UsageError` if the packages are missing, or Redis cannot be used. */
+  /** Connects to Redis. Errors: a `UsageError` if packages are missing, or Redis is unusable. */
   static async open(options: QueueOptions): Promise<Connection> {
     const connection = new Connection(options, ...(await loadPackages()));
     const { redis } = connection;
@@ -46,7 +49,7 @@ export class Connection {
     try {
       if (!(await endsWithin(ready, limit))) throw new Error('it does not answer');
     } catch (error) {
-      const mistake = connection.mistakeOf(connection.error ?? error);
+      const mistake = connection.usageErrorOf(connection.error ?? error);
       await connection.close(Promise.resolve());
       throw mistake;
     }
@@ -80,18 +83,18 @@ export class Connection {
     });
   }
 
-  /** A write, which shows whether Redis still takes any. */
+  /** Writes a key, to check that Redis still accepts writes. */
   async probe(): Promise<void> {
     await this.redis.set(`${PREFIX}:probe`, '', 'EX', 60);
   }
 
-  /** The error for a Redis that has not answered for so long. */
+  /** The error for a Redis that has not answered. `words` is the duration as text. */
   silence(words: string): UsageError {
     const why = this.error === undefined ? '' : ` (${this.error.message})`;
-    return this.mistakeOf(new Error(`it has not answered for ${words}${why}`));
+    return this.usageErrorOf(new Error(`it has not answered for ${words}${why}`));
   }
 
-  mistakeOf(error: unknown): UsageError {
+  usageErrorOf(error: unknown): UsageError {
     const { address } = this.options;
     const { message, code = '' } = error as NodeJS.ErrnoException;
     const redis = `Redis at ${address.shown}`;
@@ -132,7 +135,7 @@ export class Connection {
     );
   }
 
-  /** Gives some last work a moment, because Redis may be gone. */
+  /** Waits for the promise `last`, and disconnects. The wait is limited: Redis may be gone. */
   async close(last: Promise<unknown>): Promise<void> {
     this.state = 'closed';
     await endsWithin(last, CLOSE_MS).catch(() => undefined);

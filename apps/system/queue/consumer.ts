@@ -6,24 +6,24 @@ import type { Job } from 'bullmq';
 import { Connection, isRefusal, PREFIX, type QueueOptions, RETRY_MS } from './connection.ts';
 import { enrol, leave, type WorkerCard } from './roster.ts';
 
-/** What a worker makes of a job. Null gives it back. */
-export type Done = { readonly answer: object } | { readonly refused: string } | null;
+/** A worker's result for a job. Null returns the job to the queue. */
+export type JobResult = { readonly answer: object } | { readonly refused: string } | null;
 
 export interface ConsumerOptions extends QueueOptions {
   readonly card: Omit<WorkerCard, 'queue'>;
   /** Ends the worker. */
   readonly signal: AbortSignal;
-  /** Called once, when it has joined. */
+  /** Called once, when the worker has joined the queue. */
   readonly onReady: () => void;
 }
 
 /**
- * Does jobs until the signal comes, and outlasts any absence of Redis. Errors: as `Connection.open`, and what `work`
- * throws; its job goes to another worker then.
+ * Processes jobs until the signal aborts, and survives any outage of Redis. Errors: as
+ * `Connection.open`, and whatever `work` throws, whose job then goes to another worker.
  */
 export async function consume(
   options: ConsumerOptions,
-  work: (data: unknown) => Promise<Done>,
+  work: (data: unknown) => Promise<JobResult>,
 ): Promise<void> {
   const { name, card, note, patienceMs } = options;
   const connection = await Connection.open(options);
@@ -31,13 +31,14 @@ export async function consume(
   const broken = new AbortController();
   const signal = AbortSignal.any([options.signal, broken.signal]);
   setMaxListeners(0, signal);
-  // A job is back in the queue after at most twice this time, well before a command gives up.
+  // A dead worker's job returns to the queue within twice the lock's duration, which is well before
+  // the `fuzz` command gives up.
   const lockDuration = Math.ceil(patienceMs / 6);
   const id = randomUUID();
   let trouble = '';
   const onError = (error: unknown): void => {
     if (!isRefusal(error)) return;
-    const { message, hint } = connection.mistakeOf(error);
+    const { message, hint } = connection.usageErrorOf(error);
     if (trouble !== message) note([message, ...hint].join('; '));
     trouble = message;
   };
@@ -49,7 +50,7 @@ export async function consume(
     const done = await untilAborted(signal, () =>
       work(job.data).catch((error: unknown) => broken.abort(error)),
     );
-    // The signal that ends this worker may have ended its adapter first, which is no finding.
+    // The signal that ends this worker may have ended its adapter first, which is not a failure.
     if (!done || signal.aborted) {
       await job.moveToWait(token).catch(onError);
       throw new bull.WaitingError();
@@ -71,7 +72,10 @@ export async function consume(
   broken.signal.throwIfAborted();
 }
 
-/** Does not wait for work to wind down, because on a busy machine, the connection closes before that. */
+/**
+ * Returns the result of `work`, or null as soon as `signal` aborts. It does not wait for the work
+ * to wind down, because on a busy machine the connection would close first.
+ */
 async function untilAborted<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T | null> {
   if (signal.aborted) return null;
   const ended = new AbortController();

@@ -1,5 +1,6 @@
-// The command's side of a queue: adds jobs, and waits for what becomes of them. A job is removed when its result has
-// arrived. Events bring results at once, and a regular look finds those that were missed and jobs that Redis has lost.
+// The command's side of a queue: adds jobs and waits for their results. A job is removed once its
+// result has arrived. Events deliver results at once, and a regular poll finds missed results and
+// jobs that Redis has lost.
 
 import type { Job, Queue, QueueEvents } from 'bullmq';
 import { counted } from '../../../sim/view/index.ts';
@@ -7,9 +8,9 @@ import { UsageError } from '../exit.ts';
 import { Connection, isRefusal, PREFIX, type QueueOptions } from './connection.ts';
 import { readRoster, type WorkerCard } from './roster.ts';
 
-/** Milliseconds between two looks. */
-const LOOK_MS = 1_000;
-/** Events that Redis keeps, about. They contain results. */
+/** Milliseconds between two polls. */
+const POLL_MS = 1_000;
+/** Roughly how many events Redis keeps. The limit matters because events contain results. */
 const EVENTS_KEPT = 1_000;
 /** Jobs that no command has collected: how many are kept, and for how many seconds. */
 const UNCOLLECTED = { count: 10_000, age: 24 * 3_600 };
@@ -17,20 +18,20 @@ const UNCOLLECTED = { count: 10_000, age: 24 * 3_600 };
 const LOSSES_MAX = 5;
 const KEEP_KEYS =
   'if it evicts keys, turn that off: redis-cli config set maxmemory-policy noeviction';
-/** BullMQ's words for a job whose workers vanished. */
+/** BullMQ's error message for a job whose workers vanished. */
 const STALLED = 'job stalled more than allowable limit';
 
 export type JobOutcome =
   | { readonly kind: 'answer'; readonly answer: unknown }
   | { readonly kind: 'refused'; readonly reason: string }
-  /** Two workers took it, and neither was heard of again. */
+  /** Two workers took the job, and both vanished. */
   | { readonly kind: 'stalled' }
   | { readonly kind: 'withdrawn' };
 
 export interface DispatcherOptions extends QueueOptions {
-  /** Called when a worker of this queue comes or goes. `workers` has the change already. */
+  /** Called when a worker of this queue joins or leaves, after `workers` was updated. */
   readonly onWorker: (change: 'joined' | 'left', card: WorkerCard) => void;
-  /** The error for jobs that have had no worker for so long. `others` work for other queues. */
+  /** Makes the error for jobs that have had no worker for `time`. `others` serve other queues. */
   readonly unserved: (time: string, others: readonly WorkerCard[]) => UsageError;
 }
 
@@ -38,7 +39,7 @@ interface Pending {
   readonly data: object;
   readonly resolve: (outcome: JobOutcome) => void;
   readonly reject: (error: unknown) => void;
-  /** Whether a look has come across it. */
+  /** Whether the job was already pending at an earlier poll. */
   isOld: boolean;
   losses: number;
 }
@@ -53,13 +54,16 @@ export class Dispatcher {
   private readonly removals = new Set<Promise<unknown>>();
   private readonly timer: NodeJS.Timeout;
   private failure: UsageError | undefined;
-  private isLooking = false;
+  private isPolling = false;
   private hasLostJobs = false;
-  /** Counted in looks, so that a machine that slept does not give up when it wakes. */
+  /**
+   * For how long Redis has not answered, and the jobs have had no worker. Both times are added up
+   * poll by poll, so that a machine that slept does not give up on waking.
+   */
   private silentMs = 0;
   private unservedMs = 0;
 
-  /** Errors: as `Connection.open`. */
+  /** Connects to the queue. Errors: a `UsageError` if Redis or its packages cannot be used. */
   static async open(options: DispatcherOptions): Promise<Dispatcher> {
     const connection = await Connection.open(options);
     try {
@@ -68,14 +72,14 @@ export class Dispatcher {
       return new Dispatcher(options, connection, last?.[0] ?? '0-0');
     } catch (error) {
       await connection.close(Promise.resolve());
-      throw connection.mistakeOf(error);
+      throw connection.usageErrorOf(error);
     }
   }
 
   private constructor(options: DispatcherOptions, connection: Connection, lastEventId: string) {
     const { Queue, QueueEvents } = connection.bull;
     const common = { connection: connection.redis, prefix: PREFIX };
-    const onError = (error: unknown): void => this.judge(error);
+    const onError = (error: unknown): void => this.failIfRefusal(error);
     this.options = options;
     this.connection = connection;
     this.queue = new Queue(options.name, {
@@ -85,26 +89,27 @@ export class Dispatcher {
     }).on('error', onError);
     this.events = new QueueEvents(options.name, { ...common, lastEventId })
       .on('completed', ({ jobId, returnvalue }) => this.end(jobId, answerOf(returnvalue)))
-      .on('failed', ({ jobId }) => void this.lookAt(jobId).catch(onError))
-      .on('duplicated', ({ jobId }) => void this.lookAt(jobId).catch(onError))
+      .on('failed', ({ jobId }) => void this.pollJob(jobId).catch(onError))
+      .on('duplicated', ({ jobId }) => void this.pollJob(jobId).catch(onError))
       .on('error', onError);
-    const lookMs = Math.min(LOOK_MS, options.patienceMs / 10);
-    this.timer = setInterval(() => this.watch(lookMs), lookMs);
+    const pollMs = Math.min(POLL_MS, options.patienceMs / 10);
+    this.timer = setInterval(() => this.watch(pollMs), pollMs);
   }
 
   /**
-   * Has a job done. If Redis still has one with this id, that one counts. Errors: a `UsageError` when Redis or the
-   * workers are gone for too long, or Redis takes no more.
+   * Submits a job and waits for its outcome. If Redis still has a job with this id, that job is
+   * used. Errors: a `UsageError` if Redis or the workers are gone for too long, or Redis refuses
+   * the job.
    */
   ask(id: string, data: object): Promise<JobOutcome> {
     if (this.failure !== undefined) return Promise.reject(this.failure);
     return new Promise((resolve, reject) => {
       this.pending.set(id, { data, resolve, reject, isOld: false, losses: 0 });
-      this.add(id, data).catch((error: unknown) => this.judge(error));
+      this.add(id, data).catch((error: unknown) => this.failIfRefusal(error));
     });
   }
 
-  /** Takes back all jobs. A worker finishes one that it has begun. */
+  /** Withdraws all pending jobs. A worker still finishes a job that it has begun. */
   withdraw(): void {
     for (const id of [...this.pending.keys()]) this.end(id, { kind: 'withdrawn' });
   }
@@ -116,7 +121,7 @@ export class Dispatcher {
     await this.connection.close(Promise.allSettled(last).then(() => this.queue.close()));
   }
 
-  /** Reads which workers there are. Returns those of other queues. */
+  /** Refreshes `workers` from the roster. Returns the workers of other queues. */
   async readWorkers(): Promise<WorkerCard[]> {
     const { name, onWorker } = this.options;
     const all = [...(await readRoster(this.connection.redis))];
@@ -141,31 +146,31 @@ export class Dispatcher {
     job.resolve(outcome);
   }
 
-  private watch(lookMs: number): void {
+  private watch(pollMs: number): void {
     const { patienceMs } = this.options;
-    this.silentMs += lookMs;
+    this.silentMs += pollMs;
     if (this.silentMs >= patienceMs) this.fail(this.connection.silence(timeText(patienceMs)));
-    if (this.isLooking || this.failure !== undefined) return;
-    this.isLooking = true;
-    void this.look(lookMs)
-      .catch((error: unknown) => this.judge(error))
-      .finally(() => (this.isLooking = false));
+    if (this.isPolling || this.failure !== undefined) return;
+    this.isPolling = true;
+    void this.poll(pollMs)
+      .catch((error: unknown) => this.failIfRefusal(error))
+      .finally(() => (this.isPolling = false));
   }
 
-  private async look(lookMs: number): Promise<void> {
+  private async poll(pollMs: number): Promise<void> {
     const { patienceMs, unserved } = this.options;
     await this.connection.probe();
     const others = await this.readWorkers();
     this.silentMs = 0;
     const isUnserved = this.workers.size === 0 && this.pending.size > 0;
-    this.unservedMs = isUnserved ? this.unservedMs + lookMs : 0;
+    this.unservedMs = isUnserved ? this.unservedMs + pollMs : 0;
     if (this.unservedMs >= patienceMs) return this.fail(unserved(timeText(patienceMs), others));
     const old = [...this.pending].filter(([, { isOld }]) => isOld);
     for (const job of this.pending.values()) job.isOld = true;
-    await Promise.all(old.map(([id]) => this.lookAt(id)));
+    await Promise.all(old.map(([id]) => this.pollJob(id)));
   }
 
-  private async lookAt(id: string): Promise<void> {
+  private async pollJob(id: string): Promise<void> {
     if (!this.pending.has(id)) return;
     const job = await this.queue.getJob(id);
     if (job === undefined || (await isOrphan(job))) return this.addAgain(id);
@@ -174,7 +179,7 @@ export class Dispatcher {
   }
 
   private async addAgain(id: string): Promise<void> {
-    // A job cannot be removed while a worker has its lock, so it waits for a later look.
+    // A job cannot be removed while a worker holds its lock, so it waits for a later poll.
     if (!this.pending.has(id) || (await this.queue.remove(id)) === 0) return;
     const job = this.pending.get(id);
     if (job === undefined) return;
@@ -189,12 +194,12 @@ export class Dispatcher {
     await this.add(id, job.data);
   }
 
-  /** Anything but a refusal is left to the next look. */
-  private judge(error: unknown): void {
-    if (isRefusal(error)) this.fail(this.connection.mistakeOf(error));
+  /** Fails if Redis has refused a command. Any other error is left to the next poll. */
+  private failIfRefusal(error: unknown): void {
+    if (isRefusal(error)) this.fail(this.connection.usageErrorOf(error));
   }
 
-  /** The jobs stay in Redis, for the command that continues. */
+  /** Rejects all pending jobs. They stay in Redis, so that a repeated command can pick them up. */
   private fail({ message, hint }: UsageError): void {
     this.failure ??= new UsageError(message, ...hint, 'then repeat this command, and it continues');
     for (const { reject } of this.pending.values()) reject(this.failure);
@@ -203,8 +208,9 @@ export class Dispatcher {
 }
 
 /**
- * Redis evicts key by key, and a job is a record and an id in a list. A record that no list names is never taken. A worker
- * that takes an id without a record makes an empty one, which has no name.
+ * Whether Redis has evicted half of a job. A job is a record plus an id in a list, and Redis evicts
+ * key by key. A record that no list names is never taken. A worker that takes an id without a
+ * record creates an empty record, which has no name.
  */
 async function isOrphan(job: Job): Promise<boolean> {
   if (job.name !== PREFIX) return true;

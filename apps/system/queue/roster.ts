@@ -1,4 +1,5 @@
-// Which workers are there. Each has a key that expires unless the worker renews it, so no clocks are compared.
+// The roster of live workers. Each has a key that expires unless the worker renews it, so no clocks
+// are compared.
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Check } from '@sinclair/typebox/value';
@@ -7,16 +8,16 @@ import { PREFIX } from './connection.ts';
 
 const ROSTER = `${PREFIX}:workers`;
 
-const Card = Type.Object({
-  /** Its machine and process. */
+const WorkerCardSchema = Type.Object({
+  /** The worker's machine and process. */
   name: Type.String({ maxLength: 300 }),
   jobs: Type.Integer({ minimum: 1, maximum: 256 }),
   queue: Type.String(),
-  /** What it tests, for people. */
+  /** The implementation that the worker tests, for display. */
   tests: Type.String({ maxLength: 1_000 }),
 });
 
-export type WorkerCard = Static<typeof Card>;
+export type WorkerCard = Static<typeof WorkerCardSchema>;
 
 const keyOf = (id: string): string => `${ROSTER}:${id}`;
 
@@ -46,7 +47,7 @@ export async function readRoster(redis: Redis): Promise<Map<string, WorkerCard>>
 function cardsIn(text: string | null): WorkerCard[] {
   try {
     const card: unknown = JSON.parse(text ?? '');
-    return Check(Card, card) ? [card] : [];
+    return Check(WorkerCardSchema, card) ? [card] : [];
   } catch {
     return [];
   }

@@ -8,14 +8,14 @@ import { systemReason, UsageError } from '../exit.ts';
 import type { FoundFile } from '../files/collect.ts';
 
 export const SHARD_ENDING = '.shard.json';
-/** The progress of a shard that has not ended. */
+/** Matches the progress file of an unfinished shard. */
 const UNFINISHED = '*-shard-*-of-*.progress.json';
 /** How many levels of folders are searched. */
 const DEPTH = 4;
 
 export interface FoundShards {
   readonly finished: readonly FoundFile[];
-  /** As people type them. */
+  /** The progress files of unfinished shards, with paths as the user would type them. */
   readonly unfinished: readonly string[];
   /** The paths that could not be read, each with the reason. */
   readonly problems: readonly string[];

@@ -1,9 +1,10 @@
-// What the command and a thread signal to each other during the work: a request to stop, and signs of life.
+// The signals between the command and a worker thread: a request to stop, and the thread's regular
+// signs of life. Those are called heartbeats here, and have nothing to do with Raft's.
 
 const STOP = 0;
 const BEATS = 1;
 
-/** Two numbers in memory that both sides see. */
+/** A stop flag and a counter of a worker thread's signs of life, in memory that threads share. */
 export class Heartbeat {
   readonly cells: Int32Array<SharedArrayBuffer>;
 
@@ -20,7 +21,7 @@ export class Heartbeat {
     return Atomics.load(this.cells, STOP) === 1;
   }
 
-  /** Says that the work goes on. A thread that does not say so for long is ended. */
+  /** Gives a sign of life. A worker thread that gives none for too long is terminated. */
   beat(): void {
     Atomics.add(this.cells, BEATS, 1);
   }
@@ -30,13 +31,13 @@ export class Heartbeat {
   }
 }
 
-/** What a thread is sent. Plain data. */
+/** The message that gives a thread a task (`order`). Plain data. */
 export interface Envelope<Order> {
   readonly order: Order;
   readonly cells: Int32Array<SharedArrayBuffer>;
 }
 
-/** The default export of a thread's file: answers one order after another, by `work`. */
+/** Makes the default export of a thread's file, which answers each task by calling `work`. */
 export function serve<Order, Answer>(
   work: (order: Order, heartbeat: Heartbeat) => Answer | Promise<Answer>,
 ): (envelope: Envelope<Order>) => Promise<Answer> {

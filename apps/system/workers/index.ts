@@ -1,5 +1,6 @@
-// Work on all cores. `WorkerPool` hands orders to threads and gives their answers back; a thread that dies or
-// hangs is one lost order, never a lost command. `serve` makes a function the entry of such a thread.
+// Runs work on all cores. `WorkerPool` sends tasks ("orders") to threads and returns their answers.
+// A thread that dies or hangs loses one task, and never ends the command. `serve` makes a function
+// the entry point of such a thread.
 
 export { type Answered, PATIENCE_MS, WorkerPool, workerFile } from './pool.ts';
 export { ProcessPool } from './processes.ts';

@@ -1,4 +1,5 @@
-// A process of a `ProcessPool`: passes orders on to its one thread, and ends with its parent.
+// A child process of a `ProcessPool`. It forwards tasks to its one thread, and exits with its
+// parent.
 
 import { WorkerPool } from './pool.ts';
 import type { Request } from './processes.ts';

@@ -1,4 +1,5 @@
-// The command's side of the pool: threads by a library, and a watch over each order.
+// The command's side of the thread pool. Piscina manages the threads, and a watchdog supervises
+// each task ("order").
 
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
@@ -7,40 +8,46 @@ import type { Piscina } from 'piscina';
 import { type Envelope, Heartbeat } from './heartbeat.ts';
 import { FLAGS_BY_WORKLOAD, type Workload } from './v8-flags.ts';
 
-/** What a pool is made of. */
 export interface PoolOptions {
-  /** The file of the threads: its default export is what `serve` made. See `workerFile`. */
+  /** The threads' entry file, whose default export is made by `serve`. See `workerFile`. */
   readonly worker: URL;
-  /** Threads, from 1. */
+  /** The most threads, at least 1. */
   readonly jobs: number;
-  /** Milliseconds without a beat after which an order is given up, and its thread ended. */
+  /** Milliseconds without a sign of life after which a task is abandoned and its thread ended. */
   readonly patienceMs?: number;
-  /** Bytes that the process may grow by while an order gives no beat; see `GROWTH_MAX`, the default. */
+  /** Bytes by which the process may grow while a task gives no sign of life. See `GROWTH_MAX`. */
   readonly growthMax?: number;
-  /** What the threads have to do; `long` by default. It sets V8 for the whole process. */
+  /** The kind of work, `long` by default. It selects V8 flags for the whole process. */
   readonly workload?: Workload;
-  /** Milliseconds that `close` waits at most for open orders, and again for the last order of each thread, `'leave'`. Without it, there is no such order. */
+  /**
+   * The most milliseconds that `close` waits for running tasks, and again for the final `'leave'`
+   * task that lets each thread clean up. Without a grace period, `'leave'` is not sent.
+   */
   readonly graceMs?: number;
 }
 
-/** What became of an order. */
+/** The outcome of a task. */
 export type Answered<Answer> =
   | { readonly kind: 'answer'; readonly answer: Answer }
-  /** The work threw, or its thread ended under it, or else the `victim`. */
+  /** The task threw, or its thread died. `victim` is set if a process or queue worker died. */
   | { readonly kind: 'lost'; readonly error: Error; readonly victim?: 'process' | 'worker' }
-  /** No beat for too long, or while so many megabytes were taken. */
+  /** The thread gave no sign of life for too long, or while the process grew by `megabytes`. */
   | { readonly kind: 'stuck'; readonly megabytes: number | null };
 
 export const PATIENCE_MS = 120_000;
 /**
- * Bytes. A list that grows in a loop without an end is at the most that a list can be a second or two later, and then
- * the JavaScript engine ends the process, not only the thread.
+ * The default limit on memory growth, in bytes. An array that grows in an endless loop reaches its
+ * maximum length a second or two after this limit, and V8 then ends the whole process, not only the
+ * thread.
  */
 const GROWTH_MAX = 400 * 2 ** 20;
-/** Milliseconds between two looks at a thread: a list grows by less than half of `GROWTH_MAX` in as many. */
-const LOOK_MS = 100;
+/**
+ * Milliseconds between two checks of a thread. An array grows by less than half of `GROWTH_MAX` in
+ * that time.
+ */
+const POLL_MS = 100;
 
-/** Threads that answer orders. Orders and answers are plain data. */
+/** A pool of threads that run tasks. Tasks (`Order`) and results (`Answer`) are plain data. */
 export class WorkerPool<Order, Answer> {
   private readonly threads: Piscina<Envelope<Order | 'leave'>, Answer>;
   private readonly patienceMs: number;
@@ -54,7 +61,7 @@ export class WorkerPool<Order, Answer> {
     this.growthMax = growthMax;
     this.graceMs = options.graceMs ?? 0;
     for (const flag of FLAGS_BY_WORKLOAD[options.workload ?? 'long']) setFlagsFromString(flag);
-    // The threads import this file too, and do not need the library.
+    // Load Piscina late, because the threads import this file too and do not need it.
     const library = createRequire(import.meta.url)('piscina') as { Piscina: typeof Piscina };
     this.threads = new library.Piscina({
       filename: worker.href,
@@ -65,12 +72,12 @@ export class WorkerPool<Order, Answer> {
     });
   }
 
-  /** Has an order carried out by the next thread that is free. Never rejects. */
+  /** Runs a task on the next free thread. Never rejects. */
   async run(order: Order, patienceMs = this.patienceMs): Promise<Answered<Answer>> {
     const heartbeat = new Heartbeat();
     const first = await this.attempt(order, patienceMs, heartbeat);
     if (first !== 'grown') return first;
-    // Memory is the process's: it may have been another thread that took it.
+    // Memory is measured for the whole process, so another thread may be to blame. Try again.
     const again = new Heartbeat();
     if (heartbeat.isStopped) again.stop();
     const second = await this.attempt(order, patienceMs, again);
@@ -89,7 +96,7 @@ export class WorkerPool<Order, Answer> {
       why ??= reason;
       ending.abort();
     };
-    const watching = watch(heartbeat, patienceMs, this.growthMax, giveUp);
+    const watching = startWatchdog(heartbeat, patienceMs, this.growthMax, giveUp);
     try {
       const envelope = { order, cells: heartbeat.cells };
       const answer = this.threads.run(envelope, { signal: ending.signal });
@@ -109,13 +116,14 @@ export class WorkerPool<Order, Answer> {
     for (const heartbeat of this.working.keys()) heartbeat.stop();
   }
 
-  /** Ends all threads, whatever they do once their grace is over. */
+  /** Terminates all threads, including those that are still busy after the grace period. */
   async close(): Promise<void> {
     const { threads, graceMs } = this;
     if (graceMs > 0) {
       this.stop();
       await settledWithin(graceMs, [...this.working.values()]);
-      // Each idle thread takes one, because all are handed out before any is answered.
+      // Send one `leave` task per thread, to make it clean up. No thread gets two, because all are
+      // sent before any is answered.
       const leaving = threads.threads.map(() =>
         threads.run({ order: 'leave', cells: new Heartbeat().cells }),
       );
@@ -125,7 +133,7 @@ export class WorkerPool<Order, Answer> {
   }
 }
 
-/** Waits for some promises, but no longer than so many milliseconds. */
+/** Waits until all promises have settled, or for `ms` milliseconds at most. */
 export async function settledWithin(
   ms: number,
   promises: readonly Promise<unknown>[],
@@ -136,29 +144,35 @@ export async function settledWithin(
   clearTimeout(timer);
 }
 
-/** Gives up on a thread that gives no beat for so long, or while the process grows by more than so many bytes. */
-function watch(
+/**
+ * Calls `giveUp` if a thread gives no sign of life for `patienceMs`, or none while the process
+ * grows by more than `growthMax` bytes.
+ */
+function startWatchdog(
   heartbeat: Heartbeat,
   patienceMs: number,
   growthMax: number,
   giveUp: (reason: 'stuck' | 'grown') => void,
 ): NodeJS.Timeout {
-  const lookMs = Math.min(LOOK_MS, patienceMs / 10);
+  const pollMs = Math.min(POLL_MS, patienceMs / 10);
   let [beats, silentMs, least] = [0, 0, 0];
-  const look = (): void => {
+  const poll = (): void => {
     const bytes = process.memoryUsage.rss();
-    // Without a beat it still waits for a thread.
+    // A task that has given no sign of life yet is still waiting for a free thread.
     const isSilent = heartbeat.beats > 0 && heartbeat.beats === beats;
     beats = heartbeat.beats;
-    silentMs = isSilent ? silentMs + lookMs : 0;
+    silentMs = isSilent ? silentMs + pollMs : 0;
     least = isSilent ? Math.min(least, bytes) : bytes;
     if (silentMs >= patienceMs) giveUp('stuck');
     else if (bytes - least > growthMax) giveUp('grown');
   };
-  return setInterval(look, lookMs);
+  return setInterval(poll, pollMs);
 }
 
-/** The file of a thread: in the compiled command all files lie in one folder; sources end in `.ts`. */
+/**
+ * The URL of a thread's entry file beside `from`. It ends in `.ts` when running from the sources,
+ * and in `.js` in the compiled command, whose files all lie in one folder.
+ */
 export function workerFile(name: string, from: string): URL {
   return new URL(`./${name}.${from.endsWith('.ts') ? 'ts' : 'js'}`, from);
 }
@@ -169,12 +183,13 @@ export function threadOptions(file: string): { execArgv?: string[] } {
 }
 
 /**
- * Runs .ts files in threads: a tool of the repository, not of the installed package. It must be
- * registered inside each thread; imported there, it waits for the main thread.
+ * The URL of a module that registers tsx, so that a thread can run .ts files. tsx is a tool of the
+ * repository, not of the installed package. It must be registered inside each thread, because
+ * merely importing it there waits for the main thread.
  */
 function loaderOfSources(): string {
   const { resolve } = createRequire(import.meta.url);
-  // Beside its file for `require`, which is what is found from here, lies the one for `import`.
+  // `resolve` finds tsx's CommonJS entry. The ES module lies beside it.
   const tool = new URL('index.mjs', pathToFileURL(resolve('tsx/esm/api')));
   const code = `import { register } from ${JSON.stringify(tool.href)}; register();`;
   return `data:text/javascript,${encodeURIComponent(code)}`;

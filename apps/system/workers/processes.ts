@@ -1,5 +1,5 @@
-// Like `WorkerPool`, but each thread has a process of its own. So an order that ends a whole process, as by taking all
-// memory, is one lost order, and disturbs no other.
+// Like `WorkerPool`, but each thread has a process of its own. A task that ends its whole process,
+// for example by using all memory, is then lost without disturbing other tasks.
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,10 +11,10 @@ import {
   workerFile,
 } from './pool.ts';
 
-/** What a process is sent. */
+/** A message to a child process. */
 export type Request<Order> = { readonly order: Order } | 'stop';
 
-/** Starts a process whenever all are busy, so the caller decides how many there are. */
+/** Starts another process whenever all are busy, so the caller's concurrency sets their number. */
 export class ProcessPool<Order, Answer> {
   private readonly words: readonly string[];
   private readonly graceMs: number;
@@ -31,20 +31,20 @@ export class ProcessPool<Order, Answer> {
     this.graceMs = graceMs;
   }
 
-  /** Never rejects. */
+  /** Runs a task in an idle process. Never rejects. */
   async run(order: Order): Promise<Answered<Answer>> {
     const first = await this.attempt(order);
-    // Something else than the order may have ended the process.
+    // Try again, because something other than the task may have ended the process.
     return first.kind === 'lost' && first.victim === 'process' ? this.attempt(order) : first;
   }
 
-  /** Asks all to answer soon with what they have. Later orders are lost. */
+  /** Asks all processes to answer soon with what they have. Later tasks are reported as lost. */
   stop(): void {
     this.isStopped = true;
     for (const child of this.all) send(child, 'stop');
   }
 
-  /** Ends all processes, whatever they do once their grace is over. */
+  /** Ends all processes, and kills those that outlast the grace period. */
   async close(): Promise<void> {
     this.isStopped = true;
     const exits = [...this.all].map((child) => once(child, 'exit'));
@@ -89,7 +89,7 @@ export class ProcessPool<Order, Answer> {
   }
 }
 
-/** A process that cannot be reached is about to report its end. */
+/** Ignores errors, because a process that cannot be reached is about to report its exit. */
 function send(child: ChildProcess, request: Request<unknown>): void {
   if (child.connected) child.send(request, () => undefined);
 }

@@ -1,6 +1,6 @@
 /**
- * How V8 is set for threads that make many runs. Otherwise it takes the objects of a run for
- * long-lived ones, and gives up on code that meets more than four of the fifteen kinds of packets.
+ * V8 flags for threads that make many runs. Without them, V8 treats a run's objects as long-lived,
+ * and stops optimising code that sees more than four of the fifteen kinds of packets.
  */
 export const V8_FLAGS = [
   '--no-allocation-site-pretenuring',
@@ -22,8 +22,8 @@ export const BRIEF_V8_FLAGS = [
 ];
 
 /**
- * For threads that run hundreds of different tests once. Most optimized code would soon meet a new case
- * and be thrown away, so optimization starts later. Newer versions of Node lack that flag.
+ * V8 flags for threads that run hundreds of different tests once. Most optimized code would soon
+ * meet a new case and be thrown away, so they delay optimization. Node after 20 lacks this flag.
  */
 const VARIED_V8_FLAGS = process.version.startsWith('v20.') ? ['--interrupt-budget=400000'] : [];
 
