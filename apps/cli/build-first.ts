@@ -1,4 +1,5 @@
-// Builds the project's adapter before a command, and tells afterwards if its code has changed meanwhile.
+// Builds the project's adapter before a command runs, and reports afterwards whether the code under
+// test changed in the meantime.
 
 import { resolve } from 'node:path';
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
@@ -13,30 +14,40 @@ import {
 import { filesAmong, programsIn } from '../system/code/named-files.ts';
 import type { Host } from '../system/host.ts';
 
-/** The code with which a command began. */
-export interface BuiltCode {
+/** Detects changes to the code under test since the command began. */
+export interface CodeChangeDetector {
   readonly codeChanged: NonNullable<Host['codeChanged']>;
-  /** To be called when the command has ended. */
+  /** Prints a warning if the code has changed. Call it when the command has ended. */
   readonly warnIfChanged: () => void;
 }
 
-/** Errors: a `UsageError` if the build fails. */
+/**
+ * Builds the project's adapter before a command runs, and returns a way to detect later changes to
+ * its code. With `--watch`, or for `view` on a recorded trace, it builds nothing and returns
+ * undefined. Throws a `UsageError` if the build fails.
+ */
 export async function buildFirst(
   command: CommandUnknownOpts,
   host: Host,
-): Promise<BuiltCode | undefined> {
+): Promise<CodeChangeDetector | undefined> {
   const options: TestTargetOptions & { readonly watch?: boolean } = command.opts();
-  // `--watch` builds before each run, and outlives a failed build.
+  // `--watch` builds before each run itself, and keeps watching after a failed build.
   if (options.watch === true || (await showsTrace(command, host))) return;
-  return builtCode(options, host);
+  return buildAndTrackCode(options, host);
 }
 
-/** Errors: a `UsageError` if the build fails. */
-export async function builtCode(tested: TestTargetOptions, host: Host): Promise<BuiltCode> {
+/**
+ * Builds the project's adapter, and records the state of its code for later comparison. Throws a
+ * `UsageError` if the build fails.
+ */
+export async function buildAndTrackCode(
+  tested: TestTargetOptions,
+  host: Host,
+): Promise<CodeChangeDetector> {
   if (tested.adapter !== undefined)
     (await import('./init/check-kits.ts')).checkKits(tested.adapter, host);
-  const inSources = await followSources(tested, host);
-  const inPrograms = followPrograms(tested, host);
+  const inSources = await buildAndTrackSources(tested, host);
+  const inPrograms = trackProgramChanges(tested, host);
   const codeChanged = (): Change[] | undefined => {
     const changes = [...inSources(), ...inPrograms()];
     return changes.length > 0 ? changes : undefined;
@@ -51,24 +62,34 @@ export async function builtCode(tested: TestTargetOptions, host: Host): Promise<
   return { codeChanged, warnIfChanged };
 }
 
-async function followSources({ project }: TestTargetOptions, host: Host): Promise<() => Change[]> {
+async function buildAndTrackSources(
+  { project }: TestTargetOptions,
+  host: Host,
+): Promise<() => Change[]> {
   if (project === undefined) return () => [];
   const { buildProject, sourcesOf } = await import('../system/code/build.ts');
   const built = await buildProject(project, host);
   return () => changesBetween(built, sourcesOf(project, host.folder));
 }
 
-/** Without `sources`, only the programs that the adapter's command names are known. */
-function followPrograms({ adapter, project }: TestTargetOptions, { folder }: Host): () => Change[] {
+/**
+ * Returns a function that lists changes to the programs in the adapter's command line. It is the
+ * fallback for a project file without `sources`.
+ */
+function trackProgramChanges(
+  { adapter, project }: TestTargetOptions,
+  { folder }: Host,
+): () => Change[] {
   if (adapter === undefined || project?.sources !== undefined) return () => [];
   const programs = filesAmong(programsIn(adapter), folder);
-  // Reading a program takes time, but the build of another command may write the same program again.
+  // Checksums take longer to compute than a file's size and time. A project with a build needs
+  // checksums, because another command's build may rewrite the program with the same content.
   const describe = project?.build === undefined ? stampsOf : checksumsOf;
   const before = describe(programs, folder);
   return () => changesBetween(before, describe(programs, folder));
 }
 
-/** A recorded trace needs no adapter. */
+/** Whether the command is `view` on a recorded trace, which needs no adapter. */
 async function showsTrace(command: CommandUnknownOpts, { folder }: Host): Promise<boolean> {
   if (command.name() !== 'view') return false;
   const { isTrace } = await import('./page/view.ts');

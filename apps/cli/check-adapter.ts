@@ -1,4 +1,5 @@
-// `whitewater check-adapter`: asks an adapter for one thing at a time, and says what it did instead.
+// `whitewater check-adapter`: runs the conformance checks on an adapter, and shows how its answers
+// differ from the protocol.
 
 import {
   ObservedAbilities,
@@ -9,8 +10,9 @@ import {
 } from '../../sim/protocol/index.ts';
 import { hintFor, openAdapter, TIMEOUT_SECONDS, wordsOf } from '../system/adapter/command.ts';
 import { AdapterProcess } from '../system/adapter/process.ts';
+import { beginStderrFile } from '../system/adapter/stderr-file.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
+import { yieldToEventLoop, type Host, sentenceWidth, writeJson } from '../system/host.ts';
 import {
   checkAdapterLine,
   counted,
@@ -20,8 +22,8 @@ import {
   type TestTargetOptions,
   wrapped,
 } from '../../sim/view/index.ts';
-import { nextStep, summaryOf } from './conformance-summary.ts';
-import { paintFor } from './paint.ts';
+import { nextCommandAdvice, conformanceSummaryOf } from './conformance-summary.ts';
+import { textStylesFor } from './paint.ts';
 import { checkPlantedFault, type CheckResult, PLANTED_FAULT } from './planted-fault.ts';
 import {
   isTopicBeyondStage,
@@ -32,20 +34,21 @@ import {
 import { renderFailure, reportLook } from './report/failure.ts';
 import { stageAdvice, stageLines } from './report/suggested-stage.ts';
 
-/** Options as they were typed. */
+/** The flags of `check-adapter`, before defaults are applied. */
 export interface TypedCheckOptions {
   readonly adapterTimeout?: number | undefined;
+  readonly stderrOut?: string | undefined;
   readonly grep?: string | undefined;
   readonly trace?: true | undefined;
   readonly json?: true | undefined;
 }
 
-/** Lines of the first conformance check that fails. */
-const SHOWN_LINES = 6;
+/** How many lines of the call transcript are shown for the first failed conformance check. */
+const TRANSCRIPT_LINES_MAX = 6;
 const EXIT_HINT =
   'an adapter must never end by itself; it reports an error of the library as `panic`';
 
-/** Runs all conformance checks, and prints how each went. */
+/** Runs the conformance checks, and prints the result of each. */
 export async function checkAdapterCommand(
   tested: TestTargetOptions & { readonly adapter: string },
   typed: TypedCheckOptions,
@@ -54,13 +57,15 @@ export async function checkAdapterCommand(
   const { adapterTimeout = TIMEOUT_SECONDS, grep = '', trace = false, json = false } = typed;
   const { out, interrupted } = host;
   const { stage } = tested;
-  const adapter = openAdapter({ ...tested, adapterTimeout });
+  const stderrPath = beginStderrFile({ ...tested, stderrOut: typed.stderrOut }, host.folder);
+  const adapter = openAdapter({ ...tested, adapterTimeout, stderrPath });
   const { name, version } = adapter.about;
   const hasView = adapter.about.server !== undefined;
   adapter.end();
   const words = wordsOf(tested.adapter);
-  const open = (): Connection => new AdapterProcess(words, adapterTimeout * 1000);
-  const style = paintFor(out);
+  const open = (): Connection =>
+    new AdapterProcess(words, adapterTimeout * 1000, undefined, { stderrPath });
+  const style = textStylesFor(out);
   const width = sentenceWidth(out);
   if (json) writeJson(out, { type: 'adapter', name, version });
   else out.write(`${style.strong(printable(withStageName(`${name} ${version}`, stage)))}\n\n`);
@@ -68,31 +73,34 @@ export async function checkAdapterCommand(
   const counts = { passed: 0, failed: 0, skipped: 0 };
   const results: ConformanceResult[] = [];
   let firstFailure: ConformanceResult | undefined;
-  let repeatedCount = 0;
+  const repeated: string[] = [];
   const abilities = new ObservedAbilities();
-  for (const result of allResults(open, grep, stage)) {
+  for (const result of runAdapterChecks(open, grep, stage)) {
     abilities.see(result.exchanges);
     counts[result.outcome] += 1;
-    const isRepeated = !trace && results.some((earlier) => failAlike(earlier, result));
+    const isRepeated = !trace && results.some((earlier) => checksFailAlike(earlier, result));
     results.push({ ...result, exchanges: [] });
     const isFirstFailure = result.outcome === 'failed' && firstFailure === undefined;
     if (isFirstFailure) firstFailure = result;
     if (json) {
-      writeJson(out, objectOf(result, hasView));
+      writeJson(out, checkResultJson(result, hasView));
     } else if (isRepeated) {
-      repeatedCount += 1;
+      repeated.push(result.name);
     } else if (result.outcome !== 'skipped') {
-      // The author of a server's adapter never sees the protocol.
+      // For a server's adapter, the protocol calls are shown only with `--trace`: the server kit
+      // answers them, so the adapter's author never sees them.
       const lines = trace || (isFirstFailure && !hasView) ? transcript(result.exchanges) : [];
-      const shown = trace ? lines : lines.slice(-SHOWN_LINES).map((line) => cut(line, width - 4));
+      const shown = trace
+        ? lines
+        : lines.slice(-TRANSCRIPT_LINES_MAX).map((line) => truncated(line, width - 4));
       out.write(
-        `${[...linesOf(result, hasView, style, width), ...callLines(shown, style)].join('\n')}\n`,
+        `${[...checkResultLines(result, hasView, style, width), ...transcriptLines(shown, style)].join('\n')}\n`,
       );
       const report =
         result.run && renderFailure({ result: result.run, replay: null }, reportLook(out, style));
       if (report?.length) out.write(`\n${report.join('\n')}\n`);
     }
-    await breathe();
+    await yieldToEventLoop();
     if (interrupted.aborted) return EXIT.interrupted;
   }
   if (counts.passed + counts.failed + counts.skipped === 0) {
@@ -101,13 +109,14 @@ export async function checkAdapterCommand(
       'leave out --grep',
     );
   }
-  if (repeatedCount > 0) {
-    const more = counted(repeatedCount, 'more check');
+  if (repeated.length > 0) {
+    const more = counted(repeated.length, 'more check');
     out.write(`${style.bad(`✗ ${more} failed with an answer that is shown above`)}\n`);
+    out.write(`    ${truncated(repeated.join('; '), width - 4)}\n`);
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
-  // A stage is suggested only after all checks, because only all of them together show what a Raft
-  // never does.
+  // An earlier `--stage` is suggested only after the whole set of checks, because only all of them
+  // together show which parts of Raft are not implemented.
   const { failure } = results.at(-1) ?? {};
   const isWhole =
     grep === '' &&
@@ -126,24 +135,27 @@ export async function checkAdapterCommand(
       codeChanged: host.codeChanged?.(),
     });
   } else {
-    const next = nextStep(tested, adapter.about, results, grep === '', style);
+    const next = nextCommandAdvice(tested, adapter.about, results, grep === '', style);
     const advice = stageLines(suggestedStage, style, width);
     out.write(
-      `\n${[summaryOf(results, adapter.about, style, stage), '', next, ...(advice.length > 0 ? ['', ...advice.slice(0, -1)] : [])].join('\n')}\n`,
+      `\n${[conformanceSummaryOf(results, adapter.about, style, stage), '', next, ...(advice.length > 0 ? ['', ...advice.slice(0, -1)] : [])].join('\n')}\n`,
     );
   }
   return status;
 }
 
-/** The conformance checks and, if none of them failed, the planted fault. */
-function* allResults(
+/**
+ * Yields the result of each conformance check. If none failed, it then yields the result of one
+ * more check, which plants a loss of the log and expects Whitewater to notice.
+ */
+function* runAdapterChecks(
   open: () => Connection,
   grep: string,
   stage: Stage | undefined,
 ): Generator<CheckResult> {
   const connection = open();
   let isSound = PLANTED_FAULT.name.includes(grep);
-  for (const result of checkConformance(connection, grep, pause, open, stage)) {
+  for (const result of checkConformance(connection, grep, sleepSync, open, stage)) {
     const { outcome, failure } = result;
     if (outcome === 'failed') isSound = false;
     if (failure !== undefined) failure.lastOutput = connection.end();
@@ -157,27 +169,27 @@ function* allResults(
   else yield { ...PLANTED_FAULT, outcome: 'skipped', beyond: stage, exchanges: [] };
 }
 
-function failAlike(one: ConformanceResult, other: ConformanceResult): boolean {
+function checksFailAlike(one: ConformanceResult, other: ConformanceResult): boolean {
   const haveFailed = one.outcome === 'failed' && other.outcome === 'failed';
   return haveFailed && one.answered === other.answered && one.advice === other.advice;
 }
 
-function pause(milliseconds: number): void {
+function sleepSync(milliseconds: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }
 
-function pageOf({ section }: ConformanceResult, hasView: boolean): string {
+function docsPageOf({ section }: ConformanceResult, hasView: boolean): string {
   return hasView ? 'docs/connecting.md' : `docs/reference/protocol.md#${section}`;
 }
 
-function objectOf(result: CheckResult, hasView: boolean): object {
+function checkResultJson(result: CheckResult, hasView: boolean): object {
   const { failure, exchanges, section: _, correction: __, run: ___, ...rest } = result;
-  const line = { type: 'conversation', ...rest, page: pageOf(result, hasView) };
+  const line = { type: 'conversation', ...rest, page: docsPageOf(result, hasView) };
   if (result.outcome !== 'failed') return line;
   return { ...line, lastOutput: failure?.lastOutput ?? '', exchanges };
 }
 
-function linesOf(
+function checkResultLines(
   result: ConformanceResult,
   hasView: boolean,
   style: Style,
@@ -185,33 +197,35 @@ function linesOf(
 ): string[] {
   const { name, outcome, required, answered = '', advice = '', noteReason = '', failure } = result;
   if (outcome === 'passed' && answered === '') return [`${style.good('✓')} ${name}`];
-  const facts = { required, answered, output: '', hint: advice, read: pageOf(result, hasView) };
+  const facts = { required, answered, output: '', hint: advice, read: docsPageOf(result, hasView) };
   if (failure !== undefined) {
     facts.output = failure.lastOutput;
-    // An error of the adapter's own code says what to change.
+    // An error from the adapter's own code already says what to change, so it gets no hint.
     if (!failure.isOfAdapter) facts.hint = failure.kind === 'exited' ? EXIT_HINT : hintFor(failure);
   }
   const lines = Object.entries(facts).flatMap(([title, text]) =>
-    text.split('\n').flatMap((line, at) => fieldOf(at === 0 ? title : '', line, style, width)),
+    text
+      .split('\n')
+      .flatMap((line, at) => labelledLines(at === 0 ? title : '', line, style, width)),
   );
   if (outcome === 'passed')
     return [style.remark(`! ${name} (only a note ${noteReason})`), ...lines];
   return [`${style.bad('✗')} ${style.bad(name)}`, ...lines];
 }
 
-/** A fact, with its title on the first line. Nothing for an empty one. */
-function fieldOf(title: string, text: string, style: Style, width: number): string[] {
+/** Wraps a text into indented lines, with its title on the first. An empty text has no lines. */
+function labelledLines(title: string, text: string, style: Style, width: number): string[] {
   if (text === '') return [];
   return wrapped(printable(text), width - 14).map(
     (line, at) => `    ${style.faint((at === 0 ? title : '').padEnd(8))}  ${line}`,
   );
 }
 
-function callLines(lines: readonly string[], style: Style): string[] {
+function transcriptLines(lines: readonly string[], style: Style): string[] {
   if (lines.length === 0) return [];
   return ['', ...lines.map((line) => `    ${style.faint(printable(line))}`)];
 }
 
-function cut(line: string, width: number): string {
+function truncated(line: string, width: number): string {
   return line.length <= width ? line : `${line.slice(0, width - 1)}…`;
 }

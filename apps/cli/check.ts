@@ -3,12 +3,12 @@
 import { projectEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';
 import { filesOrInput } from '../system/files/collect.ts';
-import { breathe, type Host, lineWidth, writeJson } from '../system/host.ts';
+import { yieldToEventLoop, type Host, lineWidth, writeJson } from '../system/host.ts';
 import { counted, wrappedWithHangingIndent } from '../../sim/view/index.ts';
-import { annotated, reporterOn } from './report/create.ts';
+import { combineWithAnnotations, createNamedReporter } from './report/create.ts';
 import { hasErrors, loadFile } from './run/load.ts';
 
-/** Checks files and prints everything that is wrong with them. */
+/** Prints the diagnostics of `.raft` files, and returns the exit status. */
 export async function checkCommand(
   paths: readonly string[],
   json: boolean,
@@ -16,12 +16,15 @@ export async function checkCommand(
 ): Promise<ExitStatus> {
   const files = await filesOrInput(paths, host);
   const engine = await projectEngine(paths, host.folder);
-  const reporter = annotated(host, reporterOn(host.out, json ? 'json' : 'text', engine));
+  const reporter = combineWithAnnotations(
+    host,
+    createNamedReporter(host.out, json ? 'json' : 'text', engine),
+  );
   let tests = 0;
   let bad = 0;
   let defining = 0;
   for (const file of files) {
-    await breathe();
+    await yieldToEventLoop();
     if (host.interrupted.aborted) return EXIT.interrupted;
     const loaded = loadFile(engine, file, host.folder);
     const good = loaded.ok && !hasErrors(loaded.loaded.parsed);

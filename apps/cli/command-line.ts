@@ -1,9 +1,12 @@
-// Command lines to type next.
+// Builds the command lines that reports suggest to the user.
 
 import { shellQuoted, quotedCommand, withoutImpliedOptions } from '../../sim/view/index.ts';
 
-/** A command, such as `whitewater fuzz`, with options, which have the names that the library gives them: `shrinkRuns` is `--shrink-runs`. */
-export function typedLine(command: string, options: object): string {
+/**
+ * Appends options to a command, such as `whitewater fuzz`, as shell-quoted flags. The keys are in
+ * camel case, as Commander names them: `shrinkRuns` becomes `--shrink-runs`.
+ */
+export function commandLineWithOptions(command: string, options: object): string {
   const words = Object.entries(withoutImpliedOptions(options)).flatMap(
     ([name, value]: [string, unknown]) => {
       const option = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);

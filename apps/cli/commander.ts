@@ -1,4 +1,5 @@
-// The library that reads command lines, set up to write to a host and to explain mistakes as all our commands do.
+// Sets up Commander, the command-line parser, to write to a `Host` and to report usage errors in
+// Whitewater's format.
 
 import {
   Command,
@@ -9,24 +10,25 @@ import {
 } from '@commander-js/extra-typings';
 import type { EditionName } from '../../sim/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
-import { breathe, type Host } from '../system/host.ts';
+import { yieldToEventLoop, type Host } from '../system/host.ts';
 import { groupedCommands, groupedFlags } from './help-groups.ts';
-import { explain } from './mistakes.ts';
+import { printErrorForUser } from './mistakes.ts';
 
-/** What a command needs to add itself to the program. */
-export interface Setting {
+/** The arguments with which each `add…` function in commands/ declares its command. */
+export interface CommandContext {
   readonly program: Command;
   readonly host: Host;
-  /** Takes the exit status of the command that ran. */
+  /** Called with the exit status of the command that ran. */
   readonly onStatus: (status: ExitStatus) => void;
 }
 
-/** A program without commands. */
+/** Creates a Commander program with our help format and no subcommands yet. */
 export function newProgram(name: string, host: Host): Command {
   return new Command(name)
     .helpOption('-h, --help', 'print help')
     .configureHelp({
-      // Commands are described in a list, where texts begin small and have no stop.
+      // Descriptions are written for the command list, in lower case and without a full stop. A
+      // command's own help shows its description as a sentence.
       commandDescription: (command) =>
         command
           .description()
@@ -41,13 +43,13 @@ export function newProgram(name: string, host: Host): Command {
       writeErr: (text) => host.err.write(text),
       getOutHelpWidth: () => Math.min(host.out.columns, 100),
       getErrHelpWidth: () => Math.min(host.err.columns, 100),
-      // `runProgram` explains mistakes.
+      // `runProgram` prints usage errors, so Commander must not.
       outputError: () => undefined,
     })
     .exitOverride();
 }
 
-/** Does what a program was asked for. Never throws: explains what went wrong. Returns the exit status. */
+/** Calls `run`, and returns the exit status. Never throws: an error is explained on stderr. */
 export async function runProgram(
   program: Command,
   words: readonly string[],
@@ -58,21 +60,28 @@ export async function runProgram(
     return await run();
   } catch (error) {
     if (error instanceof CommanderError && error.exitCode === 0) return EXIT.ok;
-    // The help was printed, since nothing was typed.
+    // No command was given, and Commander has printed the help.
     if (error instanceof CommanderError && error.code === 'commander.help') return EXIT.usage;
-    const name = (await nameAsStarted(host)) ?? program.name();
-    // Ctrl-C also ends an adapter that is starting. The first turn may end before signals are read.
-    await breathe();
-    await breathe();
+    const name = (await adoptInvokedCommandName(host)) ?? program.name();
+    // Ctrl-C also kills an adapter that is starting, which looks like a usage error. Yield twice,
+    // because the first turn of the event loop may end before signals are delivered.
+    await yieldToEventLoop();
+    await yieldToEventLoop();
     if (error instanceof UsageError && host.interrupted.aborted) return EXIT.interrupted;
     const mistake =
-      error instanceof CommanderError ? await mistakeOf(error, program, name, words) : error;
-    return await explain(mistake, (text) => host.err.write(text));
+      error instanceof CommanderError ? await usageErrorOf(error, program, name, words) : error;
+    return await printErrorForUser(mistake, (text) => host.err.write(text));
   }
 }
 
-/** Makes reports name the command as it was started. Runs late, because `--help` must not wait for it. */
-export async function nameAsStarted({ folder, script }: Host): Promise<string | undefined> {
+/**
+ * Makes reports spell the command as the user started it, such as `node bin/whitewater.js`, and
+ * returns that name. Its imports are lazy, so that `--help` stays fast.
+ */
+export async function adoptInvokedCommandName({
+  folder,
+  script,
+}: Host): Promise<string | undefined> {
   if (script === undefined) return undefined;
   const { commandIn, shellOf } = await import('../system/started.ts');
   const { setCommandName, setCommandShell } = await import('../../sim/view/index.ts');
@@ -82,8 +91,8 @@ export async function nameAsStarted({ folder, script }: Host): Promise<string | 
   return name;
 }
 
-/** An error of the library, as one of ours. */
-async function mistakeOf(
+/** Converts a Commander error into a `UsageError` with a hint. */
+async function usageErrorOf(
   error: CommanderError,
   program: Command,
   name: string,
@@ -97,7 +106,7 @@ async function mistakeOf(
   if (!isCommand && /\.raft(:\d+)?$/.test(typed)) {
     return new UsageError(`${typed} is not a command`, `to run it: ${name} run ${typed}`);
   }
-  const meant = await meantWords(error, program, words);
+  const meant = await translatedCommandLine(error, program, words);
   if (meant !== undefined) {
     const { shellQuoted } = await import('../../sim/view/index.ts');
     return new UsageError(sentence, `type ${name} ${meant.map(shellQuoted).join(' ')}`);
@@ -106,8 +115,11 @@ async function mistakeOf(
   return new UsageError(sentence, proposal?.replace('Did', 'did') ?? help);
 }
 
-/** What to type instead, if the mistake is a habit from another tool. */
-async function meantWords(
+/**
+ * If the user typed another tool's command or flag, returns the command line with Whitewater's
+ * equivalent. Otherwise it returns undefined.
+ */
+async function translatedCommandLine(
   { code, message }: CommanderError,
   program: Command,
   words: readonly string[],
@@ -116,7 +128,8 @@ async function meantWords(
   if (code === 'commander.unknownCommand') return withOurCommand(words);
   const command = program.commands.find((one) => one.name() === words[0]);
   if (command === undefined) return undefined;
-  // The library names the flag only in its message. A time with a unit is an invalid argument.
+  // Commander's error names the flag only in its message text. A time with a unit, such as
+  // `--seconds 30s`, is reported as an invalid argument and not as an unknown flag.
   const [, flag] =
     /^error: unknown option '([^']*)'/.exec(message) ??
     /^error: option '(--seconds|--minutes) [^']*' argument '\d+[a-z]+'/.exec(message) ??
@@ -124,7 +137,7 @@ async function meantWords(
   return flag === undefined ? undefined : withOurFlag(words, flag, command);
 }
 
-/** For options that take a whole number. Both bounds are allowed. */
+/** Returns an option parser for a whole number from `min` to `max`, inclusive. */
 export function wholeNumber(min: number, max: number): (typed: string) => number {
   return (typed) => {
     const number = /^\d{1,10}$/.test(typed) ? Number(typed) : NaN;
@@ -133,20 +146,20 @@ export function wholeNumber(min: number, max: number): (typed: string) => number
   };
 }
 
-/** For options that take a number above 0, such as 0.5. */
+/** Parses an option's value as a number above 0, such as 0.5. */
 export function decimal(typed: string): number {
   const number = /^\d{1,6}(\.\d{1,3})?$/.test(typed) ? Number(typed) : 0;
   if (number > 0) return number;
   throw new InvalidArgumentError('Use a number above 0 and below 1000000.');
 }
 
-/** For options that take a text or a path. */
+/** Parses an option's value as a text or path, which must not be empty. */
 export function nonEmpty(typed: string): string {
   if (typed !== '') return typed;
   throw new InvalidArgumentError('It must not be empty.');
 }
 
-/** The option that tests another implementation, which all commands that run tests have. */
+/** The `--adapter` option, which every command that runs tests has. */
 export function adapterOption() {
   const help =
     'test the library behind this adapter (default: the one in whitewater.config.json, or else the built-in Raft)';
@@ -163,14 +176,17 @@ export function adapterTimeoutOption() {
   return new Option('--adapter-timeout <seconds>', help).argParser(decimal);
 }
 
-/** `checkEdition` checks its value. */
+/** The `--edition` option. Its value is validated later, by `checkEdition`. */
 export function editionOption(
   help = 'the edition of files without an `edition` line (default: the project’s, or else 0.5)',
 ) {
   return new Option('--edition <name>', help).argParser((typed) => typed as EditionName);
 }
 
-/** Runs before a command, because `--help` must not wait for the simulator to load. */
+/**
+ * Validates and normalizes `--edition` just before a command runs. An option parser cannot do this,
+ * because `--help` would then have to wait for the simulator to load.
+ */
 export async function checkEdition(command: CommandUnknownOpts): Promise<void> {
   const typed = command.getOptionValue('edition');
   if (typed === undefined) return;

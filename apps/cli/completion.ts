@@ -1,4 +1,5 @@
-// Completion for shells. The scripts come from a library; what may follow is read off the program itself.
+// Shell completion. The scripts come from `@bomb.sh/tab`, and the candidates come from the
+// Commander program's own commands and options.
 
 import { readdirSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -10,22 +11,22 @@ import type { Host } from '../system/host.ts';
 
 const SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
 
-/** Values to propose for options that take others as well. */
-const OFFERED: Readonly<Record<string, readonly string[]>> = {
+/** Suggested values for options that have no fixed list of choices. */
+const SUGGESTED_VALUES: Readonly<Record<string, readonly string[]>> = {
   '--seed': ['1', 'random'],
   '--profile': RANDOM_PROFILES,
 };
 
 /**
- * `complete SHELL` prints the script for a shell; `complete -- WORDS` is what the script asks, and answers
- * with a candidate a line.
+ * `complete SHELL` prints the completion script for a shell. That script calls `complete -- WORDS`,
+ * which prints one candidate per line.
  */
 export async function complete(
   words: readonly string[],
   program: Command,
   host: Host,
 ): Promise<ExitStatus> {
-  // It is not bundled, and the bundle cannot `require` it.
+  // This package is not bundled, and the bundle cannot `require` it, so it is imported here.
   const { default: tab } = await import('@bomb.sh/tab');
   describeProgram(tab, program, host, words.at(-1) ?? '');
   const [first = ''] = words;
@@ -47,7 +48,7 @@ function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: s
     const name = command.name();
     const entry = tab.command(name, command.description());
     for (const option of command.createHelp().visibleOptions(command)) {
-      const values = option.argChoices ?? OFFERED[option.long ?? ''] ?? [];
+      const values = option.argChoices ?? SUGGESTED_VALUES[option.long ?? ''] ?? [];
       const long = option.long?.slice(2) ?? '';
       const short = option.short?.slice(1);
       if (option.required || option.optional) {
@@ -74,7 +75,7 @@ function describeProgram(tab: typeof Tab, program: Command, host: Host, typed: s
   }
 }
 
-/** Folders and scenario files that begin with what was typed. */
+/** The subfolders and `.raft` files in the folder of the partly typed path. */
 function scenarioPaths(typed: string, host: Host): string[] {
   const folder = typed.endsWith('/') ? typed : typed.includes('/') ? `${dirname(typed)}/` : '';
   try {

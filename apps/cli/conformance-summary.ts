@@ -20,8 +20,11 @@ import {
   targetFlagsText,
 } from '../../sim/view/index.ts';
 
-/** Each reason for a skip, with the words before the names that it gives. */
-const REASONS = [
+/**
+ * The reasons to skip a conformance check. Each is a field of the check's result, and the words
+ * that the summary prints before that field's values.
+ */
+const SKIP_REASONS = [
   ['beyond', 'they come after the stage'],
   ['unreported', '`reports` does not have'],
   ['lacks', '`can` does not have'],
@@ -30,7 +33,7 @@ const REASONS = [
   ['waitsFor', 'an earlier check did not get'],
 ] as const;
 
-export function summaryOf(
+export function conformanceSummaryOf(
   results: readonly ConformanceResult[],
   about: Implementation,
   style: Style,
@@ -43,14 +46,14 @@ export function summaryOf(
   if (failed > 0) parts.push(style.bad(`${grouped(failed)} failed`));
   if (skipped > 0) parts.push(style.remark(`${grouped(skipped)} skipped`));
   const { unseenSyncs } = about;
-  const ofServer = results.map((result) => serverReasonOf(result, about));
+  const ofServer = results.map((result) => serverSkipReasonOf(result, about));
   const usual = results.filter((_, offset) => ofServer[offset] === undefined);
-  // `unseenSyncs` excludes disk faults, whatever `model` says.
+  // An adapter that declares `unseenSyncs` gets no disk faults, even if its fault model has them.
   const unsynced = usual.filter(
     ({ excluded }) => excluded === 'disk-faults' && unseenSyncs !== undefined,
   );
   const others = usual.filter((result) => !unsynced.includes(result));
-  const reasons = REASONS.flatMap(([field, words]) => {
+  const reasons = SKIP_REASONS.flatMap(([field, words]) => {
     const names = others.flatMap((result) => result[field] ?? []);
     const list = [...new Set(names)]
       .map((name) => (field === 'waitsFor' ? name : `\`${name}\``))
@@ -70,8 +73,11 @@ export function summaryOf(
   return [`${parts.join(', ')}:`, ...lines].join('\n');
 }
 
-/** Why a check was skipped, if the adapter of a server needs other words for that. */
-function serverReasonOf(
+/**
+ * Says why a conformance check was skipped, in words for the author of a server's adapter. Returns
+ * undefined if the wording for libraries applies.
+ */
+function serverSkipReasonOf(
   { lacks, unreported, excluded }: ConformanceResult,
   about: Implementation,
 ): string | undefined {
@@ -86,8 +92,11 @@ function serverReasonOf(
   return (canAdapterFixSkip(lack.code, about) ? withServerWording(about, lack) : lack).reason;
 }
 
-/** The command to type next, below a sentence that says why. `isComplete`: there was no `--grep`. */
-export function nextStep(
+/**
+ * The command to type next, below a sentence that says why. `isComplete` is true if all checks were
+ * selected, without `--grep`.
+ */
+export function nextCommandAdvice(
   tested: TestTargetOptions,
   about: Implementation,
   results: readonly ConformanceResult[],
@@ -118,7 +127,8 @@ export function nextStep(
         ? `${calls}\n${defect}`
         : calls;
     }
-    // Without determinism, a true status or the right declarations, runs would mislead.
+    // Do not suggest fuzzing if the adapter is nondeterministic, or reports a wrong status or wrong
+    // declarations: the results would mislead.
     const isOfAdapter =
       ['nodes', 'status'].includes(failed.section) || failed.correction !== undefined;
     if (failed.failure !== undefined || isOfAdapter) return calls;
@@ -128,10 +138,10 @@ export function nextStep(
   }
   if (!isComplete) return step('To make all checks:', check);
   const missing = addableReports(about).at(0);
-  // Most tests of the stage `elections` need only the report `status`.
+  // Most tests of the stage `elections` only need the adapter to report each node's `status`.
   if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
     return step('Now the adapter can run scenarios:', suite);
-  // Most tests of the suite need more than such an adapter reports.
+  // Suggest `fuzz`, because most tests of the suite need data that this adapter does not report.
   return step(
     `Later, report \`${missing}\` to have more checked (docs/testing-your-library.md). Now test the library with random runs:`,
     fuzz,

@@ -1,12 +1,12 @@
-// The words of 0.1.0. They work, but the help does not show them.
+// The `--pace` values of release 0.1.0. They still work, but the help does not show them.
 
 const OLD_PACES = new Map([
   ['storm', 'steady'],
   ['script', 'stepwise'],
 ]);
 
-/** A command line with today's values of `--pace`. */
-export function currentWords(words: readonly string[]): string[] {
+/** Returns the command line with old `--pace` values replaced by their current names. */
+export function withCurrentPaceNames(words: readonly string[]): string[] {
   return words
     .flatMap((word) =>
       word.startsWith('--pace=') ? ['--pace', word.slice('--pace='.length)] : word,

@@ -2,8 +2,8 @@
 
 const TEST_FAILED = 'a test failed';
 
-/** What status 1 means. A command that is not listed never has it. */
-const FAILURES: Readonly<Record<string, string>> = {
+/** What exit status 1 means, by command name. A command that is not listed never exits with 1. */
+const MEANING_OF_STATUS_1: Readonly<Record<string, string>> = {
   whitewater: TEST_FAILED,
   run: TEST_FAILED,
   suite: TEST_FAILED,
@@ -18,14 +18,19 @@ const FAILURES: Readonly<Record<string, string>> = {
   fmt: '--check found a file to format',
   init: 'a tool is missing or too old',
 };
-/** Editors and shells start these, and nobody reads their status. */
-const WITHOUT_STATUS = ['lsp', 'complete'];
+/** Editors and shells start these commands, and nobody reads their exit status. */
+const COMMANDS_WITHOUT_STATUS = ['lsp', 'complete'];
 const WIDTH = 80;
 
-/** Empty for a command whose status says nothing. */
+/**
+ * Returns the "Exit status" paragraph of a command's help, or an empty string for the commands in
+ * `COMMANDS_WITHOUT_STATUS`.
+ */
 export function exitHelp(command: string): string {
-  if (WITHOUT_STATUS.includes(command)) return '';
-  const failure = Object.hasOwn(FAILURES, command) ? [`1 ${FAILURES[command]},`] : [];
+  if (COMMANDS_WITHOUT_STATUS.includes(command)) return '';
+  const failure = Object.hasOwn(MEANING_OF_STATUS_1, command)
+    ? [`1 ${MEANING_OF_STATUS_1[command]},`]
+    : [];
   const parts = [
     '0 success,',
     ...failure,

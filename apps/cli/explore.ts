@@ -9,15 +9,15 @@ import {
   type ScopeRejection,
 } from '../../sim/explore/index.ts';
 import { engineOf, loadModules, type Modules } from '../system/engine-loader.ts';
-import { executeTest, explainTest } from '../system/execute.ts';
+import { executeTest, withFailureCause } from '../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../system/exit.ts';
 import { fingerprinted } from '../system/files/fingerprint.ts';
 import { freeName } from '../system/files/free-name.ts';
 import { plantedBugComments } from '../system/failures/remarks.ts';
 import { makeFolder } from '../system/files/make-folder.ts';
 import { replaceFile } from '../system/files/replace.ts';
-import { behindLinks, targetPath } from '../system/files/target.ts';
-import { breathe, type Host, sentenceWidth, writeJson } from '../system/host.ts';
+import { followLinks, targetPath } from '../system/files/target.ts';
+import { yieldToEventLoop, type Host, sentenceWidth, writeJson } from '../system/host.ts';
 import { createProgress, type Progress, timeLeftText } from '../system/progress.ts';
 import { inSlices } from '../system/time-slices.ts';
 import {
@@ -33,14 +33,14 @@ import {
   pickTargetOptions,
   targetFlagsText,
 } from '../../sim/view/index.ts';
-import { typedLine } from './command-line.ts';
-import { paintFor } from './paint.ts';
+import { commandLineWithOptions } from './command-line.ts';
+import { textStylesFor } from './paint.ts';
 import { causeLines } from './report/cause-lines.ts';
 import { renderFailure, reportLook } from './report/failure.ts';
 import { scenarioLines } from './report/shrunk.ts';
 import { chosenTests } from './run/load.ts';
 
-/** Options as they come from the command line. */
+/** The flags of `explore`, before defaults are applied. */
 export interface TypedExploreOptions extends TestTargetOptions {
   readonly scope?: string | undefined;
   readonly nodes?: number | undefined;
@@ -52,7 +52,7 @@ export interface TypedExploreOptions extends TestTargetOptions {
   readonly json?: boolean | undefined;
 }
 
-interface Job {
+interface ExploreContext {
   readonly modules: Modules;
   readonly typed: TypedExploreOptions;
   readonly host: Host;
@@ -60,14 +60,14 @@ interface Job {
 }
 
 const OUT_FOLDER = 'whitewater-out';
-const OVER = {
+const SEARCH_TARGET_TEXT = {
   'the core': 'the built-in Raft’s nodes and disks',
   'whole worlds': 'in the full simulator',
 } as const;
-const COVERAGE =
+const LIMITS_NOTE =
   '`explore` tries sequences of lines, not every order of messages. Timers, reads and liveness are left to fuzzing';
 
-/** Explores from each test of a file, or from a new cluster, up to the first finding. */
+/** Explores from each test of a file, or from a new cluster, and stops at the first failure. */
 export async function exploreCommand(
   path: string | undefined,
   typed: TypedExploreOptions,
@@ -82,7 +82,7 @@ export async function exploreCommand(
   const modules = await loadModules(typed, host.folder);
   const tests =
     path === undefined
-      ? [newCluster(modules, typed.nodes)]
+      ? [defaultTestToExplore(modules, typed.nodes)]
       : (await chosenTests(path, undefined, engineOf(modules), host)).tests;
   if (typed.out !== undefined) {
     const target = targetPath(typed.out, {
@@ -90,25 +90,28 @@ export async function exploreCommand(
       folder: host.folder,
       writes: 'scenario',
     });
-    if (target === behindLinks(resolve(host.folder, tests[0].file)))
+    if (target === followLinks(resolve(host.folder, tests[0].file)))
       throw new UsageError(`--out ${typed.out} is the file to start from`, 'give another file');
   }
   const job = { modules, typed, host, progress: await createProgress(host) };
   for (const test of tests) {
-    if (tests.length > 1) say(job, '', `${test.file}:${test.line}  ${test.name}`);
+    if (tests.length > 1) printSentences(job, '', `${test.file}:${test.line}  ${test.name}`);
     const status = await exploreFrom(withScope(test, job), job);
     if (status !== EXIT.ok) return status;
   }
-  say(
+  printSentences(
     job,
     ...(tests.length > 1 ? [''] : []),
-    `${COVERAGE}: ${commandName()} fuzz${targetFlagsText({ ...typed, edition: undefined })}`,
+    `${LIMITS_NOTE}: ${commandName()} fuzz${targetFlagsText({ ...typed, edition: undefined })}`,
   );
   return EXIT.ok;
 }
 
-/** Pre-vote and check-quorum protect a leader until time passes, so they are off where they can be. */
-function newCluster({ parseFile, withoutLacks, raft }: Modules, nodes = 3): TestCase {
+/**
+ * Returns the test that `explore` starts from if no file is given. Pre-vote and check-quorum
+ * protect a leader until time passes, so the test turns them off if the implementation allows it.
+ */
+function defaultTestToExplore({ parseFile, withoutLacks, raft }: Modules, nodes = 3): TestCase {
   const [test] = parseFile(
     'explore',
     `cluster of ${nodes} with preVote off, checkQuorum off`,
@@ -116,8 +119,11 @@ function newCluster({ parseFile, withoutLacks, raft }: Modules, nodes = 3): Test
   return raft === undefined ? test : withoutLacks(test, raft.about);
 }
 
-/** The test with the typed scope in its `explore` lines. Without such a line, it gets one at its end. */
-function withScope(test: TestCase, { modules, typed }: Job): TestCase {
+/**
+ * Returns the test with `--scope` in its `explore` lines. A test without such a line gets one at
+ * its end.
+ */
+function withScope(test: TestCase, { modules, typed }: ExploreContext): TestCase {
   const plain = { ...test, convergence: false, expectedViolation: null };
   if (typed.scope === undefined && modules.explores(test)) return plain;
   const scope =
@@ -145,18 +151,18 @@ function withScope(test: TestCase, { modules, typed }: Job): TestCase {
   return { ...plain, statements };
 }
 
-async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
+async function exploreFrom(test: TestCase, job: ExploreContext): Promise<ExitStatus> {
   const { modules, typed, host, progress } = job;
   const now: { search?: Exploration; refusal?: ScopeRejection; since: number } = {
     since: host.now(),
   };
   const onStart = (search: Exploration): void => {
-    if (now.search !== undefined) report(now.search, now.since, job);
+    if (now.search !== undefined) reportExploration(now.search, now.since, job);
     [now.search, now.since] = [search, host.now()];
-    say(
+    printSentences(
       job,
       `explore ${search.scope}`,
-      `Searching ${OVER[search.over]}, with a memory limit of ${grouped(search.megabytes)} MB.`,
+      `Searching ${SEARCH_TARGET_TEXT[search.over]}, with a memory limit of ${grouped(search.megabytes)} MB.`,
     );
   };
   const onRefusal = (refusal: ScopeRejection): void => void (now.refusal = refusal);
@@ -179,15 +185,20 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
       progress.update(
         search.progress,
         () =>
-          `${left()}${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${costOf(search, host.now() - since)})`,
+          `${left()}${counted(search.depth, 'line')} done, ${counted(search.states, 'state')} (${searchCostText(search, host.now() - since)})`,
       );
     }
-    await breathe();
+    await yieldToEventLoop();
   }
   const { search, refusal, since } = now;
   if (search?.status === 'found')
-    return reportFinding(test, run, (more) => report(search, since, job, more), job);
-  if (search !== undefined) report(search, since, job);
+    return saveAndReportFailure(
+      test,
+      run,
+      (more) => reportExploration(search, since, job, more),
+      job,
+    );
+  if (search !== undefined) reportExploration(search, since, job);
   if (host.interrupted.aborted) return EXIT.interrupted;
   if (refusal !== undefined) {
     const typedHint = refusal.hint.replace(/write `explore (.*?)`/, 'type --scope "$1"');
@@ -199,19 +210,19 @@ async function exploreFrom(test: TestCase, job: Job): Promise<ExitStatus> {
       `add \`${search.depth} lines\` to it, or raise --memory if you can`,
     );
   }
-  refuseFailure(run.result(), typed);
+  throwIfSetupFailed(run.result(), typed);
   return EXIT.ok;
 }
 
-/** The lines around `explore` must pass. */
-function refuseFailure(
+/** Throws a `UsageError` if the test was skipped, or if a statement other than `explore` failed. */
+function throwIfSetupFailed(
   { failure, skipped, file, line, seed }: TestResult,
   typed: TestTargetOptions,
 ): void {
   if (skipped !== undefined)
     throw new UsageError(`this implementation cannot be explored in this way: ${skipped.reason}`);
   if (failure === undefined) return;
-  const command = typedLine(`${commandName()} run ${shellQuoted(`${file}:${line}`)}`, {
+  const command = commandLineWithOptions(`${commandName()} run ${shellQuoted(`${file}:${line}`)}`, {
     seed,
     ...pickTargetOptions(typed),
   });
@@ -221,16 +232,25 @@ function refuseFailure(
   );
 }
 
-function costOf({ states, bytes }: Exploration, milliseconds: number): string {
+function searchCostText({ states, bytes }: Exploration, milliseconds: number): string {
   const rate = grouped(Math.round((1000 * states) / Math.max(1, milliseconds)));
   return `${(milliseconds / 1000).toFixed(1)} s, ${rate} states/s, ${grouped(Math.ceil(bytes / 1e6))} MB`;
 }
 
-function report(search: Exploration, since: number, job: Job, more: object = {}): void {
+function reportExploration(
+  search: Exploration,
+  since: number,
+  job: ExploreContext,
+  more: object = {},
+): void {
   const { scope, over, status, states, depth, abandoned, bytes, megabytes } = search;
   const milliseconds = job.host.now() - since;
   const raft = raftName(job.typed, job.modules.raft?.about);
-  say(job, `${search.summary} (on ${raft}, ${costOf(search, milliseconds)})`, ...search.caveats);
+  printSentences(
+    job,
+    `${search.summary} (on ${raft}, ${searchCostText(search, milliseconds)})`,
+    ...search.caveats,
+  );
   if (job.typed.json !== true) return;
   writeJson(job.host.out, {
     type: 'exploration',
@@ -252,12 +272,12 @@ function report(search: Exploration, since: number, job: Job, more: object = {})
   });
 }
 
-/** Saves all that the run has carried out, and reports that file as `run` would. */
-async function reportFinding(
+/** Saves the failing run as a scenario file, and reports that file's failure as `run` would. */
+async function saveAndReportFailure(
   test: TestCase,
   run: TestRun,
   reportSearch: (more: object) => void,
-  job: Job,
+  job: ExploreContext,
 ): Promise<ExitStatus> {
   const { modules, typed, host, progress } = job;
   while (!run.advance(1)) continue;
@@ -294,18 +314,21 @@ async function reportFinding(
       'give another file by --out',
     );
   }
-  replaceFile(behindLinks(resolve(host.folder, file)), fingerprinted(text), file);
+  replaceFile(followLinks(resolve(host.folder, file)), fingerprinted(text), file);
   if (typed.json === true) return EXIT.failed;
-  const result = await explainTest(engine, saved, replayed, host.interrupted, progress);
+  const result = await withFailureCause(engine, saved, replayed, host.interrupted, progress);
   progress.hide();
   const outcome = { result, replay: replayOf(result, saved, [saved], typed) };
-  const look = { ...reportLook(host.out, paintFor(host.out)), detail: 'brief' } as const;
+  const look = { ...reportLook(host.out, textStylesFor(host.out)), detail: 'brief' } as const;
   const causes = result.failure ? causeLines(result.failure, outcome.replay, look) : [];
   host.out.write(`${[...renderFailure(outcome, look), ...causes].join('\n')}\n`);
   return EXIT.failed;
 }
 
-function say({ host, typed, progress }: Job, ...sentences: readonly string[]): void {
+function printSentences(
+  { host, typed, progress }: ExploreContext,
+  ...sentences: readonly string[]
+): void {
   progress.hide();
   if (typed.json === true) return;
   for (const sentence of sentences)

@@ -1,18 +1,21 @@
-// `whitewater fmt`: lays files out, in place.
+// `whitewater fmt`: formats `.raft` files in place.
 
 import { isAmbiguity } from '../../dsl/index.ts';
 import { type Engine, projectEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import { filesOrInput, type FoundFile } from '../system/files/collect.ts';
-import { portFor } from '../system/files/port.ts';
+import { fileReaderFor } from '../system/files/port.ts';
 import { readText } from '../system/files/read.ts';
 import { replaceFile } from '../system/files/replace.ts';
-import { behindLinks } from '../system/files/target.ts';
-import { breathe, type Host } from '../system/host.ts';
+import { followLinks } from '../system/files/target.ts';
+import { yieldToEventLoop, type Host } from '../system/host.ts';
 import { commandName, counted } from '../../sim/view/index.ts';
-import { reporterOn } from './report/create.ts';
+import { createNamedReporter } from './report/create.ts';
 
-/** Formats files in place, or lists those that are not formatted. Standard input goes to standard output. */
+/**
+ * Formats files in place or, with `onlyCheck`, lists those that are not formatted. Standard input
+ * is formatted to standard output.
+ */
 export async function formatCommand(
   paths: readonly string[],
   onlyCheck: boolean,
@@ -23,7 +26,7 @@ export async function formatCommand(
   let differing = 0;
   let bad = 0;
   for (const file of files) {
-    await breathe();
+    await yieldToEventLoop();
     if (host.interrupted.aborted) return EXIT.interrupted;
     const outcome = formatFile(file, onlyCheck, engine, host);
     if (outcome === 'bad') bad += 1;
@@ -42,7 +45,7 @@ export async function formatCommand(
   return onlyCheck && differing > 0 ? EXIT.failed : EXIT.ok;
 }
 
-/** Paths of files that differ go to standard output, a line each. */
+/** Formats or checks one file. If the formatted text differs, the path is printed. */
 function formatFile(
   file: FoundFile,
   onlyCheck: boolean,
@@ -59,35 +62,38 @@ function formatFile(
   if (!formatted.ok) {
     const { diagnostics } = formatted;
     const parsed = { path: shown, diagnostics, sources: new Map([[shown, read.text]]) };
-    reporterOn(host.err, 'text', engine).diagnosed(parsed, []);
+    createNamedReporter(host.err, 'text', engine).diagnosed(parsed, []);
     return 'bad';
   }
-  // Such lines stay as they are. Other mistakes are none of the formatter's business.
-  const parsed = engine.parseFile(shown, read.text, portFor(file, host.folder));
+  // Ambiguous lines cannot be formatted, so they are reported. Other mistakes are left to `check`.
+  const parsed = engine.parseFile(shown, read.text, fileReaderFor(file, host.folder));
   const diagnostics = parsed.diagnostics.filter((one) => one.file === shown && isAmbiguity(one));
   if (diagnostics.length > 0)
-    reporterOn(host.err, 'text', engine).diagnosed({ ...parsed, diagnostics }, []);
+    createNamedReporter(host.err, 'text', engine).diagnosed({ ...parsed, diagnostics }, []);
   if (diagnostics.some(({ severity }) => severity === 'error')) return 'bad';
-  // Git may check a file out with CRLF, so the first line decides how all of them end.
+  // Git may check a file out with CRLF, so all lines get the line ending of the first.
   const ending = /\r?\n/.exec(read.text)?.[0] ?? '\n';
   const laidOut = formatted.text.replace(/\r?\n/g, ending);
   const isSame = laidOut === read.text;
   if (text !== undefined && !onlyCheck) {
-    // An editor puts this in the place of the file.
+    // An editor replaces the file with this output, so it must be written verbatim.
     if (host.out.writeCommand === undefined) host.out.write(laidOut);
     else host.out.writeCommand(laidOut);
   } else if (!isSame) {
-    if (!onlyCheck && !rewrite(file, laidOut, host)) return 'bad';
+    if (!onlyCheck && !writeFormattedFile(file, laidOut, host)) return 'bad';
     host.out.write(`${shown}\n`);
   }
   return isSame ? 'same' : 'differs';
 }
 
-/** Returns whether it worked. One file that cannot be written must not stop the others. */
-function rewrite({ path, shown }: FoundFile, text: string, host: Host): boolean {
+/**
+ * Writes the formatted file. Reports an error and returns false if that fails, so that the other
+ * files are still formatted.
+ */
+function writeFormattedFile({ path, shown }: FoundFile, text: string, host: Host): boolean {
   try {
-    // A search finds no links, so the user has named this one.
-    replaceFile(behindLinks(path), text, shown);
+    // A folder search skips symbolic links, so the user named any link here, and it is followed.
+    replaceFile(followLinks(path), text, shown);
     return true;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

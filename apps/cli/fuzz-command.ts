@@ -1,4 +1,4 @@
-// `whitewater fuzz`: makes random runs by the thousand, and saves, shrinks and shows what fails.
+// `whitewater fuzz`: makes many random runs, and saves, shrinks and reports those that fail.
 
 import { randomUUID } from 'node:crypto';
 import { mergeStrictness, defaultFailOn } from '../../dsl/index.ts';
@@ -8,68 +8,75 @@ import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
 import { counted, grouped, printable, type TestTargetOptions } from '../../sim/view/index.ts';
-import type { Fleet } from './fleet/attach.ts';
+import type { QueueAttachment } from './fleet/attach.ts';
 import type { FuzzSession, Progress } from './fuzz/schemas.ts';
 import { FuzzSessionFolder } from './fuzz/session.ts';
 import { runSession } from './fuzz/run-session.ts';
 import { localExaminer } from './fuzz/examiner.ts';
 import {
   DEFAULT_PROFILE,
-  fuzzLine,
+  fuzzCommandLine,
   type FuzzOptions,
   hasTests,
   readFuzzOptions,
-  searchOf,
+  runnerSettingsOf,
   type TypedFuzzOptions,
   withRunsMax,
 } from './fuzz/options.ts';
 import { fuzzReporter } from './fuzz/reports/reporters.ts';
-import { restartText, whyStale } from './fuzz/progress/resume.ts';
+import { restartText, whyProgressIsStale } from './fuzz/progress/resume.ts';
 import { isRunSeed, seedReplayLine } from './fuzz/run-seed.ts';
-import { givenIn, loadSubject, type Subject } from './fuzz/subject.ts';
+import { subjectOptionsOf, loadSubject, type Subject } from './fuzz/subject.ts';
 import { ThreadRunner } from './fuzz/threads/thread-runner.ts';
-import { isBrief } from './fuzz/threads/useful-jobs.ts';
+import { isBriefSession } from './fuzz/threads/useful-jobs.ts';
 import { readTests, surveyTests } from './fuzz/variants/tests.ts';
-import { verifying } from './fuzz/known/verifying.ts';
-import { type Setup, spareWorker, THREADS, type Workers } from './fuzz/threads/workers.ts';
+import { withKnownBugVerification } from './fuzz/known/verifying.ts';
+import { type FuzzSetup, spareWorker, THREADS, type Workers } from './fuzz/threads/workers.ts';
 
 /** Runs a fuzz session, or goes on with one that was interrupted. */
 export async function fuzzCommand(
   typed: TypedFuzzOptions,
   host: Host,
-  setup: Setup = THREADS,
+  setup: FuzzSetup = THREADS,
 ): Promise<ExitStatus> {
-  // The edition is only that of the runs. Saved failures keep their own.
+  // `--edition` applies only to the generated runs. Saved failures keep their own edition.
   const { edition, ...options } = readFuzzOptions(typed);
-  const given = givenIn(options, host);
-  // A thread starts its adapter while this one asks its own what it is, unless it must wait for a list.
+  const given = subjectOptionsOf(options, host);
+  // Open the workers early, so that their adapters start while the main thread queries its own.
+  // With a list of known bugs, the workers must wait until the list is loaded.
   const isEarly = given.adapter !== undefined && given.known === undefined && !options.queue;
   const early = isEarly
-    ? setup.openWorkers(options.jobs, given, host.interrupted, isBrief(options) ? 'brief' : 'long')
+    ? setup.openWorkers(
+        options.jobs,
+        given,
+        host.interrupted,
+        isBriefSession(options) ? 'brief' : 'long',
+      )
     : undefined;
   try {
-    // Other machines cannot run the scenarios of a list, and shards must agree on it.
+    // Rerunning the known bugs' scenarios cannot be put off with `--queue` or `--shard`: other
+    // machines cannot run them, and all shards must agree on which bugs still occur.
     const verifiesLater = !options.queue && options.shard === undefined;
     const subject = await loadSubject({ ...options, verifiesLater }, host, setup, given);
-    return await fuzzOn(subject, { typed, options, edition, host, setup, early });
+    return await runFuzzSession(subject, { typed, options, edition, host, setup, early });
   } finally {
     await early?.close();
   }
 }
 
-interface Command {
+interface FuzzCommandContext {
   readonly typed: TypedFuzzOptions;
   readonly options: Omit<FuzzOptions, 'edition'>;
   readonly edition: FuzzOptions['edition'];
   readonly host: Host;
-  readonly setup: Setup;
-  /** Workers that are open already. */
+  readonly setup: FuzzSetup;
+  /** The worker threads, if they were started before the implementation was loaded. */
   readonly early: Workers | undefined;
 }
 
-async function fuzzOn(
+async function runFuzzSession(
   subject: Subject,
-  { typed, options: given, edition, host, setup, early }: Command,
+  { typed, options: given, edition, host, setup, early }: FuzzCommandContext,
 ): Promise<ExitStatus> {
   let options = given;
   const { seed, profile, overrides, coverage = false, jobs, shard, queue } = options;
@@ -92,7 +99,7 @@ async function fuzzOn(
   const stored = await folder.load({ ...options, edition });
   const warnings = options.fresh ? [] : folder.warnings();
   const commandWith = (changed: object): string =>
-    fuzzLine({
+    fuzzCommandLine({
       ...typed,
       seed,
       queue: queue?.again,
@@ -111,10 +118,11 @@ async function fuzzOn(
   const opened =
     queue && tests === undefined
       ? spareWorker(setup, tested, signal)
-      : (early ?? setup.openWorkers(jobs, tested, signal, isBrief(options) ? 'brief' : 'long'));
-  const workers = modules.known ? verifying(opened, modules.known, signal) : opened;
+      : (early ??
+        setup.openWorkers(jobs, tested, signal, isBriefSession(options) ? 'brief' : 'long'));
+  const workers = modules.known ? withKnownBugVerification(opened, modules.known, signal) : opened;
   const auditors = audit && !queue ? setup.openWorkers(jobs, tested, signal) : null;
-  let fleet: Fleet | undefined;
+  let fleet: QueueAttachment | undefined;
   try {
     const surveying = { options: { ...options, edition }, edition: stored.edition, workers, host };
     const repeated = tests && (await surveyTests(tests, surveying));
@@ -130,11 +138,18 @@ async function fuzzOn(
       ...settings,
       ...(repeated && { tests: repeated.tests }),
     });
-    // Progress that has no sample runs may have to be verified by repeating all of its runs.
-    if (stored.samples === undefined) refuseFewer(stored, options);
+    // If the stored fuzz session has no sample runs, all of its runs may have to be repeated to see
+    // whether it is still valid. So reject too low a `--runs` before that work.
+    if (stored.samples === undefined) refuseLowerRunLimit(stored, options);
     const resumption = { progress: stored, session: sessionOf(stored), code, options };
     const { upgradedFrom } = folder;
-    const stale = await whyStale({ ...resumption, workers, host, variants, upgradedFrom });
+    const stale = await whyProgressIsStale({
+      ...resumption,
+      workers,
+      host,
+      variants,
+      upgradedFrom,
+    });
     if (signal.aborted && stored.totals.runs > 0) {
       host.err.write(
         `interrupted before the fuzz session could continue. To continue: ${command}\n`,
@@ -149,7 +164,7 @@ async function fuzzOn(
     const before = { ...loaded, code, tests: repeated?.tests.checksum, ...(queue && { instance }) };
     const session = sessionOf(before);
     for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
-    refuseFewer(before, options);
+    refuseLowerRunLimit(before, options);
     if (isRunSeed(seed) && tests === undefined) {
       const replay = seedReplayLine(session, options);
       host.err.write(
@@ -172,9 +187,10 @@ async function fuzzOn(
         variants &&
         commandWith({ ...usual, runs: variants.length, minutes: undefined, seconds: undefined }),
     };
-    // Loaded only now, so that a plain fuzz session starts without them.
+    // These modules are imported lazily, so that a plain fuzz session starts without them.
     fleet =
-      queue && (await (await import('./fleet/attach.ts')).attach(queue, instance, subject, tools));
+      queue &&
+      (await (await import('./fleet/attach.ts')).attachToQueue(queue, instance, subject, tools));
     const saveShard =
       shard && (await (await import('./shards/save.ts')).shardSaver(shard, subject, tools));
     const threads = {
@@ -184,10 +200,10 @@ async function fuzzOn(
       signal,
       variants,
     };
-    const runner = fleet?.runner ?? new ThreadRunner(searchOf(session, options), threads);
+    const runner = fleet?.runner ?? new ThreadRunner(runnerSettingsOf(session, options), threads);
     reporter.begin({ session, ...options, resumed: before.totals.runs, warnings, skippedTests });
     fleet?.greet();
-    return await runSession({ ...tools, runner, journal: folder, saveShard }, before);
+    return await runSession({ ...tools, runner, progressStore: folder, saveShard }, before);
   } finally {
     modules.raft?.end();
     await fleet?.close();
@@ -196,8 +212,11 @@ async function fuzzOn(
   }
 }
 
-/** Runs that were made are not taken back. */
-function refuseFewer({ totals: { runs } }: Progress, { runs: limit, out }: FuzzOptions): void {
+/** Throws a `UsageError` if the resumed fuzz session has already made more runs than `--runs`. */
+function refuseLowerRunLimit(
+  { totals: { runs } }: Progress,
+  { runs: limit, out }: FuzzOptions,
+): void {
   if (runs <= limit) return;
   throw new UsageError(
     `${counted(runs, 'run')} of this fuzz session were made already, which is more than ${grouped(limit)}`,

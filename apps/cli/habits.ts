@@ -1,10 +1,10 @@
-// Commands and flags that people bring from other tools, and the line to type instead. They get a
-// hint and no alias, because each word that works is a promise.
+// Translates commands and flags that users know from other tools into ours. The result is only a
+// hint, not an alias, because every accepted word must be supported for ever.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 
-/** Our words, and what other tools call them. */
-const COMMANDS: Readonly<Record<string, string>> = {
+/** For each of our commands, its names in other tools. */
+const COMMAND_SYNONYMS: Readonly<Record<string, string>> = {
   run: 'test tests t exec sim simulate',
   'run --watch': 'watch dev',
   replay: 'repro reproduce rerun',
@@ -19,8 +19,11 @@ const COMMANDS: Readonly<Record<string, string>> = {
   '--version': 'version',
 };
 
-/** The same for flags, without their dashes. The first match that the command has counts. */
-const FLAGS: Readonly<Record<string, string>> = {
+/**
+ * For each of our flags, its names in other tools, without dashes. If several flags match, the
+ * first that the command has is used.
+ */
+const FLAG_SYNONYMS: Readonly<Record<string, string>> = {
   grep: 't k run filter match name only pattern test testNamePattern test-name-pattern',
   seconds: 't time timeout duration time-limit max-time fuzztime max_total_time seconds minutes',
   minutes: 't time timeout duration time-limit max-time seconds minutes',
@@ -38,13 +41,21 @@ const FLAGS: Readonly<Record<string, string>> = {
 const SECONDS_IN: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
 const DURATION = /^(\d{1,6})(?:([smh])(?:ec|in|r)?s?)?$/;
 
-/** The command line with our command in place of the first word, if that is a known habit. */
+/**
+ * Returns the command line with its first word translated into Whitewater's command. Returns
+ * undefined if that word is not in `COMMAND_SYNONYMS`.
+ */
 export function withOurCommand([typed, ...rest]: readonly string[]): string[] | undefined {
-  const ours = Object.keys(COMMANDS).find((name) => COMMANDS[name].split(' ').includes(typed));
+  const ours = Object.keys(COMMAND_SYNONYMS).find((name) =>
+    COMMAND_SYNONYMS[name].split(' ').includes(typed),
+  );
   return ours === undefined ? undefined : [...ours.split(' '), ...rest];
 }
 
-/** The command line with our flag in place of `flag`, if that is a known habit. */
+/**
+ * Returns the command line with `flag` translated into Whitewater's flag. Returns undefined if the
+ * command has no equivalent of `flag`.
+ */
 export function withOurFlag(
   words: readonly string[],
   flag: string,
@@ -53,13 +64,13 @@ export function withOurFlag(
   const [name] = flag.split('=');
   const at = words.findIndex((word) => word.split('=')[0] === name);
   const optionOf = (ours: string) => command.options.find(({ long }) => long === `--${ours}`);
-  const ours = Object.keys(FLAGS).find(
-    (one) => optionOf(one) && FLAGS[one].split(' ').includes(name.replace(/^--?/, '')),
+  const ours = Object.keys(FLAG_SYNONYMS).find(
+    (one) => optionOf(one) && FLAG_SYNONYMS[one].split(' ').includes(name.replace(/^--?/, '')),
   );
   if (at < 0 || ours === undefined) return undefined;
   const isJoined = words[at] !== name;
   if (optionOf(ours)?.required !== true) {
-    // As in `--maxfail 1`.
+    // Our flag takes no value, so drop a count that follows, as in `--maxfail 1`.
     const hasCount = !isJoined && /^\d+$/.test(words[at + 1] ?? '');
     return words.toSpliced(at, hasCount ? 2 : 1, `--${ours}`);
   }
@@ -70,7 +81,10 @@ export function withOurFlag(
   return meant && words.toSpliced(at, isJoined ? 1 : 2, ...meant);
 }
 
-/** `30s` or `5m` as a flag with a number. Without a unit, it is seconds, except for `--minutes`. */
+/**
+ * Converts a duration such as `30s` or `5m` into `--seconds N` or `--minutes N`. A bare number
+ * means seconds, unless `flag` is `--minutes`.
+ */
 function timeLimit(
   value: string,
   flag: string,

@@ -1,12 +1,12 @@
-// The `whitewater` command: connects the command line with this process.
+// The entry point of the `whitewater` command: runs the command line in this process.
 
 import { inert } from '../system/inert.ts';
-import { explain } from './mistakes.ts';
+import { printErrorForUser } from './mistakes.ts';
 import { createProcessHost } from './process-host.ts';
 import { runCommandLine } from './program.ts';
 
 const fail = async (error: unknown): Promise<never> =>
-  process.exit(await explain(error, (text) => process.stderr.write(inert(text))));
+  process.exit(await printErrorForUser(error, (text) => process.stderr.write(inert(text))));
 
 process.on('uncaughtException', (error) => void fail(error));
 process.on('unhandledRejection', (error) => void fail(error));
@@ -19,10 +19,10 @@ const host = {
   script: process.argv[1],
   isNpmStart: process.env.WHITEWATER_NPM_START !== undefined,
 };
-// Also accepted after a command: `whitewater run --no-color`.
+// `--no-color` is removed here, so that it also works after a command: `whitewater run --no-color`.
 const rest = words.filter((word) => word !== '--no-color');
 void runCommandLine(rest, host).then((status) => {
-  // Ends by itself when all output is written; a signal's handler would keep it alive for nothing else. An
-  // output that failed has set the status already.
+  // Do not call `process.exit`: the process ends by itself once all output is written. If an output
+  // failed, its handler has already set the exit code.
   process.exitCode ??= status;
 });

@@ -1,22 +1,24 @@
-// What users read when something is wrong: one sentence and what to do. Stacks are only for debugging.
+// Prints errors for users: one sentence, and what to do. Stack traces need WHITEWATER_DEBUG.
 
 import type { TestCase, TestResult } from '../../dsl/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 
-/** How to report a mistake of ours. */
-const REPORT =
+/** The text that asks the user to report an internal error. */
+const BUG_REPORT_REQUEST =
   'this is a mistake of whitewater itself; please report it with the command, the file, and what\n' +
   'it prints with the environment variable WHITEWATER_DEBUG=1';
 
-/** Whether stacks are wanted. */
 function wantsStacks(): boolean {
   return (process.env.WHITEWATER_DEBUG ?? '') !== '';
 }
 
-/** Writes an error for people. Returns the exit status that goes with it. */
-export async function explain(error: unknown, write: (text: string) => void): Promise<ExitStatus> {
-  // Loaded only now: `--help` must not wait for it.
+/** Writes an error as a message for users, and returns the matching exit status. */
+export async function printErrorForUser(
+  error: unknown,
+  write: (text: string) => void,
+): Promise<ExitStatus> {
+  // Imported lazily, so that `--help` does not wait for it.
   const { printable } = await import('../../sim/view/index.ts');
   if (error instanceof UsageError) {
     const hint = error.hint.map((line, at) => (at === 0 ? `hint: ${line}` : line));
@@ -24,12 +26,15 @@ export async function explain(error: unknown, write: (text: string) => void): Pr
     write(`${lines.map(withoutPassword).join('\n')}\n`);
     return EXIT.usage;
   }
-  write(`whitewater: internal error: ${printable(sentenceOf(error))}\n${REPORT}\n`);
+  write(`whitewater: internal error: ${printable(sentenceOf(error))}\n${BUG_REPORT_REQUEST}\n`);
   if (wantsStacks() && error instanceof Error) write(`${error.stack ?? ''}\n`);
   return EXIT.internal;
 }
 
-/** The URL of a queue may be quoted as an unknown word. The placeholder in our own hints stays. */
+/**
+ * Hides the password of a Redis URL, which an error may quote as an unknown argument. The
+ * placeholders in our own hints are kept.
+ */
 function withoutPassword(line: string): string {
   return line.replace(/(rediss?:\/\/)(?!HOST|\w*:PASSWORD@)\S*@/gi, '$1***@');
 }
@@ -39,21 +44,24 @@ function sentenceOf(error: unknown): string {
   return text.split('\n')[0] ?? '';
 }
 
-/** The result of a test during which our own code threw. */
-export function internalMistake(
+/** The `TestResult` for a test during which Whitewater's own code threw an error. */
+export function internalErrorResult(
   test: TestCase,
   seed: string,
   error: unknown,
   host: Host,
 ): TestResult {
   if (wantsStacks() && error instanceof Error) host.err.write(`${error.stack ?? ''}\n`);
-  return withoutAnswer(test, seed, `internal error: ${sentenceOf(error)}`, [
-    REPORT.replaceAll('\n', ' '),
+  return brokenResult(test, seed, `internal error: ${sentenceOf(error)}`, [
+    BUG_REPORT_REQUEST.replaceAll('\n', ' '),
   ]);
 }
 
-/** The result of a test of which nothing came back: what is to be said, and why. */
-export function withoutAnswer(
+/**
+ * Builds a result with the verdict `broken` for a test that could not finish, from a message and
+ * its explanation.
+ */
+export function brokenResult(
   test: TestCase,
   seed: string,
   message: string,

@@ -1,5 +1,5 @@
-// The checks can only be as good as what an adapter reports. So `check-adapter` ends with a fault that
-// they must notice: nodes that lose their log in a restart, although their disks have it.
+// Whitewater's checks are only as good as what an adapter reports. So `check-adapter` ends by
+// planting a fault that the checks must notice: nodes restart without the log on their disks.
 
 import { parseFile, type TestResult, TestRun } from '../../dsl/index.ts';
 import { createRandomPort } from '../../fuzz/index.ts';
@@ -16,7 +16,10 @@ import {
 
 const FILE = 'planted-fault.raft';
 
-/** Messages from before the crash are lost, because they would show a node what it has lost. */
+/**
+ * The scenario in which the loss of the log is planted. Its `tick 100` lets the messages from
+ * before the crash get lost, which would otherwise give a node its lost entries back.
+ */
 const SCENARIO = `
 client 1 writes x = 5
 tick until all.stateMachine.x is 5
@@ -33,14 +36,15 @@ export const PLANTED_FAULT = {
   section: 'status',
 } as const;
 
-type Start = Call<'start'>;
+type StartCall = Call<'start'>;
 
 /**
- * Ways to lose the commands. Without its first members, a node would only wait, and break no rule. They
- * may be in entry 1, or in several entries that count only once they are committed.
+ * Two ways to remove the commands from a restarting node's log. Both keep the initial
+ * configuration, without which a node would only wait, and break no rule. That configuration is
+ * either entry 1, or several entries that take effect only once they are committed.
  */
-const LOSSES: readonly ((start: Start) => Start)[] = [
-  (start) => ({ ...start, commit: 0, entries: start.entries.filter(isFirstMembers) }),
+const LOG_LOSSES: readonly ((start: StartCall) => StartCall)[] = [
+  (start) => ({ ...start, commit: 0, entries: start.entries.filter(isInitialConfiguration) }),
   ({ snapshot: _, ...start }) => {
     const command = start.entries.find(({ kind }) => kind === undefined)?.index ?? Infinity;
     const entries = start.entries.filter(({ index }, at) => index < command && index === at + 1);
@@ -48,19 +52,19 @@ const LOSSES: readonly ((start: Start) => Start)[] = [
   },
 ];
 
-/** The log of an adapter that does not report writes is somewhere in `state`. */
-const loseState = ({ state: _, ...start }: Start): Start => start;
+/** Drops the node's whole `state`, which holds the log if the adapter does not report writes. */
+const loseState = ({ state: _, ...start }: StartCall): StartCall => start;
 
 export interface CheckResult extends ConformanceResult {
-  /** The run that has failed although it had no fault. */
+  /** The run without the planted fault, if even that run failed. */
   readonly run?: TestResult;
 }
 
-/** Whether the checks notice the fault. `open` starts the adapter. */
+/** Tests whether Whitewater's checks notice the planted fault. `open` starts the adapter. */
 export function checkPlantedFault(open: () => Connection): CheckResult {
   const exchanges: Exchange[] = [];
   const failed = { ...PLANTED_FAULT, outcome: 'failed', exchanges } as const;
-  const adapter = new Adapter(() => forgetful(open(), (start) => start, exchanges));
+  const adapter = new Adapter(() => withLogLoss(open(), (start) => start, exchanges));
   if (adapter.about.model?.excludes?.includes('crashes') === true) {
     adapter.end();
     return { ...PLANTED_FAULT, outcome: 'skipped', excluded: 'crashes', exchanges: [] };
@@ -76,11 +80,11 @@ export function checkPlantedFault(open: () => Connection): CheckResult {
     return { ...failed, answered, advice, run: sound };
   }
   const hasLog = isReported(adapter.about, 'writes') && adapter.about.server === undefined;
-  for (const lose of hasLog ? LOSSES : [loseState]) {
+  for (const lose of hasLog ? LOG_LOSSES : [loseState]) {
     exchanges.length = 0;
     const { verdict } = runScenario(
       scenario,
-      new Adapter(() => forgetful(open(), lose, exchanges)),
+      new Adapter(() => withLogLoss(open(), lose, exchanges)),
     );
     if (verdict === 'violated') return { ...PLANTED_FAULT, outcome: 'passed', exchanges };
   }
@@ -90,10 +94,11 @@ export function checkPlantedFault(open: () => Connection): CheckResult {
   return { ...failed, answered };
 }
 
-/** Ends the adapter afterwards. */
+/** Runs a scenario on the adapter, and then ends the adapter. */
 function runScenario(scenario: string, adapter: Adapter): TestResult {
   const [test] = parseFile(FILE, scenario).tests;
-  // How a library confirms reads says nothing about its adapter. The suite checks that.
+  // Turn off the rule on confirmed reads: it tests the library and not its adapter, and the suite
+  // checks it.
   const disabled = ['confirmed-reads'];
   const run = new TestRun(test, { raft: adapter, random: createRandomPort(), disabled });
   while (!run.advance(1000));
@@ -101,14 +106,16 @@ function runScenario(scenario: string, adapter: Adapter): TestResult {
   return run.result();
 }
 
-function isFirstMembers({ index, kind }: Start['entries'][number]): boolean {
+function isInitialConfiguration({ index, kind }: StartCall['entries'][number]): boolean {
   return index === 1 && kind === 'configuration';
 }
 
-/** A connection that starts all nodes with less than their disks have, and keeps what is said. */
-function forgetful(
+/**
+ * Wraps a connection: `lose` edits each `start` call, and all calls are recorded in `exchanges`.
+ */
+function withLogLoss(
   connection: Connection,
-  lose: (start: Start) => Start,
+  lose: (start: StartCall) => StartCall,
   exchanges: Exchange[],
 ): Connection {
   const changed = <C extends Call>(call: C): C =>

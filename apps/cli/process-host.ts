@@ -1,4 +1,4 @@
-// The real surroundings: this process and its terminal.
+// The `Host` for the real process: its streams, signals and terminal.
 
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
@@ -8,10 +8,10 @@ import { decoded, type Decode, type FileText } from '../system/files/read.ts';
 import type { ColourLevel, Host, Output } from '../system/host.ts';
 import { inert } from '../system/inert.ts';
 
-/** Options that count before the command line is parsed. */
+/** Options that are needed before the command line is parsed. */
 interface ProcessHostOptions {
   readonly colours: boolean;
-  /** Whether a debugger may hold the adapter. */
+  /** Whether `--debugger` was given, so that the adapter may be stopped at a breakpoint. */
   readonly isDebugged?: boolean;
 }
 
@@ -19,7 +19,8 @@ interface ProcessHostOptions {
 export function createProcessHost(options: ProcessHostOptions): Host {
   const interruption = new AbortController();
   listenForSignals(interruption, options.isDebugged === true);
-  for (const stream of [process.stdout, process.stderr]) endWhenUnwritable(stream, interruption);
+  for (const stream of [process.stdout, process.stderr])
+    interruptOnWriteError(stream, interruption);
   return {
     folder: process.cwd(),
     workspace: process.env.GITHUB_ACTIONS === 'true' ? process.env.GITHUB_WORKSPACE : undefined,
@@ -38,7 +39,7 @@ async function confirm(question: string, signal: AbortSignal): Promise<boolean> 
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false;
   const { createInterface } = await import('node:readline');
   process.stderr.write(`${question} [y/N] `);
-  // The terminal edits the line, so that Ctrl-C stays a signal.
+  // `terminal: false` leaves line editing to the terminal, so that Ctrl-C stays a signal.
   const lines = createInterface({ input: process.stdin, terminal: false, signal });
   const answer = await new Promise<string>((resolve) => {
     lines.once('line', resolve).once('close', () => resolve(''));
@@ -55,10 +56,11 @@ function summaryBytes(): number {
   }
 }
 
-/** The first signal asks for an orderly end; the second one does not ask. */
+/** The first signal asks the command to stop in an orderly way. The second exits at once. */
 function listenForSignals(interruption: AbortController, isDebugged: boolean): void {
-  // No handler runs while the adapter is at a breakpoint. Without one, a signal ends this process at
-  // once, and the guards end the rest. Ctrl-C also reaches the adapter's guard, which ends the wait.
+  // With `--debugger`, no signal handler can run while the adapter is at a breakpoint. So SIGTERM
+  // and SIGHUP get no handler, and end this process at once; the guard process that watches each
+  // adapter then ends that adapter. Ctrl-C reaches the guard process too, which ends the wait.
   for (const signal of isDebugged ? ['SIGINT'] : ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => {
       if (interruption.signal.aborted) process.exit(EXIT.interrupted);
@@ -68,13 +70,14 @@ function listenForSignals(interruption: AbortController, isDebugged: boolean): v
 }
 
 /**
- * If an output fails, the command ends in order, so that a report in a file is complete. A closed pipe, as in
- * `whitewater … | head`, is no mistake, so nothing is printed. The exit status set here replaces the command's.
+ * Interrupts the command if an output stream fails, so that a report file is still completed. A
+ * closed pipe, as in `whitewater … | head`, is not an error, so nothing is printed. The exit status
+ * set here replaces the command's.
  */
-function endWhenUnwritable(stream: NodeJS.WriteStream, interruption: AbortController): void {
+function interruptOnWriteError(stream: NodeJS.WriteStream, interruption: AbortController): void {
   let isLost = false;
   stream.on('error', (error: NodeJS.ErrnoException) => {
-    // What is written after that fails as well.
+    // Every later write fails too, so handle only the first error.
     if (isLost) return;
     isLost = true;
     interruption.abort();
@@ -89,7 +92,7 @@ function outputOf(stream: WriteStream, wanted: boolean, interrupted: AbortSignal
   return {
     write: (text) => void stream.write(inert(text)),
     writeCommand: (text) => void stream.write(text),
-    ready: () => roomIn(stream, interrupted),
+    ready: () => waitForDrain(stream, interrupted),
     // isTTY is undefined on a pipe, whatever its type says.
     terminal: Boolean(stream.isTTY),
     get columns() {
@@ -99,16 +102,19 @@ function outputOf(stream: WriteStream, wanted: boolean, interrupted: AbortSignal
   };
 }
 
-/** A reader may be slower than we are: what it has not read yet must not fill the memory. */
-async function roomIn(stream: WriteStream, signal: AbortSignal): Promise<void> {
+/**
+ * Waits until the stream has drained, so that a slow reader cannot make buffered output fill the
+ * memory.
+ */
+async function waitForDrain(stream: WriteStream, signal: AbortSignal): Promise<void> {
   if (!stream.writableNeedDrain || signal.aborted) return;
-  // Rejects when the signal comes.
+  // `once` rejects if the command is interrupted, which also ends the wait.
   await once(stream, 'drain', { signal }).catch(() => undefined);
 }
 
 /**
- * FORCE_COLOR decides when it is set, then NO_COLOR (any text but an empty one), then whether a
- * terminal that knows colours is there. Source: no-color.org, force-color.org.
+ * The colour level of a stream. FORCE_COLOR decides if it is set, then a non-empty NO_COLOR, then
+ * the terminal's colour depth. Source: no-color.org, force-color.org.
  */
 export function colourLevel(
   stream: { readonly isTTY?: boolean; getColorDepth?: (env: object) => number },

@@ -1,12 +1,13 @@
-// The command line. Each command's options and help are in commands/, and its code is loaded when it is used.
+// The command-line program. Each command's options and help are in commands/, and its
+// implementation is loaded only when it is used.
 
 import type { Command } from '@commander-js/extra-typings';
 import { loadPlantedBuiltIn } from '../system/clone.ts';
 import { EXIT, type ExitStatus, UsageError } from '../system/exit.ts';
 import type { Host } from '../system/host.ts';
 import { packageVersion } from '../system/version.ts';
-import type { BuiltCode } from './build-first.ts';
-import { checkEdition, nameAsStarted, newProgram, runProgram } from './commander.ts';
+import type { CodeChangeDetector } from './build-first.ts';
+import { checkEdition, adoptInvokedCommandName, newProgram, runProgram } from './commander.ts';
 import { checkStage, checkWaivers } from './shared-options.ts';
 import { addCheckAdapter, addInit } from './commands/adapter.ts';
 import { addFuzz, addMerge, addWorker } from './commands/fuzz.ts';
@@ -17,10 +18,10 @@ import { addRun, addSuite } from './commands/run.ts';
 import { addExplore, addReplay, addShrink } from './commands/search.ts';
 import { addDiagram, addPlay, addView } from './commands/show.ts';
 import { addCheck, addFmt, addRepl } from './commands/write.ts';
-import { currentWords } from './deprecated.ts';
+import { withCurrentPaceNames } from './deprecated.ts';
 import { exitHelp } from './exit-help.ts';
 
-/** In the order of the help. */
+/** The functions that add each command to the program, in the order of the help. */
 const COMMANDS = [
   addInit,
   addRun,
@@ -57,7 +58,7 @@ export async function runCommandLine(words: readonly string[], host: Host): Prom
     if (words[0] === 'help') await refuseUnknownTopic(program, words[1], host);
     if (words[0] === 'zoo')
       return (await loadPlantedBuiltIn()).runPlantedBuiltIn(words.slice(1), host);
-    await program.parseAsync(currentWords(words), { from: 'user' });
+    await program.parseAsync(withCurrentPaceNames(words), { from: 'user' });
     return status;
   });
 }
@@ -66,7 +67,9 @@ function asksForHelp(word: string | undefined): boolean {
   return word === '--help' || word === '-h';
 }
 
-/** `help` of something that is no command says so; the library would print the general help. */
+/**
+ * Throws a `UsageError` for `help` with an unknown command. Commander would print the general help.
+ */
 async function refuseUnknownTopic(
   program: Command,
   topic: string | undefined,
@@ -78,7 +81,7 @@ async function refuseUnknownTopic(
   throw new UsageError(
     `there is no command ${topic}`,
     `the commands are: ${names.join(', ')}`,
-    `statements of a test are explained in the REPL: ${(await nameAsStarted(host)) ?? program.name()} repl`,
+    `statements of a test are explained in the REPL: ${(await adoptInvokedCommandName(host)) ?? program.name()} repl`,
   );
 }
 
@@ -91,7 +94,7 @@ Add the line for your shell to its start-up file:
 
 /** `onStatus` is called with the exit status of the command that ran. */
 export function createProgram(host: Host, onStatus: (status: ExitStatus) => void): Command {
-  let built: BuiltCode | undefined;
+  let built: CodeChangeDetector | undefined;
   const program = newProgram('whitewater', host)
     .description(
       'Tests Raft implementations in a deterministic simulator: write scenarios as .raft files, fuzz with random faults, and replay any failure from its seed.',
@@ -99,7 +102,7 @@ export function createProgram(host: Host, onStatus: (status: ExitStatus) => void
     .version(packageVersion(), '-V, --version', 'print the version')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .helpCommand('help [command]', 'print help for a command')
-    .hook('preAction', async () => void (await nameAsStarted(host)))
+    .hook('preAction', async () => void (await adoptInvokedCommandName(host)))
     .hook('preAction', (_, command) => checkEdition(command))
     .hook('preAction', (_, command) => checkWaivers(command.getOptionValue('waive')))
     .hook('preAction', (_, command) => checkStage(command.getOptionValue('stage')))

@@ -1,39 +1,45 @@
-// Fills in the options that the project file stands for, before a command runs.
+// Fills in a command's options from the project file, whitewater.config.json, before it runs.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { type EditionName, isNewerVersion } from '../../sim/index.ts';
 import { shellQuoted, type TestTargetOptions } from '../../sim/view/index.ts';
 import { UsageError } from '../system/exit.ts';
 import { PROJECT_FILE, readProjectFile } from '../system/project-file.ts';
-import { nearProject, outsideProject } from '../system/project-search.ts';
+import { nearProject, outsideProjectWarning } from '../system/project-search.ts';
 import { looksLikeReplayId } from './replay-id.ts';
 import { useProjectStage } from './project-stage.ts';
 
-type Typed = TestTargetOptions & { readonly anyway?: boolean; readonly updateKnown?: boolean };
-
-/** In a project of an older edition, the suite keeps the results that it had in that release. */
-const SUITE_OBEYS_SINCE: EditionName = '1.0';
-
-/** The commands whose argument can be a replay id. */
-const REPLAYING = ['replay', 'view', 'diagram'];
-
-/** The commands whose arguments are scenarios. */
-const READING = ['run', 'fuzz', 'repl', 'shrink', 'explore', 'view', 'diagram'];
+type TypedTargetOptions = TestTargetOptions & {
+  readonly anyway?: boolean;
+  readonly updateKnown?: boolean;
+};
 
 /**
- * For a command that takes `--adapter`. Returns a warning to print. Errors: a `UsageError` for a mistake in the file, or
- * if the command is in the wrong folder.
+ * The oldest edition that `suite` takes from the project file. In a project of an older edition,
+ * the suite keeps the results that it had in that release.
+ */
+const SUITE_USES_PROJECT_EDITION_SINCE: EditionName = '1.0';
+
+/** The commands whose argument can be a replay id. */
+const REPLAY_ID_COMMANDS = ['replay', 'view', 'diagram'];
+
+/** The commands whose arguments are scenarios. */
+const SCENARIO_COMMANDS = ['run', 'fuzz', 'repl', 'shrink', 'explore', 'view', 'diagram'];
+
+/**
+ * Applies the project file to a command that takes `--adapter`. Returns a warning to print, if any.
+ * Throws a `UsageError` if the file is invalid, or the command runs in the wrong folder.
  */
 export function useProjectFile(command: CommandUnknownOpts, folder: string): string | undefined {
-  const typed: Typed = command.opts();
-  const near = nearProject(folder, READING.includes(command.name()) ? command.args : []);
+  const typed: TypedTargetOptions = command.opts();
+  const near = nearProject(folder, SCENARIO_COMMANDS.includes(command.name()) ? command.args : []);
   const isBuiltIn = typed.adapter === undefined && wantsBuiltIn(command, typed);
   const isChosen = isBuiltIn || typed.adapter !== undefined;
   if (!isChosen && near?.folder !== '')
-    return showsTrace(command) ? undefined : outsideProject(near, folder, 'add --built-in');
+    return showsTrace(command) ? undefined : outsideProjectWarning(near, folder, 'add --built-in');
   if (near === undefined) return undefined;
   if (isBuiltIn) {
-    // The commands that this one prints must not test the project's library either.
+    // Set `--built-in`, so that suggested commands do not test the project's library either.
     command.setOptionValue('builtIn', true);
   } else if (!isChosen) useAdapter(command, typed, folder);
   // The project's edition applies whichever Raft is tested, so that a scenario keeps its meaning.
@@ -43,12 +49,13 @@ export function useProjectFile(command: CommandUnknownOpts, folder: string): str
 
 function useEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
   if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
-  // As if it were typed, because the printed `run` and `view` need the flag for a file of the suite.
-  else if (edition !== undefined && !isNewerVersion(SUITE_OBEYS_SINCE, edition))
+  // `suite` takes the project's edition as if `--edition` were typed, because the `run` and `view`
+  // commands that it suggests need that flag for a file of the suite.
+  else if (edition !== undefined && !isNewerVersion(SUITE_USES_PROJECT_EDITION_SINCE, edition))
     command.setOptionValue('edition', edition);
 }
 
-function useAdapter(command: CommandUnknownOpts, typed: Typed, folder: string): void {
+function useAdapter(command: CommandUnknownOpts, typed: TypedTargetOptions, folder: string): void {
   const takesKnown = command.options.some(({ long }) => long === '--known');
   const usesKnown = takesKnown && typed.known === undefined;
   const project = readProjectFile(folder, usesKnown && typed.updateKnown !== true);
@@ -62,7 +69,10 @@ function useAdapter(command: CommandUnknownOpts, typed: Typed, folder: string): 
   command.setOptionValue('known', project.known);
 }
 
-/** What `check-adapter` checks without an argument. Errors: a `UsageError`. */
+/**
+ * The project's adapter, for `check-adapter` without an argument. Throws a `UsageError` if the
+ * folder has no valid project file.
+ */
 export function projectAdapter(folder: string): TestTargetOptions & { readonly adapter: string } {
   const near = nearProject(folder);
   if (near?.folder !== '') {
@@ -81,8 +91,13 @@ function showsTrace(command: CommandUnknownOpts): boolean {
   return command.name() === 'view' && command.args[0].endsWith('.jsonl');
 }
 
-function wantsBuiltIn(command: CommandUnknownOpts, { builtIn, bug, anyway }: Typed): boolean {
+function wantsBuiltIn(
+  command: CommandUnknownOpts,
+  { builtIn, bug, anyway }: TypedTargetOptions,
+): boolean {
   if (builtIn === true || anyway === true || bug !== undefined) return true;
   const word = command.args.at(0)?.trim() ?? '';
-  return REPLAYING.includes(command.name()) && looksLikeReplayId(word) && !word.includes(':on=');
+  return (
+    REPLAY_ID_COMMANDS.includes(command.name()) && looksLikeReplayId(word) && !word.includes(':on=')
+  );
 }

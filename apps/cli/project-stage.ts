@@ -7,7 +7,10 @@ import { readText } from '../system/files/read.ts';
 import { isSealed } from '../system/files/seal.ts';
 import { looksLikeReplayId } from './replay-id.ts';
 
-/** A replay id or a saved failure that is named by itself keeps the stage at which it was found. */
+/**
+ * Sets `--stage` from the project file, unless every argument is a replay id or a saved failure,
+ * which keep the stage at which they were found.
+ */
 export function useProjectStage(
   command: CommandUnknownOpts,
   project: Project,

@@ -1,4 +1,4 @@
-// A replay id as it was typed: the run that it names.
+// Resolves a replay id from the command line into the run that it names.
 
 import { basename, resolve } from 'node:path';
 import type { RunSpec } from '../../fuzz/index.ts';
@@ -12,17 +12,18 @@ import {
   shellQuoted,
   type TestTargetOptions,
 } from '../../sim/view/index.ts';
-import { behaviourChangesSince, refuseOtherVersion } from './stored-version.ts';
+import { behaviourChangesSince, rejectUnreplayableVersion } from './stored-version.ts';
 
-/** Whether a text looks like a replay id, sound or damaged, and not like the name of a file. */
+/** Whether a text looks like a replay id, valid or damaged, and not like a file name. */
 export function looksLikeReplayId(text: string): boolean {
   return /^\d+\.\d+\.\d+[^:/]*:/.test(text);
 }
 
 /**
- * The run that a replay id names, with the `--fail-on` and `--waive` that were typed. If something else is tested than
- * what made it, the warnings say so, and are also written to standard error. Errors: a `UsageError` when it is no
- * replay id, when this version cannot make its run, or when it needs an adapter and has none.
+ * Returns the run that a replay id names, with the command's `--fail-on` and `--waive` applied. If
+ * the id was made with another implementation or planted bug, it returns warnings and also writes
+ * them to stderr. Throws a `UsageError` if the id is invalid, if this version cannot reproduce its
+ * run, or if it needs an adapter and none is given.
  */
 export function openReplayId(
   replayId: string,
@@ -33,7 +34,7 @@ export function openReplayId(
   const read = readTicket(replayId);
   const warnings: string[] = [];
   try {
-    if (read.version !== undefined) refuseOtherVersion('this replay id', read.version);
+    if (read.version !== undefined) rejectUnreplayableVersion('this replay id', read.version);
   } catch (error) {
     if (tested.anyway !== true || !(error instanceof UsageError)) throw error;
     warnings.push(`${error.message}, so this is another run`);
@@ -74,7 +75,7 @@ export function openReplayId(
   }
   for (const warning of warnings) err.write(`warning: ${printable(warning)}\n`);
   const changes = behaviourChangesSince(version);
-  // Few runs meet a corrected bug, so this is no warning.
+  // Few runs are affected by a fix to the built-in Raft, so this is a note and not a warning.
   if (changes.length > 0 && used === undefined && warnings.length === 0) {
     err.write(
       `note: this replay id is from ${version}, and the built-in Raft has changed since, in ` +

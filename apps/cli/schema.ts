@@ -19,7 +19,10 @@ type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReado
 /** The type of the values that fit a schema. */
 export type Data<Schema extends TSchema> = DeepReadonly<Static<Schema>>;
 
-/** For a type that is declared elsewhere: with `satisfies`, the compiler demands a schema for each of its fields. */
+/**
+ * Use this with `satisfies` for a type that is declared elsewhere. The compiler then requires a
+ * schema for each field of that type.
+ */
 export type FieldsOf<T> = Record<keyof T, TSchema>;
 
 export const Count = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
@@ -45,7 +48,7 @@ export function optional<Schema extends TSchema>(
   return Type.Optional(Type.Unsafe<Static<Schema> | undefined>(schema));
 }
 
-/** A function that says what is wrong with a value, or returns undefined. */
+/** Compiles a schema into a function that says what is wrong with a value, or returns undefined. */
 export function checker(schema: TSchema): (value: unknown) => string | undefined {
   const compiled = TypeCompiler.Compile(schema);
   return (value) => {

@@ -8,7 +8,10 @@ import { nonEmpty, wholeNumber } from './commander.ts';
 /** The most runs that `fuzz` and `shrink` make. */
 export const RUNS_MAX = 1_000_000_000;
 
-/** Adds the options that shape a random run, but for `--profile`. If it were generic, its declaration would be huge. */
+/**
+ * Adds the options that shape a random run, except `--profile`. It is not generic, because its type
+ * declaration would be huge.
+ */
 export function withShapeOptions(command: Command) {
   const pace = new Option(
     '--pace <name>',
@@ -45,21 +48,21 @@ export function failOnOption(usual = 'what the adapter asks for, or convention')
   });
 }
 
-/** `checkStage` checks its value. */
+/** The `--stage` option. Its value is validated later, by `checkStage`. */
 export function stageOption() {
   const help =
     'how far the Raft is written: elections, replication (also writes and reads) or persistence (also restarts); default: test everything';
   return new Option('--stage <name>', help).argParser((typed) => typed as Stage);
 }
 
-/** Runs before a command, like `checkWaivers`. */
+/** Validates `--stage` just before a command runs, so that `--help` need not load the language. */
 export async function checkStage(typed: unknown): Promise<void> {
   if (typed === undefined) return;
   const mistake = (await import('../../dsl/index.ts')).stageMistake(typed);
   if (mistake !== undefined) throw new UsageError(`--stage: ${mistake.message}`, ...mistake.hints);
 }
 
-/** `checkWaivers` checks its values. */
+/** The `--waive` option. Its values are validated later, by `checkWaivers`. */
 export function waiveOption() {
   return new Option('--waive <rule>', 'turn off this rule; can be repeated').argParser(
     (typed, earlier: readonly string[] | undefined): readonly string[] => [
@@ -69,7 +72,7 @@ export function waiveOption() {
   );
 }
 
-/** Runs before a command, because `--help` must not wait for the rules to load. */
+/** Validates `--waive` just before a command runs, so that `--help` need not load the rules. */
 export async function checkWaivers(typed: unknown): Promise<void> {
   if (!Array.isArray(typed)) return;
   const { waiverMistake } = await import('../../dsl/index.ts');
@@ -126,7 +129,7 @@ export function htmlFile(typed: string): string {
   throw new InvalidArgumentError('A browser needs the ending .html, as in --out run.html');
 }
 
-/** Refuses a scenario, which is probably the file to run. */
+/** Parses the path of an output file. Rejects a `.raft` file, which is probably the file to run. */
 export function traceFile(typed: string): string {
   if (!/\.raft$/i.test(typed)) return nonEmpty(typed);
   throw new InvalidArgumentError('That is a scenario. Use another file, such as trace.jsonl.');

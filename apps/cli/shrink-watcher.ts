@@ -2,11 +2,15 @@
 
 import { BUDGET_RUNS } from '../../fuzz/index.ts';
 import { counted } from '../../sim/view/index.ts';
-import type { Watcher } from '../system/failures/shrinking.ts';
+import type { ShrinkWatcher } from '../system/failures/shrinking.ts';
 import type { Host } from '../system/host.ts';
 import type { Progress } from '../system/progress.ts';
 
-export function shrinkWatcher(host: Host, progress: Progress, budgetRuns = BUDGET_RUNS): Watcher {
+export function shrinkWatcher(
+  host: Host,
+  progress: Progress,
+  budgetRuns = BUDGET_RUNS,
+): ShrinkWatcher {
   return {
     isStopped: () => host.interrupted.aborted,
     advanced: ({ phase, runs, statements }) =>

@@ -5,22 +5,25 @@ import { UsageError } from '../system/exit.ts';
 import { packageVersion } from '../system/version.ts';
 import { commandName } from '../../sim/view/index.ts';
 
-/** Earlier versions drew their runs with another generator. */
-const OLDEST = '0.5.0';
+/** The oldest version whose random runs can be repeated. Earlier ones used another generator. */
+const OLDEST_REPLAYABLE_VERSION = '0.5.0';
 
 /**
  * The releases that have corrected the built-in Raft, its client or its host, so that some earlier
  * runs have another hash. docs/reference/upgrading.md says which.
  */
-const CHANGED_IN = ['0.6.0', '0.7.0', '0.9.0', '1.1.0'];
+const BEHAVIOUR_CHANGED_IN = ['0.6.0', '0.7.0', '0.9.0', '1.1.0'];
 
 /** The releases after `version` in which the built-in Raft's behaviour has changed. */
 export function behaviourChangesSince(version: string): string[] {
-  return CHANGED_IN.filter((release) => isNewerVersion(release, version));
+  return BEHAVIOUR_CHANGED_IN.filter((release) => isNewerVersion(release, version));
 }
 
-/** Errors: a `UsageError` unless this version makes the same random runs as the one that made `what`. */
-export function refuseOtherVersion(what: string, version: string, ...hints: string[]): void {
+/**
+ * Throws a `UsageError` unless this version generates the same random runs as `version`. `what`
+ * names the stored item in the message.
+ */
+export function rejectUnreplayableVersion(what: string, version: string, ...hints: string[]): void {
   const ours = packageVersion();
   if (isNewerVersion(version, ours)) {
     throw new UsageError(
@@ -29,7 +32,7 @@ export function refuseOtherVersion(what: string, version: string, ...hints: stri
       ...hints,
     );
   }
-  if (!isNewerVersion(OLDEST, version)) return;
+  if (!isNewerVersion(OLDEST_REPLAYABLE_VERSION, version)) return;
   throw new UsageError(
     `${what} is from version ${version}, whose random runs ${ours} cannot repeat`,
     version === '0.1.0'

@@ -8,7 +8,7 @@ import {
   type ScenarioResult,
 } from '../../api/index.ts';
 import { openAdapter } from '../../apps/system/adapter/command.ts';
-import { portFor, shownPath } from '../../apps/system/files/port.ts';
+import { fileReaderFor, shownPath } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 
 export { type PageOptions, writePage } from './page.ts';
@@ -49,7 +49,7 @@ export function runFile(path: string, options: FileOptions = {}): ScenarioResult
   const name = shownPath(file.path, root);
   const read = readText(file.path, name);
   if (!read.ok) throw new Error(read.problem);
-  const files = portFor(file, root);
+  const files = fileReaderFor(file, root);
   const result = runScenario(read.text, { ...rest, name, files });
   if (files.refusals.length === 0) return result;
   return { ...result, report: [...files.refusals, result.report].join('\n') };

@@ -8,7 +8,7 @@ import type { Vite } from 'vitest/node';
 import { parseFile } from '../../dsl/index.ts';
 import { setCommandShell } from '../../sim/view/index.ts';
 import { UsageError } from '../../apps/system/exit.ts';
-import { portFor, shownPath } from '../../apps/system/files/port.ts';
+import { fileReaderFor, shownPath } from '../../apps/system/files/port.ts';
 import { readText } from '../../apps/system/files/read.ts';
 import { isSealed } from '../../apps/system/files/seal.ts';
 import { hasProjectFile, PROJECT_FILE } from '../../apps/system/project-file.ts';
@@ -104,7 +104,7 @@ function moduleOf(path: string, options: CheckedOptions): Loaded {
   // A saved failure keeps the stage at which it was found.
   const stage = given.stage ?? (isSealed(read.text) ? undefined : use.tested.project?.stage?.value);
   const setup = { ...given, ...use.tested, stage, folder, command };
-  const port = portFor({ path }, folder);
+  const port = fileReaderFor({ path }, folder);
   const edition = editionFor(setup, path, read.text);
   const parsed = parseFile(shown, read.text, port, setup.limits, undefined, edition);
   const { asked, refusals } = port;

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { BuildRecord } from '../../apps/system/code/build-record.ts';
 import { sourcePathsOf } from '../../apps/system/code/code.ts';
 import { PROJECT_FILE, readProjectFile } from '../../apps/system/project-file.ts';
-import { nearProject, outsideProject } from '../../apps/system/project-search.ts';
+import { nearProject, outsideProjectWarning } from '../../apps/system/project-search.ts';
 import { NEWEST_EDITION } from '../../sim/index.ts';
 import type { TestTargetOptions } from '../../sim/view/index.ts';
 import type { CheckedOptions } from './options.ts';
@@ -29,7 +29,8 @@ export function projectUse(path: string, folder: string, options: CheckedOptions
   // The printed commands must test the same Raft.
   const ignoring = { tested: { projectEdition, builtIn: near !== undefined }, sources: [] };
   if (options.adapter !== undefined || options.builtIn) return ignoring;
-  if (near?.folder !== '') return { ...ignoring, warning: outsideProject(near, folder, CHOOSE) };
+  if (near?.folder !== '')
+    return { ...ignoring, warning: outsideProjectWarning(near, folder, CHOOSE) };
   if (projectEdition === undefined) {
     const warning = `this tests the built-in Raft, not the one in ${PROJECT_FILE}, which has no "edition"
 hint: add "edition": "${NEWEST_EDITION}" there (see docs/reference/upgrading.md); to test the built-in Raft, ${CHOOSE}`;

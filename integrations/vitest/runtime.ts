@@ -18,7 +18,7 @@ import { engineOf, knownIn, loadModules, type Modules } from '../../apps/system/
 import { UsageError } from '../../apps/system/exit.ts';
 import { isSealed } from '../../apps/system/files/seal.ts';
 import { withOtherLibraryNote } from '../../apps/system/other-library.ts';
-import type { Finished } from '../../apps/system/page/carry.ts';
+import type { FinishedTest } from '../../apps/system/page/carry.ts';
 import { pageKeeper } from '../../apps/system/page/keep.ts';
 import { editionFor } from '../../apps/system/project-search.ts';
 import { shellOf } from '../../apps/system/started.ts';
@@ -263,7 +263,7 @@ async function play(tests: readonly TestCase[], index: number, from: Play): Prom
 }
 
 /** A page that cannot be written must not hide the failure. */
-async function withPage(finished: Finished, { setup, modules, signal }: Play): Promise<Replay> {
+async function withPage(finished: FinishedTest, { setup, modules, signal }: Play): Promise<Replay> {
   const host = { folder: setup.folder, interrupted: signal ?? new AbortController().signal };
   const hasOwnLimits = Object.keys(setup.limits).length > 0;
   try {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { AdapterFailure } from '../../sim/protocol/index.ts';
 import { AdapterProcess } from '../../apps/system/adapter/process.ts';
-import { crashWordsIn } from '../../apps/system/adapter/standard-error.ts';
+import { crashMessageIn } from '../../apps/system/adapter/standard-error.ts';
 import { loadModules } from '../../apps/system/engine-loader.ts';
 import { campaign, localSetup } from './fuzz/local-workers.ts';
 import { folderWith, hostIn, whitewater } from './surroundings.ts';
@@ -26,6 +26,10 @@ for await (const line of createInterface({ input: process.stdin })) {
     const said = readFileSync(new URL('said.txt', import.meta.url));
     await new Promise((done) => process.stderr.write(said, done));
     process.exit(2);
+  }
+  if (call === 'start' && process.argv[2] === 'kit') {
+    console.log(JSON.stringify({ adapterError: 'no field at grpc.go:7', inKit: true }));
+    continue;
   }
   console.log(JSON.stringify(call === 'hello' ? hello : {}));
 }
@@ -60,6 +64,13 @@ test('a report finds the panic between megabytes and a stack, and the file has e
   `);
   expect(out.length).toBeLessThan(5_000);
   expect(read('all.log') === LOG + PANIC).toBe(true);
+});
+
+test('`check-adapter` has the option that its reports name', async () => {
+  const { folder, adapter, read } = project(PANIC);
+  const words = ['check-adapter', adapter, '-g', 'first tick', '--stderr-out', 'all.log'];
+  expect((await whitewater(folder, words)).status).toBe(1);
+  expect(read('all.log')).toContain(PANIC);
 });
 
 test('megabytes that nothing keeps get one warning', () => {
@@ -102,7 +113,7 @@ test.each([
   ['Exception in thread "main" java.io.IOException: gone\n\tat A', 'java.io.IOException: gone'],
   ['became leader', ''],
 ])('the reason in %j', (said, words) => {
-  expect(crashWordsIn(said)).toBe(words);
+  expect(crashMessageIn(said)).toBe(words);
 });
 
 test('saved calls are those of one run, and crash the adapter without Whitewater', async () => {
@@ -125,6 +136,13 @@ test.each(['--calls-out', '--stderr-out'])(
     expect((await run(option, 'a.raft')).err).toMatchSnapshot();
   },
 );
+
+test('a panic in the kit is reported as the kit’s', async () => {
+  const { out, status } = await project('', 'kit').run('--bail');
+  expect(status).toBe(2);
+  expect(out).toContain('Error in the kit');
+  expect(out).toContain('no field at grpc.go:7');
+});
 
 full.test('run gives up on an adapter that loops', async () => {
   const { out, err, status } = await project('', 'loop').run(
@@ -152,6 +170,7 @@ full.test('so does a campaign', async () => {
     setup,
   );
   expect(status).toBe(1);
-  expect(out).toContain('3 runs on odd 1: 3 failed, 1 bug');
+  expect(out).toContain('3 runs on odd 1: 3 without a result because the adapter timed out');
+  expect(out).not.toMatch(/\d bug/);
   expect(err).toMatch(/^found in run 1\.0: [^]*\nstopped early, .* in 3 runs in a row\n$/);
 });

@@ -396,3 +396,9 @@ describe('watching and completing', () => {
     expect(await proposals('run', 'sub/')).toEqual(['sub/x.raft']);
   });
 });
+
+test('`check` does not blame only the first of several files without tests', async () => {
+  const folder = folderWith({ 'a.raft': '# nothing\n', 'b.raft': '# nothing\n' });
+  const { status, err } = await whitewater(folder, ['check', 'a.raft', 'b.raft']);
+  expect([status, err]).toEqual([2, expect.stringContaining('no tests in these files')]);
+});

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { growthPlots } from '../../apps/cli/overview/growth.ts';
+import { discoveryPlots } from '../../apps/cli/overview/growth.ts';
 import { OverviewReporter } from '../../apps/cli/overview/of-tests.ts';
 import type { RunOptions } from '../../apps/cli/run/options.ts';
 import { runFiles } from '../../apps/cli/run/run.ts';
@@ -83,7 +83,7 @@ test.each([
 ])('runs %j of 100 reach some of %i coverage points: %s', (found, possible, words) => {
   const points = SITUATIONS.slice(0, possible);
   const firstReached = Object.fromEntries(found.map((run, at) => [points[at].id, 300 + run]));
-  const { html } = growthPlots({ from: 300, runs: 100, points, firstReached }, []);
+  const { html } = discoveryPlots({ from: 300, runs: 100, points, firstReached }, []);
   expect(coverageIn(html)).toContain(words);
 });
 

@@ -1,36 +1,13 @@
 // What `suite` and `fuzz` tell the author of a whole server.
 
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
-import { runCommandLine } from '../../apps/cli/program.ts';
-import { folderWith, hostIn } from './surroundings.ts';
+import { expect, test, vi } from 'vitest';
+import { onEditedExample } from './edited-example.ts';
 
-const EXAMPLE = new URL('../../adapters/javascript/server/', import.meta.url);
 const SHORT = 'commit/commit-does-not-wait-for-the-slowest.raft';
 
 /** Runs a command on the example, with one edit of its server or its adapter. */
-async function edited(old: string | RegExp, text: string, ...words: string[]) {
-  const [server, adapter] = ['server.mjs', 'adapter.mjs'].map((name) =>
-    readFileSync(new URL(name, EXAMPLE), 'utf8').replace(
-      '../kit/',
-      new URL('../kit/', EXAMPLE).href,
-    ),
-  );
-  expect(server + adapter).toMatch(old);
-  const folder = folderWith({
-    'server.mjs': server.replace(old, text),
-    'adapter.mjs': adapter.replace(old, text),
-  });
-  const command = `node --experimental-vm-modules "${folder}/adapter.mjs"`;
-  const host = hostIn(folder);
-  const status = await runCommandLine(
-    words[0] === 'check-adapter'
-      ? [...words, command]
-      : [...words, '--adapter', command, '--jobs', '1'],
-    host,
-  );
-  const out = host.out.text();
-  return { status, out, err: host.err.text(), sentences: out.replaceAll(/\s+/g, ' ') };
+function edited(old: string | RegExp, text: string, ...words: string[]) {
+  return onEditedExample([[old, text]], ...words);
 }
 
 test('the failures of one bug get one report and one search', async () => {
@@ -85,4 +62,29 @@ test.each([
 ])('`check-adapter` names the server’s fault in `%s`', async (old, text, check, advice) => {
   const { status, sentences } = await edited(old, text, 'check-adapter', '--grep', check);
   expect([status, sentences]).toEqual([1, expect.stringContaining(advice)]);
+});
+
+test('a server that polls is told which setting helps', async () => {
+  const warnings = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const polls = 'setInterval(() => {}, 1);\n';
+  await edited(/^(?=import .*'node:fs)/m, polls, 'suite', SHORT);
+  const said = warnings.mock.calls.join();
+  warnings.mockRestore();
+  expect(said).toMatch(
+    /slow to simulate: \S*server\.mjs:\d+ polls with a timer of 1 ms.*`delays: \{ 1: \d+ \}`/,
+  );
+});
+
+test('a limit of the kit that only a restart meets is not blamed on the Raft', async () => {
+  const { status, sentences } = await edited(
+    /^(?=import .*'node:fs)/m,
+    "import { readdirSync as list } from 'node:fs';\n" +
+      "if (list('.').some((name) => name.startsWith('raft'))) process.chdir('..');\n",
+    'suite',
+    SHORT,
+  );
+  expect(status).toBe(2);
+  expect(sentences).toMatch(
+    /Error in the adapter.*`process.chdir` is not simulated, at \S*server.mjs/,
+  );
 });

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Results } from '../../apps/cli/lab/results.ts';
+import { LabResultsFolder } from '../../apps/cli/lab/results.ts';
 import { createProgram } from '../../apps/cli/program.ts';
 import { FailureFolder } from '../../apps/system/failures/folder.ts';
 import { fingerprinted } from '../../apps/system/files/fingerprint.ts';
@@ -245,7 +245,7 @@ describe('a generated name', () => {
 
   test('of `lab` leaves a student’s edits, also among the fixed bugs', () => {
     const folder = folderWith({ 'out/failures/a.raft': MINE, 'out/fixed/a.raft': MINE });
-    const results = new Results('.', 'out', folder);
+    const results = new LabResultsFolder('.', 'out', folder);
     expect(results.save('a', 'A bug', SAVED, {})).toBeUndefined();
     expect(readFileSync(results.savedFileOf('a'), 'utf8')).toContain('test "A bug"');
     results.markFixed('a');

@@ -3,8 +3,8 @@
 import { chmodSync, readdirSync, realpathSync } from 'node:fs';
 import { join, win32 } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { typedLine } from '../../apps/cli/command-line.ts';
-import { languageOn, LANGUAGES } from '../../apps/cli/init/languages.ts';
+import { commandLineWithOptions } from '../../apps/cli/command-line.ts';
+import { languageForPlatform, LANGUAGES } from '../../apps/cli/init/languages.ts';
 import { projectFiles } from '../../apps/cli/init/project.ts';
 import { checkTool } from '../../apps/cli/init/toolchain.ts';
 import { commandFor, withInput, wordsOf } from '../../apps/system/adapter/command.ts';
@@ -50,7 +50,7 @@ function pretendSystem(platform: NodeJS.Platform = 'win32'): void {
 test('the command of an adapter needs no inner double quote, and no `<`', () => {
   pretendSystem();
   const adapter = 'node "my adapter.js"';
-  expect(typedLine('run', { adapter })).toBe(`run --adapter "node 'my adapter.js'"`);
+  expect(commandLineWithOptions('run', { adapter })).toBe(`run --adapter "node 'my adapter.js'"`);
   expect(withInput(adapter, 'calls')).toBe('Get-Content calls | & node "my adapter.js"');
 });
 
@@ -111,11 +111,11 @@ test.each([String.raw`C:\work\known`, String.raw`\\server\share\known`])(
 );
 
 test('`init` names the programs of Windows, but not in the workflow', () => {
-  expect(languageOn('win32', LANGUAGES.go).programs).toMatchObject([
+  expect(languageForPlatform('win32', LANGUAGES.go).programs).toMatchObject([
     { build: 'go build -o bin/adapter.exe', adapter: 'bin/adapter.exe' },
     { build: 'go run ./goroutines/simgo build -o bin/lab.exe ./lab', adapter: 'bin/lab.exe' },
   ]);
-  const { tools, programs } = languageOn('win32', LANGUAGES.python);
+  const { tools, programs } = languageForPlatform('win32', LANGUAGES.python);
   expect([tools[0].command[0], programs[0].adapter]).toEqual(['python', 'python adapter.py']);
   const [there, here] = (['win32', 'linux'] as const).map((os) => projectFiles(LANGUAGES.go, os));
   expect([...here.keys()].filter((path) => there.get(path) !== here.get(path))).toEqual([

@@ -5,7 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { FindingItem, Item } from '../../apps/cli/lab/report.ts';
+import type { FindingItem, LabReportItem } from '../../apps/cli/lab/report.ts';
 import { type Change, CHANGES } from './changes.ts';
 import { layOut } from './course.ts';
 import { LOCKING_BUGS } from './locking-bugs.ts';
@@ -26,7 +26,7 @@ function findingsOf(bug: string, folder: string): FindingItem[] {
   return stdout
     .trim()
     .split('\n')
-    .map((line) => JSON.parse(line) as Item)
+    .map((line) => JSON.parse(line) as LabReportItem)
     .filter((item): item is FindingItem => item.type === 'finding' && item.level === 'bug');
 }
 

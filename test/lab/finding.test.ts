@@ -2,16 +2,16 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Built } from '../../apps/cli/lab/build.ts';
-import { observationsIn } from '../../apps/cli/lab/observations.ts';
-import { storyOf } from '../../apps/cli/lab/story.ts';
+import type { BuiltAdapter } from '../../apps/cli/lab/build.ts';
+import { problemsInRun } from '../../apps/cli/lab/observations.ts';
+import { describeFinding } from '../../apps/cli/lab/story.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
 import { coreAdapter } from '../protocol/core-adapter.ts';
 import { reported } from './examples.ts';
 
-const BUILT = { timing: { timeoutMs: 300 } } as Built;
+const BUILT = { timing: { timeoutMs: 300 } } as BuiltAdapter;
 /** With that bug, half of the votes are enough, so n0 and n2 both win. */
 const TEXT =
   'edition 0.8\ncluster of 4 with preVote off\npartition 0 1 | 2 3\ncampaign 0 2\nsettle\nno convergence\n';
@@ -19,7 +19,7 @@ const TEXT =
 test('a finding has no scenario if another one ends its run first, but names that one and has a timeline', async () => {
   const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'quorum-too-small'))));
   const whole = runTest(parseFile('a.raft', TEXT).tests[0], { raft, failOn: 'outcome' });
-  const [observation] = observationsIn(whole).filter(({ key }) => key === 'two-leaders');
+  const [observation] = problemsInRun(whole).filter(({ key }) => key === 'two-leaders');
   const { warnings: all = [] } = whole;
   const storyWith = async (warnings: typeof all) => {
     const example = {
@@ -30,7 +30,7 @@ test('a finding has no scenario if another one ends its run first, but names tha
       isSmall: true,
     };
     const finding = await reported({ runs: 1, examples: [example] }, raft);
-    return storyOf(finding, BUILT, 5);
+    return describeFinding(finding, BUILT, 5);
   };
 
   // The scenario waives the rules that the run went on past.

@@ -1,11 +1,11 @@
 // Which runs make one finding of `whitewater lab`, and which finding comes first.
 
 import { expect, test } from 'vitest';
-import { type Bug, foundIn, withExample } from '../../apps/cli/lab/found.ts';
+import { type Bug, bugGroupsOf, withExample } from '../../apps/cli/lab/found.ts';
 import { type FindingItem, LabReport, type Summary } from '../../apps/cli/lab/report.ts';
-import { observationsIn } from '../../apps/cli/lab/observations.ts';
+import { problemsInRun } from '../../apps/cli/lab/observations.ts';
 import type { TestResult } from '../../dsl/index.ts';
-import { findRule, levelOf } from '../../sim/index.ts';
+import { findRule, labTopicOf, levelOf } from '../../sim/index.ts';
 import { hostIn } from '../cli/surroundings.ts';
 
 /** A run that a rule has ended, or with `~` one that went on past the rule. */
@@ -30,10 +30,12 @@ function findingsAfter(counts: Record<string, number>): string[] {
   let bugs: Bug[] = [];
   for (const [index, [code, runs]] of Object.entries(counts).entries()) {
     const result = resultOf(code);
-    const [observation] = observationsIn(result);
+    const [observation] = problemsInRun(result);
     bugs = withExample(bugs, { index, observation, result, text: 'cluster of 3\n' }, runs);
   }
-  return foundIn(bugs, 100).map(({ runs, examples }) => `${examples[0].observation.key} ${runs}`);
+  return bugGroupsOf(bugs, 100).map(
+    ({ runs, examples }) => `${examples[0].observation.key} ${runs}`,
+  );
 }
 
 test('wrong data comes before a panic, a stall, a broken invariant and a warning', () => {
@@ -52,6 +54,11 @@ test('the bugs of a topic are one finding', () => {
     'panic 1',
     'vote-not-saved 5',
   ]);
+});
+
+test('the cause of a stall decides its topic, because it comes before the rule', () => {
+  const codes = ['unknown-fact', 'leader-repeats-snapshot', 'member-behind'];
+  expect(labTopicOf(codes)).toBe('snapshot-repeated');
 });
 
 test('bugs that fail many runs come first, but no warning does', () => {

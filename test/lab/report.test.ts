@@ -2,12 +2,12 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Built } from '../../apps/cli/lab/build.ts';
-import { DRILLS } from '../../apps/cli/lab/drills.ts';
+import type { BuiltAdapter } from '../../apps/cli/lab/build.ts';
+import { EXTRA_SCENARIOS } from '../../apps/cli/lab/drills.ts';
 import { GO_VERSIONS } from '../../apps/cli/lab/options.ts';
-import { Results } from '../../apps/cli/lab/results.ts';
+import { LabResultsFolder } from '../../apps/cli/lab/results.ts';
 import { TOPICS } from '../../apps/cli/lab/topics.ts';
-import { Wording } from '../../apps/cli/lab/wording.ts';
+import { StudentWording } from '../../apps/cli/lab/wording.ts';
 import { parseFile, runTest } from '../../dsl/index.ts';
 import { findRule, LAB_TOPIC_CODES } from '../../sim/index.ts';
 import { folderWith, whitewater } from '../cli/surroundings.ts';
@@ -17,8 +17,11 @@ import { layOut } from './course.ts';
 
 const BUILT = { rpcs: { 'append-request': 'Replicate' }, timing: { timeoutMs: 300 } };
 
-function wordingFor(cluster: string): Wording {
-  return new Wording(BUILT as unknown as Built, parseFile('a.raft', cluster).tests[0]);
+function wordingFor(cluster: string): StudentWording {
+  return new StudentWording(
+    BUILT as unknown as BuiltAdapter,
+    parseFile('a.raft', cluster).tests[0],
+  );
 }
 
 test.each([
@@ -53,7 +56,7 @@ test('each topic names a figure or the course, and only rules and facts that exi
 });
 
 test('the built-in Raft passes each drill', () => {
-  for (const text of DRILLS)
+  for (const text of EXTRA_SCENARIOS)
     expect(runTest(parseFile('a.raft', text).tests[0]).verdict, text).toBe('passed');
 });
 
@@ -65,7 +68,9 @@ test('the versions of Go are those of the kit', () => {
 
 test('results are beside src, from wherever the command is typed', () => {
   const root = folderWith({ 'src/labrpc/labrpc.go': '', 'src/raft/raft.go': '' });
-  const paths = ['.', 'src', 'src/raft'].map((folder) => new Results(folder, undefined, root).path);
+  const paths = ['.', 'src', 'src/raft'].map(
+    (folder) => new LabResultsFolder(folder, undefined, root).path,
+  );
   expect(new Set(paths)).toEqual(new Set([`${root}/whitewater-out/lab`]));
 });
 

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Budget } from '../../apps/cli/lab/budget.ts';
-import type { Found } from '../../apps/cli/lab/found.ts';
+import { ShrinkBudget } from '../../apps/cli/lab/budget.ts';
+import type { BugGroup } from '../../apps/cli/lab/found.ts';
 import { isShrunk } from '../../apps/cli/lab/search.ts';
-import { type Unfinished, withRemarks } from '../../apps/system/failures/remarks.ts';
+import { type ShrinkStopReason, withRemarks } from '../../apps/system/failures/remarks.ts';
 import { statementsIn } from '../../apps/system/failures/statements.ts';
 import { loadBug, plantInCore } from '../../tools/detection/planting/index.ts';
 import { BUGS } from '../bugs/planted.ts';
@@ -16,7 +16,7 @@ import { exampleOf, NO_SEARCH, reported } from './examples.ts';
 const raft = coreAdapter(await plantInCore(loadBug(join(BUGS, 'truncate-on-stale-append'))));
 
 /** A late request removes entries, after many lines that do not matter. */
-function foundAfter(lines: number): Found {
+function foundAfter(lines: number): BugGroup {
   const filler = Array.from({ length: lines }, (_, at) => (at % 2 ? 'tick 3' : `client v${at}`));
   const late = ['delay next append-request to 1 by 15', 'tick 3', 'client foo', 'tick 20'];
   const text = ['edition 0.8', 'plan', 'cluster of 3', 'elect 0', ...filler, ...late, ''].join(
@@ -27,14 +27,14 @@ function foundAfter(lines: number): Found {
 
 const SEARCH = { runs: 520, failed: 20, ticks: 150_000 };
 const [short, long] = [foundAfter(2), foundAfter(300)];
-const copies = (count: number): Found[] => Array.from({ length: count }, () => ({ ...short }));
+const copies = (count: number): BugGroup[] => Array.from({ length: count }, () => ({ ...short }));
 
 /** What each finding spends if it takes all of its part, and the first also what it can get from the others. */
-function spentBy(found: readonly Found[], isGreedy = false, searched = SEARCH): number[] {
-  const budget = new Budget(searched, found);
+function spentBy(found: readonly BugGroup[], isGreedy = false, searched = SEARCH): number[] {
+  const budget = new ShrinkBudget(searched, found);
   return found.map((one, at) => {
     const part = budget.begin(one);
-    const work = isGreedy && at === 0 ? budget.most : part;
+    const work = isGreedy && at === 0 ? budget.availableWork : part;
     budget.spend(work);
     return work;
   });
@@ -60,7 +60,7 @@ test('a long run gets more work, and takes some from the findings below it, but 
 test('what a finding does not use goes to the later ones', () => {
   const found = [short, long];
   const [frugal, thorough] = [0, 1].map((share) => {
-    const budget = new Budget(NO_SEARCH, found);
+    const budget = new ShrinkBudget(NO_SEARCH, found);
     budget.spend(share * budget.begin(short));
     return budget.begin(long);
   });
@@ -68,12 +68,12 @@ test('what a finding does not use goes to the later ones', () => {
 });
 
 slow.test('a run of 300 lines becomes short, although many findings share the work', async () => {
-  const budget = new Budget(NO_SEARCH, [long, ...copies(23)]);
+  const budget = new ShrinkBudget(NO_SEARCH, [long, ...copies(23)]);
   const { scenario } = await reported(long, raft, budget);
   expect(statementsIn(scenario!.text)).toBeLessThanOrEqual(15);
 });
 
-test.each<[Unfinished | undefined, number, boolean]>([
+test.each<[ShrinkStopReason | undefined, number, boolean]>([
   [undefined, 303, true],
   ['cut', 20, true],
   ['cut', 303, false],

@@ -1,17 +1,18 @@
 // What `whitewater lab` says about its own limits, about the machine, and about the lines of a scenario.
 
 import { expect, test } from 'vitest';
-import { type Built, CompileError, errorOf } from '../../apps/cli/lab/build.ts';
-import { isForeign } from '../../apps/cli/lab/course-lines.ts';
+import { type BuiltAdapter, CompileError, buildErrorOf } from '../../apps/cli/lab/build.ts';
+import { isOutsideCourse } from '../../apps/cli/lab/course-lines.ts';
 import { notCheckedIn, notCheckedLine } from '../../apps/cli/lab/not-checked.ts';
 import { timelineOf } from '../../apps/cli/lab/timeline.ts';
 import { trialFindings } from '../../apps/cli/lab/trials.ts';
-import { Wording } from '../../apps/cli/lab/wording.ts';
+import { StudentWording } from '../../apps/cli/lab/wording.ts';
 import { type Action, parseFile, runTest, type TestResult } from '../../dsl/index.ts';
 import { LINES_LEFT_OUT, type TraceEvent, WORLD } from '../../sim/index.ts';
 
-const builtWith = (fields: object): Built => ({ timing: { timeoutMs: 300 }, ...fields }) as Built;
-const wording = new Wording(builtWith({}));
+const builtWith = (fields: object): BuiltAdapter =>
+  ({ timing: { timeoutMs: 300 }, ...fields }) as BuiltAdapter;
+const wording = new StudentWording(builtWith({}));
 
 function actionOf(line: string): Action {
   return parseFile('a.raft', `cluster of 3\n${line}\n`).tests[0].statements[0].action;
@@ -57,7 +58,7 @@ test.each([
   ['builder', 'mkdir /out: read-only file system\nexit status 1'],
   ['trial', 'Your Raft compiles, but it ended: panic: write adapter.json: no space left on device'],
 ])('the student is not blamed for %s: %s', (kind, message) => {
-  const error = errorOf({ kind, message });
+  const error = buildErrorOf({ kind, message });
   expect(error).not.toBeInstanceOf(CompileError);
   expect(error.message).toMatch(/^cannot build the adapter: (?!Your)/);
 });
@@ -66,7 +67,7 @@ test.each([
   'election.go:43:11: undefined: one',
   'go: errors parsing go.mod:\ngo.mod:3: usage: go 1.23',
 ])('%s is a mistake in the code', (message) => {
-  expect(errorOf({ kind: 'compile', message })).toEqual(new CompileError(message));
+  expect(buildErrorOf({ kind: 'compile', message })).toEqual(new CompileError(message));
 });
 
 test.each([
@@ -106,7 +107,7 @@ test.each([
   ['set snapshot.every to 2', false],
   ['release', false],
 ])('`%s` means nothing in the course: %s', (line, isSo) => {
-  expect(isForeign(actionOf(line))).toBe(isSo);
+  expect(isOutsideCourse(actionOf(line))).toBe(isSo);
 });
 
 /** A failure about some servers, after each of three servers has printed five lines. */

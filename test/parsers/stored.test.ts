@@ -4,7 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checksumOf, progressText, sorted } from '../../apps/cli/fuzz/progress/progress-file.ts';
+import {
+  checksumOf,
+  progressText,
+  withSortedKeys,
+} from '../../apps/cli/fuzz/progress/progress-file.ts';
 import { readProgress } from '../../apps/cli/fuzz/progress/read-progress.ts';
 import { readShardFile, shardFileText } from '../../apps/cli/shards/format.ts';
 import { parseFile, RANDOM_PROFILES, runTest } from '../../dsl/index.ts';
@@ -183,7 +187,7 @@ slow.test(
       return JSON.stringify({
         format: 'whitewater shard',
         version: 1,
-        checksum: checksumOf(rest, sorted),
+        checksum: checksumOf(rest, withSortedKeys),
         ...rest,
       });
     });

@@ -9,76 +9,91 @@ import {
   type StageSuggestion,
 } from '../../../sim/index.ts';
 import { checkAdapterLine, type TestTargetOptions } from '../../../sim/view/index.ts';
-import { isCommon } from '../../system/failures/ranking.ts';
+import { isCommonCause } from '../../system/failures/ranking.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
-/** A failure, which may stand for several. */
-export interface Case {
-  /** The same for failures with one cause. */
+/** A failed test, or a bug of a fuzz session, which stands for `count` failed runs. */
+export interface FailureCase {
+  /** A grouping key, which is equal for failures with the same cause. */
   readonly group: string;
   readonly count: number;
   readonly message: string;
   readonly finding?: Finding | undefined;
   readonly evidence?: EvidenceKind | undefined;
   readonly suggestedStage?: StageSuggestion | undefined;
-  /** Runs it on another implementation. Undefined if it has no scenario. */
+  /**
+   * Reruns the failure on another implementation, and resolves to the new result. Resolves to
+   * undefined if the failure has no scenario to rerun.
+   */
   readonly runOn: (raft: RaftFactory) => Promise<TestResult | undefined>;
 }
 
-export interface Circumstances extends Pick<CommonCause, 'total' | 'unit'> {
+export interface CommonCauseSearchOptions extends Pick<CommonCause, 'total' | 'unit'> {
   readonly raft: RaftFactory | undefined;
   readonly tested: TestTargetOptions;
-  /** False for `--no-cause`: failures are only grouped, and nothing more is run. */
+  /** False with `--no-cause`: failures are then only grouped, and nothing is rerun. */
   readonly searches: boolean;
-  /** The command that is running, with other options. */
+  /** Builds the command line of the current command with other target options. */
   readonly commandWith: (tested: TestTargetOptions) => string;
   readonly signal: AbortSignal;
 }
 
-/** The cases that have a cause, and what is known of it without looking at the first of them. */
-export interface Found<One extends Case> {
+/**
+ * A common cause, and the failures that it explains. The cause still lacks its `smallest` failing
+ * test, which the caller adds.
+ */
+export interface ExplainedFailures<One extends FailureCase> {
   readonly cases: readonly One[];
   readonly cause: Omit<CommonCause, 'smallest'>;
 }
 
-/** `cases` has the smallest first. */
-export async function findCommonCause<One extends Case>(
+/**
+ * Finds one cause behind many of the failures, if there is one. `cases` must be sorted with the
+ * smallest scenario first.
+ */
+export async function findCommonCause<One extends FailureCase>(
   cases: readonly One[],
-  circumstances: Circumstances,
-): Promise<Found<One> | undefined> {
+  circumstances: CommonCauseSearchOptions,
+): Promise<ExplainedFailures<One> | undefined> {
   const { total, unit, raft, tested, searches, signal } = circumstances;
-  const isMany = (some: readonly Case[]): boolean =>
-    isCommon(countOf(some), total, tested.adapter === undefined ? 'built-in' : 'library');
+  const isMany = (some: readonly FailureCase[]): boolean =>
+    isCommonCause(
+      totalFailureCount(some),
+      total,
+      tested.adapter === undefined ? 'built-in' : 'library',
+    );
   const hasView = raft?.about.server !== undefined;
-  // A wrong view may fail only a few tests, such as those with deletes.
+  // A server's adapter that misreads the server's state may fail only a few tests, such as those
+  // with deletes. So for a server, even one failure starts the search for a common cause.
   if (hasView ? cases.length === 0 : !isMany(cases)) return undefined;
-  const { adapterOf, findMismatch, tryDeclarations } = await import('./declarations.ts');
+  const { adapterOf, findServerViewMismatch, tryCorrectedDeclarations } =
+    await import('./declarations.ts');
   const adapter = adapterOf(raft);
   const [largest] = [...new Set(cases.map(({ group }) => group))]
     .map((name) => cases.filter(({ group }) => group === name))
-    .sort((one, other) => countOf(other) - countOf(one));
+    .sort((one, other) => totalFailureCount(other) - totalFailureCount(one));
   const mismatch =
-    hasView && searches && adapter && (await findMismatch(adapter, tested.stage, signal));
+    hasView && searches && adapter && (await findServerViewMismatch(adapter, tested.stage, signal));
   if (mismatch) {
     const [{ message }] = largest;
     const command = checkAdapterLine(tested);
     return {
       cases: largest,
-      cause: { count: countOf(cases), total, unit, message, mismatch, command },
+      cause: { count: totalFailureCount(cases), total, unit, message, mismatch, command },
     };
   }
   const server = hasView && { isOfServer: true };
   const isUnfinished = cases[0].suggestedStage?.stage === 'elections';
   const tried =
     adapter && searches && !isUnfinished
-      ? await tryDeclarations(adapter, cases, signal)
+      ? await tryCorrectedDeclarations(adapter, cases, signal)
       : undefined;
   if (tried !== undefined && (hasView || isMany(tried.resolved))) {
     const { resolved, ...facts } = tried;
     const { message } = resolved[0];
     return {
       cases: resolved,
-      cause: { count: countOf(resolved), total, unit, message, ...facts, ...server },
+      cause: { count: totalFailureCount(resolved), total, unit, message, ...facts, ...server },
     };
   }
   if (!isMany(largest)) return undefined;
@@ -90,7 +105,7 @@ export async function findCommonCause<One extends Case>(
     ? { suggestedStage, command }
     : remedyFor(finding, adapter?.hello.protocol, circumstances);
   const cause = {
-    count: countOf(largest),
+    count: totalFailureCount(largest),
     total,
     unit,
     message,
@@ -102,15 +117,18 @@ export async function findCommonCause<One extends Case>(
   return { cases: largest, cause };
 }
 
-function countOf(cases: readonly Case[]): number {
+function totalFailureCount(cases: readonly FailureCase[]): number {
   return cases.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** `protocol` is that of the adapter, if there is one. */
+/**
+ * Suggests a waiver of the violated rule or, if no rule can be waived, `check-adapter`. `protocol`
+ * is the adapter's protocol version, and undefined for the built-in Raft.
+ */
 function remedyFor(
   finding: Finding | undefined,
   protocol: number | undefined,
-  { tested, commandWith }: Circumstances,
+  { tested, commandWith }: CommonCauseSearchOptions,
 ): Pick<CommonCause, 'hello' | 'command'> {
   const rule = waivableRuleOf(finding);
   if (rule === undefined)
@@ -120,7 +138,8 @@ function remedyFor(
   const command = commandWith({ ...tested, waive: [...(tested.waive ?? []), rule] });
   if (protocol === undefined) return { command };
   const waivers = `"waivers": [{ "rule": "${rule}", "reason": "WHY IT IS SAFE" }]`;
-  // Waivers came with version 3, whose default would turn other rules into warnings.
+  // Waivers need protocol version 3. That version's default `failOn` would turn other rules into
+  // warnings, so the hint also sets `failOn`.
   const upgrade = protocol < 3 ? '"protocol": 3, "failOn": "convention", ' : '';
   return { command, hello: `${upgrade}${waivers}` };
 }

@@ -1,5 +1,6 @@
-// Whether failures come from what an adapter declares. The conformance checks say which fields do not fit the library,
-// and the failures run again as if the adapter had declared those rightly.
+// Finds out whether failures are caused by wrong declarations in the adapter's answer to `hello`,
+// the first call of the protocol. The checks of `check-adapter` name the fields that do not match
+// the library, and the failures are rerun with those fields corrected.
 
 import type { RaftFactory, Stage } from '../../../sim/index.ts';
 import {
@@ -10,16 +11,23 @@ import {
   type HelloAnswer,
   VIEW_CHECK_NAME_PREFIX,
 } from '../../../sim/protocol/index.ts';
-import { breathe } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/host.ts';
 import type { CommonCause } from '../report/common-cause.ts';
-import type { Case } from './common-cause.ts';
+import type { FailureCase } from './common-cause.ts';
 
-const PARTS = ['fixed', 'contract'] as const;
+const DECLARATION_PARTS = ['fixed', 'contract'] as const;
 
-type Correction = NonNullable<ConformanceResult['correction']> & { readonly seen: string };
+type DeclarationCorrection = NonNullable<ConformanceResult['correction']> & {
+  readonly seen: string;
+};
 
-interface Tried<One> extends Required<Pick<CommonCause, 'declarations' | 'checked' | 'hello'>> {
-  /** The cases that no longer fail: those that pass, and then those that are skipped. */
+interface CorrectionTrial<One> extends Required<
+  Pick<CommonCause, 'declarations' | 'checked' | 'hello'>
+> {
+  /**
+   * The failures that go away with the corrected declarations: first those that then pass, then
+   * those that are then skipped.
+   */
   readonly resolved: readonly One[];
 }
 
@@ -27,8 +35,12 @@ export function adapterOf(raft: RaftFactory | undefined): Adapter | undefined {
   return raft instanceof Adapter ? raft : undefined;
 }
 
-/** The first check of a server's view that fails. No run can try the correction, which may be one of the adapter's code. */
-export async function findMismatch(
+/**
+ * Runs the conformance checks that compare a server with its adapter's view of it, then those named
+ * in `otherChecks`, and returns the first that fails. No rerun can confirm such a mismatch as a
+ * failure's cause, because the fix may be in the adapter's code.
+ */
+export async function findServerViewMismatch(
   adapter: Adapter,
   stage: Stage | undefined,
   signal: AbortSignal,
@@ -39,7 +51,7 @@ export async function findMismatch(
     for (const text of [VIEW_CHECK_NAME_PREFIX, ...otherChecks]) {
       for (const result of checkConformance(connection, text, undefined, undefined, stage)) {
         const { name, outcome, answered = '', advice, failure } = result;
-        await breathe();
+        await yieldToEventLoop();
         if (failure !== undefined || signal.aborted) return undefined;
         if (outcome === 'failed') return { name, seen: answered, advice };
       }
@@ -52,21 +64,25 @@ export async function findMismatch(
   return undefined;
 }
 
-/** Undefined if all declarations fit, or if that cannot be found out. */
-export async function tryDeclarations<One extends Case>(
+/**
+ * Reruns the failures with the adapter's wrong declarations corrected, and returns the corrections
+ * with the failures that they resolve. Returns undefined if they resolve none, or if the
+ * conformance checks cannot finish.
+ */
+export async function tryCorrectedDeclarations<One extends FailureCase>(
   adapter: Adapter,
   cases: readonly One[],
   signal: AbortSignal,
-): Promise<Tried<One> | undefined> {
+): Promise<CorrectionTrial<One> | undefined> {
   try {
     const all = await correctionsFor(adapter, signal);
     if (all.length === 0) return undefined;
-    const run = (some: readonly One[], corrections: readonly Correction[]) =>
+    const run = (some: readonly One[], corrections: readonly DeclarationCorrection[]) =>
       runCorrected(adapter, corrections, some, signal);
     let ended = await run(cases, all);
     const smallest = ended.passed.at(0) ?? ended.skipped.at(0);
     if (smallest === undefined) return undefined;
-    // A field can be wrong without causing anything.
+    // A declaration can be wrong without causing the failures, so drop each needless correction.
     let needed = all;
     for (const correction of all) {
       const fewer = needed.filter((one) => one !== correction);
@@ -85,18 +101,18 @@ export async function tryDeclarations<One extends Case>(
         lookalike,
       })),
       checked: { cases: ran, passed: passed.length, skipped: skipped.length },
-      hello: helloText(adapter.hello, needed),
+      hello: correctedHelloJson(adapter.hello, needed),
     };
   } catch (error) {
-    // The adapter has failed, or the corrections contradict the rest of its answer.
+    // The adapter has failed, or the corrections contradict the rest of its `hello` answer.
     if (error instanceof AdapterFailure) return undefined;
     throw error;
   }
 }
 
-async function runCorrected<One extends Case>(
+async function runCorrected<One extends FailureCase>(
   adapter: Adapter,
-  corrections: readonly Correction[],
+  corrections: readonly DeclarationCorrection[],
   cases: readonly One[],
   signal: AbortSignal,
 ): Promise<{ ran: number; passed: One[]; skipped: One[] }> {
@@ -116,17 +132,20 @@ async function runCorrected<One extends Case>(
   }
 }
 
-async function correctionsFor(adapter: Adapter, signal: AbortSignal): Promise<Correction[]> {
-  const corrections: Correction[] = [];
+async function correctionsFor(
+  adapter: Adapter,
+  signal: AbortSignal,
+): Promise<DeclarationCorrection[]> {
+  const corrections: DeclarationCorrection[] = [];
   const connection = adapter.open();
   try {
-    for (const part of PARTS) {
+    for (const part of DECLARATION_PARTS) {
       for (const { correction, answered = '', failure } of checkConformance(
         connection,
         `${part}.`,
       )) {
         if (correction !== undefined) corrections.push({ ...correction, seen: answered });
-        await breathe();
+        await yieldToEventLoop();
         if (failure !== undefined || signal.aborted) return corrections;
       }
     }
@@ -136,7 +155,10 @@ async function correctionsFor(adapter: Adapter, signal: AbortSignal): Promise<Co
   }
 }
 
-function withCorrections(hello: HelloAnswer, corrections: readonly Correction[]): HelloAnswer {
+function withCorrections(
+  hello: HelloAnswer,
+  corrections: readonly DeclarationCorrection[],
+): HelloAnswer {
   return corrections.reduce(
     (answer, { part, field, value }) => ({
       ...answer,
@@ -146,10 +168,16 @@ function withCorrections(hello: HelloAnswer, corrections: readonly Correction[])
   );
 }
 
-/** The whole of each field that changes, so that it can replace the old one. */
-function helloText(hello: HelloAnswer, corrections: readonly Correction[]): string {
+/**
+ * The corrected `fixed` and `contract` fields of `hello` as JSON. Each is printed in full, so that
+ * the user can paste it over the old one.
+ */
+function correctedHelloJson(
+  hello: HelloAnswer,
+  corrections: readonly DeclarationCorrection[],
+): string {
   const corrected = withCorrections(hello, corrections);
-  return PARTS.filter((part) => corrections.some((one) => one.part === part))
+  return DECLARATION_PARTS.filter((part) => corrections.some((one) => one.part === part))
     .map(
       (part) => `"${part}": ${JSON.stringify(corrected[part], null, 1).replace(/\s*\n\s*/g, ' ')}`,
     )

@@ -6,11 +6,15 @@ import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { isSilent, runToEnd } from '../../system/execute.ts';
 import { bySize } from '../report/by-cause.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
-import { isAccepted, type TestOutcome } from '../report/reporter.ts';
-import { unrefuted } from '../report/suggested-stage.ts';
-import { type Case, type Circumstances, findCommonCause } from './common-cause.ts';
+import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
+import { unrefutedStageSuggestion } from '../report/suggested-stage.ts';
+import {
+  type FailureCase,
+  type CommonCauseSearchOptions,
+  findCommonCause,
+} from './common-cause.ts';
 
-export class TestCauses {
+export class FailuresByCause {
   private readonly engine: Engine;
   private readonly tests = new Map<TestOutcome, TestCase>();
 
@@ -18,25 +22,28 @@ export class TestCauses {
     this.engine = engine;
   }
 
-  /** The outcome with its group, if it did not pass in a way that other tests can share. */
+  /**
+   * Records a test's outcome, and returns it. If other tests can fail in the same way, the returned
+   * outcome has a `group` key.
+   */
   add(outcome: TestOutcome, test: TestCase): TestOutcome {
-    const group = groupOf(outcome, this.engine.implementation !== undefined);
+    const group = failureGroupKeyOf(outcome, this.engine.implementation !== undefined);
     if (group === undefined) return outcome;
-    const grouped = { ...outcome, group, statements: statementsOf(test, outcome) };
+    const grouped = { ...outcome, group, statements: statementsUpToFailure(test, outcome) };
     this.tests.set(grouped, test);
     return grouped;
   }
 
   async commonCause(
     settings: RunSettings,
-    circumstances: Circumstances & { readonly appliedWrite: boolean },
+    circumstances: CommonCauseSearchOptions & { readonly appliedWrite: boolean },
   ): Promise<CommonCause | undefined> {
     const { signal } = circumstances;
     const cases = [...this.tests]
       .sort(([one], [other]) => bySize(one, other))
       .map(([outcome, test]) => {
         const { failure, unreached, seed } = outcome.result;
-        const runOn: Case['runOn'] = async (raft) =>
+        const runOn: FailureCase['runOn'] = async (raft) =>
           isSilent(outcome.result)
             ? undefined
             : runToEnd(
@@ -45,8 +52,8 @@ export class TestCauses {
                 {},
               );
         const { finding, evidence } = failure ?? {};
-        const suggestedStage = unrefuted(failure?.suggestedStage, circumstances);
-        const message = messageOf(failure ?? unreached);
+        const suggestedStage = unrefutedStageSuggestion(failure?.suggestedStage, circumstances);
+        const message = failureMessageOf(failure ?? unreached);
         const { group = '' } = outcome;
         return { outcome, group, count: 1, finding, evidence, suggestedStage, message, runOn };
       });
@@ -58,30 +65,39 @@ export class TestCauses {
   }
 }
 
-/** On the built-in Raft, lines that fail alike are still mistakes of their own tests. */
-export function groupOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
+/**
+ * Returns a key that is equal for failures with the same cause, or undefined if the outcome must
+ * not be grouped. On the built-in Raft, failed statements are never grouped, because each is a
+ * mistake in its own test.
+ */
+export function failureGroupKeyOf(outcome: TestOutcome, isLibrary: boolean): string | undefined {
   const { failure, unreached } = outcome.result;
-  if (isAccepted(outcome)) return undefined;
-  if (failure === undefined) return unreached && signatureOf('inconclusive', messageOf(unreached));
+  if (failedOnlyByKnownBug(outcome)) return undefined;
+  if (failure === undefined)
+    return unreached && signatureOf('inconclusive', failureMessageOf(unreached));
   if ((outcome.difference ?? failure.difference ?? failure.doubt) !== undefined) return undefined;
   const { property, finding } = failure;
   if (property !== undefined)
     return waivableRuleOf(finding) ?? bugKeyOfSymptom(symptomOf(outcome.result));
-  // On a server, lines with one headline count as one failure, whatever their keys are.
+  // On a server, failed statements with the same headline form one group, even if they read or
+  // write different keys.
   if (outcome.turn !== undefined && failure.unexpected) return signatureOf('', failure.unexpected);
-  return isLibrary ? signatureOf('', messageOf(failure)) : undefined;
+  return isLibrary ? signatureOf('', failureMessageOf(failure)) : undefined;
 }
 
-/** The message of a line says only that it failed. */
-function messageOf(
+/**
+ * The failure's message. For a failed statement, the observed value is added, because the message
+ * alone says only that the statement failed.
+ */
+function failureMessageOf(
   ending?: Pick<Failure, 'message' | 'observed' | 'symptom' | 'property'>,
 ): string {
   const { message = '', symptom = message, observed = '', property } = ending ?? {};
   return property !== undefined || observed === '' ? symptom : `${symptom}: ${observed}`;
 }
 
-/** From `cluster of` to the statement that failed, or to the last one. */
-function statementsOf(test: TestCase, { result }: TestOutcome): string[] {
+/** Prints the test from `cluster of` to the statement that failed, or else to its end. */
+function statementsUpToFailure(test: TestCase, { result }: TestOutcome): string[] {
   const { cluster, clusterSpan, statements, variables, file } = test;
   const { failure, unreached } = result;
   const place = failure === undefined ? unreached : { file: failure.file, line: failure.span.line };

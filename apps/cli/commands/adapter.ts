@@ -1,7 +1,7 @@
-// The commands that connect a library.
+// Declares `init` and `check-adapter`, the commands that connect a Raft library.
 
-import { adapterTimeoutOption, nonEmpty, type Setting } from '../commander.ts';
-import { stageOption } from '../shared-options.ts';
+import { adapterTimeoutOption, nonEmpty, type CommandContext } from '../commander.ts';
+import { stageOption, stderrOption } from '../shared-options.ts';
 
 const INIT_HELP = `
 The project includes a small example Raft, so it runs without changes. In a folder
@@ -23,7 +23,7 @@ Examples:
   whitewater init python test/raft-adapter --config
   whitewater init --update`;
 
-export function addInit({ program, host, onStatus }: Setting): void {
+export function addInit({ program, host, onStatus }: CommandContext): void {
   program
     .command('init')
     .description(
@@ -64,7 +64,7 @@ Examples:
   whitewater check-adapter "python3 my_adapter.py --verbose"
   whitewater check-adapter ./my-adapter --grep "a vote" --trace`;
 
-export function addCheckAdapter({ program, host, onStatus }: Setting): void {
+export function addCheckAdapter({ program, host, onStatus }: CommandContext): void {
   program
     .command('check-adapter')
     .description(
@@ -80,6 +80,7 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
     .option('--trace', 'print every call and answer')
     .addOption(stageOption())
     .addOption(adapterTimeoutOption())
+    .addOption(stderrOption())
     .option('--json', 'print one JSON object per line')
     .addHelpText('after', CHECK_ADAPTER_HELP)
     .action(async (command, typed) => {
@@ -88,8 +89,8 @@ export function addCheckAdapter({ program, host, onStatus }: Setting): void {
       const tested = command === undefined ? projectAdapter(host.folder) : { adapter: command };
       const project = 'project' in tested ? tested.project : undefined;
       const stage = typed.stage ?? project?.stage?.value;
-      const { builtCode } = await import('../build-first.ts');
-      const { codeChanged, warnIfChanged } = await builtCode(tested, host);
+      const { buildAndTrackCode } = await import('../build-first.ts');
+      const { codeChanged, warnIfChanged } = await buildAndTrackCode(tested, host);
       onStatus(await checkAdapterCommand({ ...tested, stage }, typed, { ...host, codeChanged }));
       warnIfChanged();
     });

@@ -1,4 +1,4 @@
-// The commands that make random runs.
+// Declares `fuzz`, `merge` and `worker`, the commands of a fuzz session.
 
 import { Option } from '@commander-js/extra-typings';
 import { bugOption } from '../../system/clone.ts';
@@ -8,7 +8,7 @@ import {
   builtInOption,
   editionOption,
   nonEmpty,
-  type Setting,
+  type CommandContext,
   wholeNumber,
 } from '../commander.ts';
 import { FUZZ_REPORTERS } from '../run/options.ts';
@@ -49,7 +49,7 @@ Examples:
   whitewater fuzz --runs 80000 --shard 2/8 --out shard-2
   whitewater fuzz --runs 1000000 --queue redis://queue.example`;
 
-export function addFuzz({ program, host, onStatus }: Setting): void {
+export function addFuzz({ program, host, onStatus }: CommandContext): void {
   withShapeOptions(program.command('fuzz'))
     .description('search for bugs with random faults, and shrink what fails')
     .argument('[file...]', 'repeat these tests with one more fault; files, folders or FILE:LINE')
@@ -126,7 +126,7 @@ Examples:
   whitewater merge shard-1 shard-2 --out merged
   whitewater merge downloads --adapter ./my-adapter --reporter markdown`;
 
-export function addMerge({ program, host, onStatus }: Setting): void {
+export function addMerge({ program, host, onStatus }: CommandContext): void {
   program
     .command('merge')
     .description('combine the shards of a fuzz session')
@@ -161,7 +161,7 @@ Examples:
   whitewater worker --queue redis://queue.example
   whitewater worker --queue redis://queue.example --adapter ./my-adapter`;
 
-export function addWorker({ program, host, onStatus }: Setting): void {
+export function addWorker({ program, host, onStatus }: CommandContext): void {
   program
     .command('worker')
     .description('take fuzz runs from a Redis queue and execute them')

@@ -1,6 +1,6 @@
-// The command that checks histories from other systems.
+// Declares `history`, the command that checks client histories from other systems.
 
-import { type Setting, wholeNumber } from '../commander.ts';
+import { type CommandContext, wholeNumber } from '../commander.ts';
 
 const HISTORY_HELP = `
 PATH is a file, a glob in quotes, - for standard input, or a folder to search
@@ -15,7 +15,7 @@ Examples:
   whitewater history results --json
   whitewater history 'results/**/*.jsonl' --budget 1000000`;
 
-export function addHistory({ program, host, onStatus }: Setting): void {
+export function addHistory({ program, host, onStatus }: CommandContext): void {
   program
     .command('history')
     .description('check client histories for linearizability')

@@ -1,8 +1,8 @@
-// The command for a Raft that was written for a course.
+// Declares `lab`, the command that tests a Raft written for the MIT course.
 
 import { InvalidArgumentError } from '@commander-js/extra-typings';
-import { nonEmpty, type Setting, wholeNumber } from '../commander.ts';
-import { GO_MINOR_MIN, type Part, PARTS, RUNS } from '../lab/options.ts';
+import { nonEmpty, type CommandContext, wholeNumber } from '../commander.ts';
+import { GO_MINOR_MIN, type Part, PARTS, DEFAULT_RUNS } from '../lab/options.ts';
 import { RUNS_MAX } from '../shared-options.ts';
 
 const LAB_HELP = `
@@ -15,7 +15,7 @@ Examples:
   whitewater lab ../6.5840 --part B
   whitewater lab --runs 2000 --seed 7`;
 
-export function addLab({ program, host, onStatus }: Setting): void {
+export function addLab({ program, host, onStatus }: CommandContext): void {
   program
     .command('lab')
     .description(
@@ -34,7 +34,7 @@ export function addLab({ program, host, onStatus }: Setting): void {
       'name a field of your Raft that was not detected; can be repeated',
       hint,
     )
-    .option('--runs <count>', 'the number of random runs', wholeNumber(0, RUNS_MAX), RUNS)
+    .option('--runs <count>', 'the number of random runs', wholeNumber(0, RUNS_MAX), DEFAULT_RUNS)
     .option('--seed <seed>', 'the seed of the random runs', seed, '1')
     .option(
       '--out <folder>',
@@ -51,7 +51,7 @@ export function addLab({ program, host, onStatus }: Setting): void {
     });
 }
 
-/** The course calls part B `2B` or `3B`. */
+/** Parses `--part`. The course calls part B `2B` or `3B`, so those are accepted too. */
 function part(typed: string): Part {
   const found = PARTS.find((letter) => letter === typed.replace(/^[23]/, '').toUpperCase());
   if (found !== undefined) return found;

@@ -1,7 +1,7 @@
-// The command for editors.
+// Declares `lsp`, the command that starts the language server.
 
 import { Option } from '@commander-js/extra-typings';
-import type { Setting } from '../commander.ts';
+import type { CommandContext } from '../commander.ts';
 
 const HELP = `
 Your editor starts this command and exchanges JSON with it. It runs tests on the
@@ -12,13 +12,13 @@ Examples:
   whitewater lsp --stdio
   whitewater lsp --grammar > raft.tmLanguage.json`;
 
-export function addLsp({ program, host, onStatus }: Setting): void {
+export function addLsp({ program, host, onStatus }: CommandContext): void {
   program
     .command('lsp')
     .description('start the language server for your editor')
     .option('--stdio', 'run the language server on standard input and output')
     .addOption(new Option('--grammar', 'print the TextMate grammar as JSON').conflicts('stdio'))
-    // Some editors add this, and the library reads it.
+    // Some editors pass this flag, and the language server library reads it itself.
     .addOption(new Option('--clientProcessId <id>').hideHelp())
     .addHelpText('after', HELP)
     .action(async (typed) => {

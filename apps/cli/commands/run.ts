@@ -1,4 +1,4 @@
-// The commands that run tests.
+// Declares `run` and `suite`, the commands that run tests.
 
 import { type Command, InvalidArgumentError, Option } from '@commander-js/extra-typings';
 import { bugOption } from '../../system/clone.ts';
@@ -8,7 +8,7 @@ import {
   builtInOption,
   editionOption,
   nonEmpty,
-  type Setting,
+  type CommandContext,
   wholeNumber,
 } from '../commander.ts';
 import { REPORTERS, type SeedRange, TRACE_FORMS } from '../run/options.ts';
@@ -39,7 +39,7 @@ Examples:
   whitewater run my-test.raft:4 --trace
   whitewater run 'scenarios/**/*.raft' --grep "split vote" --trace`;
 
-export function addRun({ program, host, onStatus }: Setting): void {
+export function addRun({ program, host, onStatus }: CommandContext): void {
   const run = program
     .command('run')
     .description(
@@ -68,7 +68,7 @@ Examples:
   whitewater suite --adapter ./my-adapter --grep "Figure 8" --trace
   whitewater suite --adapter ./my-adapter --known known.json --update-known`;
 
-export function addSuite({ program, host, onStatus }: Setting): void {
+export function addSuite({ program, host, onStatus }: CommandContext): void {
   const suite = program
     .command('suite')
     .description(
@@ -88,7 +88,7 @@ export function addSuite({ program, host, onStatus }: Setting): void {
     });
 }
 
-/** Adds what `run` and `suite` take. */
+/** Adds the options that `run` and `suite` share. */
 function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
   return command
     .addOption(adapterOption())
@@ -154,7 +154,7 @@ function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
     .addOption(callsOption());
 }
 
-/** It excludes all that would run a test twice, or in another process. */
+/** `--debugger` conflicts with every flag that would run a test twice, or in another process. */
 function debuggerOption() {
   return new Option(
     '--debugger',

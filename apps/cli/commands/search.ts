@@ -1,4 +1,4 @@
-// The commands that repeat a failure, or search for a short one.
+// Declares `replay`, `shrink` and `explore`, which repeat a failure or search for a short one.
 
 import { Option } from '@commander-js/extra-typings';
 import { bugOption } from '../../system/clone.ts';
@@ -9,7 +9,7 @@ import {
   decimal,
   editionOption,
   nonEmpty,
-  type Setting,
+  type CommandContext,
   wholeNumber,
 } from '../commander.ts';
 import { TRACE_FORMS } from '../run/options.ts';
@@ -39,7 +39,7 @@ Examples:
   whitewater replay 1.47 --profile disk --nodes 3 --trace
   whitewater replay 0.5.0:everything:1.6:66fc --save found.raft`;
 
-export function addReplay({ program, host, onStatus }: Setting): void {
+export function addReplay({ program, host, onStatus }: CommandContext): void {
   withShapeOptions(program.command('replay'))
     .description('repeat one run of `fuzz`, from its seed or replay id')
     .argument('<seed>', 'the seed of a run, such as 1.47, or its replay id')
@@ -86,7 +86,7 @@ Examples:
   whitewater shrink found.raft --out small.raft
   whitewater shrink my-tests.raft:12 --runs 500`;
 
-export function addShrink({ program, host, onStatus }: Setting): void {
+export function addShrink({ program, host, onStatus }: CommandContext): void {
   program
     .command('shrink')
     .description('shrink a failing test to a minimal scenario')
@@ -126,7 +126,7 @@ Examples:
   whitewater explore my-test.raft --scope "2 campaigns, 1 change, 1 race"
   whitewater explore --adapter ./my-adapter --minutes 10`;
 
-export function addExplore({ program, host, onStatus }: Setting): void {
+export function addExplore({ program, host, onStatus }: CommandContext): void {
   program
     .command('explore')
     .description('search all short scenarios exhaustively for a failure')

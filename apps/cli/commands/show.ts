@@ -1,4 +1,4 @@
-// The commands that show a run.
+// Declares `view`, `play` and `diagram`, the commands that show a run.
 
 import { Option } from '@commander-js/extra-typings';
 import { bugOption } from '../../system/clone.ts';
@@ -8,7 +8,7 @@ import {
   builtInOption,
   editionOption,
   nonEmpty,
-  type Setting,
+  type CommandContext,
   wholeNumber,
 } from '../commander.ts';
 import { DIAGRAM_FORMATS } from '../diagram/options.ts';
@@ -36,7 +36,7 @@ Examples:
   whitewater view 1.47
   whitewater view trace.jsonl --out failure.html --no-open`;
 
-export function addView({ program, host, onStatus }: Setting): void {
+export function addView({ program, host, onStatus }: CommandContext): void {
   withShapeOptions(program.command('view'))
     .description('show a run in the browser, as one HTML file')
     .argument('<file>', 'a scenario, FILE:LINE, a trace, or what `replay` takes')
@@ -77,7 +77,7 @@ Examples:
   whitewater play my-test.raft:12
   whitewater play "#story=figure-8"`;
 
-export function addPlay({ program, host, onStatus }: Setting): void {
+export function addPlay({ program, host, onStatus }: CommandContext): void {
   program
     .command('play')
     .description('edit and run scenarios in the browser')
@@ -115,7 +115,7 @@ Examples:
   whitewater diagram my-test.raft --around failure --margin 60
   whitewater diagram my-test.raft --format mermaid --title 'An election'`;
 
-export function addDiagram({ program, host, onStatus }: Setting): void {
+export function addDiagram({ program, host, onStatus }: CommandContext): void {
   program
     .command('diagram')
     .description('draw a sequence diagram of a test')

@@ -1,4 +1,4 @@
-// The commands that help to write tests.
+// Declares `repl`, `check` and `fmt`, the commands that help to write tests.
 
 import { bugOption } from '../../system/clone.ts';
 import {
@@ -6,7 +6,7 @@ import {
   adapterTimeoutOption,
   builtInOption,
   editionOption,
-  type Setting,
+  type CommandContext,
 } from '../commander.ts';
 import { failOnOption, knownOption, stageOption, waiveOption } from '../shared-options.ts';
 
@@ -20,7 +20,7 @@ Examples:
   whitewater repl my-test.raft
   cat typed.txt | whitewater repl --seed 7`;
 
-export function addRepl({ program, host, onStatus }: Setting): void {
+export function addRepl({ program, host, onStatus }: CommandContext): void {
   program
     .command('repl')
     .description('build a scenario line by line, in a REPL')
@@ -44,7 +44,7 @@ export function addRepl({ program, host, onStatus }: Setting): void {
     });
 }
 
-export function addCheck({ program, host, onStatus }: Setting): void {
+export function addCheck({ program, host, onStatus }: CommandContext): void {
   program
     .command('check')
     .description('check .raft files for errors without running them')
@@ -56,7 +56,7 @@ export function addCheck({ program, host, onStatus }: Setting): void {
     });
 }
 
-export function addFmt({ program, host, onStatus }: Setting): void {
+export function addFmt({ program, host, onStatus }: CommandContext): void {
   program
     .command('fmt')
     .description('format .raft files in place')

@@ -1,5 +1,5 @@
-// `whitewater diagram`: runs a test twice, once to find its nodes, clients and end, and once to draw it. The
-// second run is the first one again; neither is kept.
+// `whitewater diagram`: runs a test twice, once to find its nodes, clients and last tick, and once
+// to draw it. Both runs are identical, so no trace has to be kept in memory.
 
 import { clusterSetup, type TestResult } from '../../../dsl/index.ts';
 import { isClient, type TraceEvent } from '../../../sim/index.ts';
@@ -29,28 +29,28 @@ import {
   testTitle,
   textLegend,
 } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import { paintFor } from '../paint.ts';
+import { commandLineWithOptions } from '../command-line.ts';
+import { textStylesFor } from '../paint.ts';
 import { type DiagramFormat, type DiagramOptions, formatOf } from './options.ts';
-import { findSubject, type Subject } from './subject.ts';
+import { findTestToDraw, type TestToDraw } from './subject.ts';
 
-/** Ticks before and after a place. */
+/** The default of `--margin`: the ticks drawn before and after `--around`. */
 const MARGIN = 30;
 
-/** Rows that a diagram may have that is drawn as a whole. */
+/** The row limit of each format that is rendered as a whole, not streamed. */
 const ROWS_MAX: Readonly<Record<Exclude<DiagramFormat, 'text' | 'shiviz'>, number>> = {
   svg: 3000,
   mermaid: 1000,
   plantuml: 1000,
 };
 
-/** Columns that such a diagram may have. */
+/** The column limit of the formats in `ROWS_MAX`. */
 const LANES_MAX = 40;
 
-/** Letters of a line when no terminal says how many. */
+/** The width of a text diagram, in characters, if the output is not a terminal. */
 const TEXT_WIDTH = 100;
 
-/** Draws a test. */
+/** Draws the sequence diagram of one test, to standard output or to `--out`. */
 export async function diagramCommand(
   file: string,
   options: DiagramOptions,
@@ -68,16 +68,16 @@ export async function diagramCommand(
     out === undefined
       ? undefined
       : targetPath(out, { option: '--out', folder: host.folder, writes: 'report' });
-  const subject = await findSubject(file, options, host);
+  const subject = await findTestToDraw(file, options, host);
   const survey = new DiagramSurvey();
   const result = await subject.run((events) => {
     for (const event of events) survey.add(event);
     return Promise.resolve();
   });
   if (result.verdict === 'interrupted') return EXIT.interrupted;
-  const window = windowOf(options, result);
+  const window = tickRangeOf(options, result);
   const drawing = { subject, options, format, host, survey, window, result, file };
-  const canvas = new Canvas(target === undefined ? host.out : null);
+  const canvas = new DiagramBuffer(target === undefined ? host.out : null);
   if (!(await draw(drawing, canvas))) return EXIT.interrupted;
   const rest = canvas.take();
   if (target === undefined) host.out.write(rest);
@@ -89,11 +89,14 @@ export async function diagramCommand(
   return EXIT.ok;
 }
 
-/** Characters that are gathered before they are written. */
-const PIECE = 1 << 16;
+/** How many characters are buffered before they are written. */
+const CHUNK_LENGTH = 1 << 16;
 
-/** Gathers the text of a diagram. An output receives it in large pieces; without one, `take` returns all of it. */
-class Canvas {
+/**
+ * Buffers the text of a diagram. With an `Output`, the text is written in large chunks. Without
+ * one, `take` returns the whole text.
+ */
+class DiagramBuffer {
   private readonly out: Output | null;
   private pieces: string[] = [];
   private length = 0;
@@ -109,10 +112,10 @@ class Canvas {
   write(text: string): void {
     this.pieces.push(text);
     this.length += text.length;
-    if (this.length >= PIECE) this.out?.write(this.take());
+    if (this.length >= CHUNK_LENGTH) this.out?.write(this.take());
   }
 
-  /** Resolves when there is room for more. */
+  /** Resolves when the output can accept more text. */
   async ready(): Promise<void> {
     await this.out?.ready();
   }
@@ -126,30 +129,30 @@ class Canvas {
   }
 }
 
-/** All that a drawing needs. */
-interface Drawing {
-  readonly subject: Subject;
+/** The inputs that the drawing functions of all formats share. */
+interface DrawingInputs {
+  readonly subject: TestToDraw;
   readonly options: DiagramOptions;
   readonly format: DiagramFormat;
   readonly host: Host;
   readonly survey: DiagramSurvey;
   readonly window: DiagramWindow;
-  /** How the run ends. */
+  /** The result of the first run of the test. */
   readonly result: TestResult;
-  /** What was typed for the file. */
+  /** The file argument, as the user typed it. */
   readonly file: string;
 }
 
-/** The ticks to show. Errors: a `UsageError` if the run does not reach them. */
-function windowOf(options: DiagramOptions, result: TestResult): DiagramWindow {
+/** The range of ticks to draw. Throws a `UsageError` if the run does not reach it. */
+function tickRangeOf(options: DiagramOptions, result: TestResult): DiagramWindow {
   const { from = 0, to = Infinity, around, margin = MARGIN } = options;
   const last = result.ticks;
   if (around === undefined) {
-    if (from > last) throw nothingThere(`--from ${from}`, last);
+    if (from > last) throw tickPastEndError(`--from ${from}`, last);
     return { from, to };
   }
   if (around !== 'failure') {
-    if (around - margin > last) throw nothingThere(`--around ${around}`, last);
+    if (around - margin > last) throw tickPastEndError(`--around ${around}`, last);
     return { from: Math.max(0, around - margin), to: around + margin };
   }
   if (result.verdict === 'passed') {
@@ -161,29 +164,31 @@ function windowOf(options: DiagramOptions, result: TestResult): DiagramWindow {
   return { from: Math.max(0, last - margin), to: Infinity };
 }
 
-function nothingThere(option: string, last: number): UsageError {
+function tickPastEndError(option: string, last: number): UsageError {
   return new UsageError(
     `${option} is after the end: the run has ${grouped(last)} ticks`,
     `type a tick from 0 to ${last}`,
   );
 }
 
-function draw(drawing: Drawing, canvas: Canvas): Promise<boolean> {
+function draw(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
   switch (drawing.format) {
     case 'text':
       return drawText(drawing, canvas);
     case 'shiviz':
       return drawShiviz(drawing, canvas);
     case 'svg':
-      return drawWhole(drawing, canvas, 'svg', renderSvg);
+      return drawBufferedFormat(drawing, canvas, 'svg', renderSvg);
     case 'mermaid':
-      return drawWhole(drawing, canvas, 'mermaid', (diagram) => mermaidOf(diagram, drawing));
+      return drawBufferedFormat(drawing, canvas, 'mermaid', (diagram) =>
+        mermaidOf(diagram, drawing),
+      );
     case 'plantuml':
-      return drawWhole(drawing, canvas, 'plantuml', renderPlantuml);
+      return drawBufferedFormat(drawing, canvas, 'plantuml', renderPlantuml);
   }
 }
 
-function readerOptions({ window, options, survey, subject }: Drawing): ReaderOptions {
+function traceReaderOptions({ window, options, survey, subject }: DrawingInputs): ReaderOptions {
   const { nodes: voters, learners = 0 } = clusterSetup(subject.test);
   const { latecomers } = survey;
   return {
@@ -194,10 +199,10 @@ function readerOptions({ window, options, survey, subject }: Drawing): ReaderOpt
   };
 }
 
-/** Runs the test again. Answers whether it came to its end. */
-async function again(
-  { subject }: Drawing,
-  canvas: Canvas,
+/** Reruns the test, and calls `take` with each event. Resolves to false if it was interrupted. */
+async function rerunWithEvents(
+  { subject }: DrawingInputs,
+  canvas: DiagramBuffer,
   take: (event: TraceEvent) => void,
 ): Promise<boolean> {
   const { verdict } = await subject.run((events) => {
@@ -207,11 +212,11 @@ async function again(
   return verdict !== 'interrupted';
 }
 
-async function drawText(drawing: Drawing, canvas: Canvas): Promise<boolean> {
+async function drawText(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
   const { host, options, survey, window, result } = drawing;
   const isForFile = options.out !== undefined;
   const width = options.width ?? (host.out.terminal && !isForFile ? host.out.columns : TEXT_WIDTH);
-  const style = isForFile ? {} : { style: paintFor(host.out) };
+  const style = isForFile ? {} : { style: textStylesFor(host.out) };
   let text: TextDiagram | undefined;
   const open = (): TextDiagram => {
     if (text !== undefined) return text;
@@ -222,10 +227,10 @@ async function drawText(drawing: Drawing, canvas: Canvas): Promise<boolean> {
     canvas.writeLines([...head, '', ...text.head()]);
     return text;
   };
-  const reader = new DiagramReader(readerOptions(drawing), (item) =>
+  const reader = new DiagramReader(traceReaderOptions(drawing), (item) =>
     canvas.writeLines(open().row(item)),
   );
-  const isComplete = await again(drawing, canvas, (event) => reader.add(event));
+  const isComplete = await rerunWithEvents(drawing, canvas, (event) => reader.add(event));
   if (!isComplete) return false;
   const leftOut = leftOutText(reader.finish(result.ticks), window);
   open();
@@ -233,21 +238,23 @@ async function drawText(drawing: Drawing, canvas: Canvas): Promise<boolean> {
   return true;
 }
 
-async function drawShiviz(drawing: Drawing, canvas: Canvas): Promise<boolean> {
+async function drawShiviz(drawing: DrawingInputs, canvas: DiagramBuffer): Promise<boolean> {
   const { window, options, host } = drawing;
   const log = new ShivizLog({ window, heartbeats: options.heartbeats ?? false });
   canvas.writeLines(log.head());
-  const isComplete = await again(drawing, canvas, (event) => canvas.writeLines(log.lines(event)));
-  // The log has no room for remarks.
+  const isComplete = await rerunWithEvents(drawing, canvas, (event) =>
+    canvas.writeLines(log.lines(event)),
+  );
+  // The ShiViz format has no comments, so this note goes to stderr.
   if (isComplete && log.leftOut > 0) {
     host.err.write(`left out: ${grouped(log.leftOut)} events outside of the window\n`);
   }
   return isComplete;
 }
 
-async function drawWhole(
-  drawing: Drawing,
-  canvas: Canvas,
+async function drawBufferedFormat(
+  drawing: DrawingInputs,
+  canvas: DiagramBuffer,
   format: keyof typeof ROWS_MAX,
   render: (diagram: Diagram) => string,
 ): Promise<boolean> {
@@ -263,49 +270,49 @@ async function drawWhole(
             'text shows any number: --format text',
     );
   }
-  const collector = new DiagramCollector(readerOptions(drawing), ROWS_MAX[format]);
-  const isComplete = await again(drawing, canvas, (event) => collector.add(event));
+  const collector = new DiagramCollector(traceReaderOptions(drawing), ROWS_MAX[format]);
+  const isComplete = await rerunWithEvents(drawing, canvas, (event) => collector.add(event));
   if (!isComplete) return false;
   const diagram = collector.finish(titleOf(drawing), lanes, result.ticks);
   if ('rows' in diagram) {
     const { rows, fitsTo } = diagram;
     const most = `${format} can show ${grouped(ROWS_MAX[format])}`;
-    throw tooLong(`${grouped(rows)} rows; ${most}`, window.from, fitsTo, drawing);
+    throw diagramTooLongError(`${grouped(rows)} rows; ${most}`, window.from, fitsTo, drawing);
   }
   canvas.write(render(diagram));
   return true;
 }
 
-/** A diagram in Mermaid. Errors: a `UsageError` when Mermaid would refuse it for its length. */
-function mermaidOf(diagram: Diagram, drawing: Drawing): string {
+/** Renders a diagram as Mermaid. Throws a `UsageError` if the text exceeds Mermaid's limit. */
+function mermaidOf(diagram: Diagram, drawing: DrawingInputs): string {
   const text = renderMermaid(diagram);
   if (text.length <= MERMAID_TEXT_MAX) return text;
   const letters = `${grouped(text.length)} letters; Mermaid draws ${grouped(MERMAID_TEXT_MAX)}`;
   const { items, window } = diagram;
   const share = Math.trunc((items.length * MERMAID_TEXT_MAX * 9) / (text.length * 10));
-  throw tooLong(letters, window.from, items[share]?.tick ?? window.from, drawing);
+  throw diagramTooLongError(letters, window.from, items[share]?.tick ?? window.from, drawing);
 }
 
-function tooLong(
+function diagramTooLongError(
   what: string,
   from: number,
   to: number,
-  { file, options, format }: Drawing,
+  { file, options, format }: DrawingInputs,
 ): UsageError {
   const { seed, around: _around, margin: _margin, ...others } = options;
   const window = { from, to: Math.max(from, to), format, ...(seed === '1' ? {} : { seed }) };
   return new UsageError(
     `the diagram has ${what}`,
     'a part of it fits, and --format text shows all:',
-    `  ${typedLine(`${commandName()} diagram ${shellQuoted(file)}`, { ...others, ...window })}`,
+    `  ${commandLineWithOptions(`${commandName()} diagram ${shellQuoted(file)}`, { ...others, ...window })}`,
   );
 }
 
-function titleOf({ options, result }: Drawing): string {
+function titleOf({ options, result }: DrawingInputs): string {
   return options.title ?? testTitle(result);
 }
 
-/** The diagram shows only what happened, so this adds what the test expected. */
+/** Prints the test's failure to stderr, because the diagram shows only what happened. */
 function reportFailure({ verdict, failure, test }: TestResult, host: Host): void {
   if (verdict === 'passed' || failure === undefined) return;
   const { file, span, message } = failure;

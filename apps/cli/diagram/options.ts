@@ -1,14 +1,13 @@
-// What `diagram` can be asked for.
+// The options and output formats of `whitewater diagram`.
 
 import { extname } from 'node:path';
 import { UsageError } from '../../system/exit.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
 
-/** Formats of a diagram. */
 export const DIAGRAM_FORMATS = ['text', 'svg', 'mermaid', 'plantuml', 'shiviz'] as const;
 export type DiagramFormat = (typeof DIAGRAM_FORMATS)[number];
 
-const ENDINGS: Readonly<Record<string, DiagramFormat>> = {
+const FORMAT_BY_EXTENSION: Readonly<Record<string, DiagramFormat>> = {
   '.txt': 'text',
   '.svg': 'svg',
   '.mmd': 'mermaid',
@@ -35,12 +34,16 @@ export interface DiagramOptions extends TestTargetOptions {
   readonly seed: string;
 }
 
-/** The format that was asked for, or that of the file's ending. Errors: a `UsageError` for an unknown ending. */
+/**
+ * The format from `--format`, or else from the extension of `--out`. Throws a `UsageError` for an
+ * unknown extension.
+ */
 export function formatOf({ format, out }: DiagramOptions): DiagramFormat {
-  const found = format ?? (out === undefined ? 'text' : ENDINGS[extname(out).toLowerCase()]);
+  const found =
+    format ?? (out === undefined ? 'text' : FORMAT_BY_EXTENSION[extname(out).toLowerCase()]);
   if (found !== undefined) return found;
   throw new UsageError(
     `the ending of ${out ?? ''} does not say which format to use`,
-    `use --format (${DIAGRAM_FORMATS.join(', ')}), or one of these endings: ${Object.keys(ENDINGS).join(' ')}`,
+    `use --format (${DIAGRAM_FORMATS.join(', ')}), or one of these endings: ${Object.keys(FORMAT_BY_EXTENSION).join(' ')}`,
   );
 }

@@ -1,32 +1,35 @@
-// Connects a fuzz session with its queue, and says which workers come and go.
+// Connects a fuzz session to its queue, and reports the workers that join and leave.
 
 import { UsageError } from '../../system/exit.ts';
 import type { Address } from '../../system/queue/address.ts';
 import { Dispatcher } from '../../system/queue/dispatcher.ts';
 import { commandName, counted, printable } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import { searchOf } from '../fuzz/options.ts';
-import type { Tools } from '../fuzz/run-session.ts';
+import { commandLineWithOptions } from '../command-line.ts';
+import { runnerSettingsOf } from '../fuzz/options.ts';
+import type { SessionContext } from '../fuzz/run-session.ts';
 import {
   codeChecksumOf,
   identityOf,
   identityText,
-  portable,
+  portableSession,
   type Subject,
 } from '../fuzz/subject.ts';
 import { FleetRunner } from './fleet-runner.ts';
-import { portablePatterns, queueOf, VERSION } from './jobs.ts';
-import { patienceOf } from '../fuzz/queue-options.ts';
+import { portablePatterns, queueNameOf, VERSION } from './jobs.ts';
+import { queueTimeoutMsOf } from '../fuzz/queue-options.ts';
 
-export interface Fleet {
+export interface QueueAttachment {
   readonly runner: FleetRunner;
-  /** Reports the workers that are there, or how to start one. */
+  /** Reports the workers that are present, or how to start one. */
   greet(): void;
   close(): Promise<void>;
 }
 
-/** Errors: a `UsageError` if the queue cannot be used. */
-export async function attach(
+/**
+ * Connects a fuzz session to its Redis queue, and returns the runner that sends jobs there. Errors:
+ * a `UsageError` if the queue cannot be used.
+ */
+export async function attachToQueue(
   address: Address,
   instance: string,
   subject: Subject,
@@ -36,17 +39,17 @@ export async function attach(
     host,
     reporter,
     variants,
-  }: Pick<Tools, 'session' | 'options' | 'host' | 'reporter' | 'variants'>,
-): Promise<Fleet> {
+  }: Pick<SessionContext, 'session' | 'options' | 'host' | 'reporter' | 'variants'>,
+): Promise<QueueAttachment> {
   const { adapter, adapterTimeout, bug, project, builtIn } = options;
   const identity = await identityOf(subject);
   const worker = { queue: address.again, adapter, adapterTimeout, bug, project, builtIn };
-  const start = `start one on each machine: ${typedLine(`${commandName()} worker`, worker)}`;
+  const start = `start one on each machine: ${commandLineWithOptions(`${commandName()} worker`, worker)}`;
   const note = (text: string): void => host.err.write(`${printable(text)}\n`);
   const dispatcher: Dispatcher = await Dispatcher.open({
     address,
-    name: queueOf(identity),
-    patienceMs: patienceOf(options),
+    name: queueNameOf(identity),
+    patienceMs: queueTimeoutMsOf(options),
     note,
     onWorker(change, { name, jobs }) {
       const workers = dispatcher.workers.size;
@@ -68,7 +71,7 @@ export async function attach(
     version: VERSION,
     identity,
     sources: codeChecksumOf(subject),
-    ...searchOf(portable(session), options),
+    ...runnerSettingsOf(portableSession(session), options),
     patterns,
   } as const;
   const runner = new FleetRunner(dispatcher, head, instance, variants);
@@ -78,7 +81,7 @@ export async function attach(
     greet() {
       void dispatcher.readWorkers().then(
         () => dispatcher.workers.size === 0 && note(`waiting for a worker; ${start}`),
-        // The next look reports what is wrong.
+        // Ignore a failure to list the workers, because the next poll of the queue reports it.
         () => undefined,
       );
     },

@@ -1,4 +1,4 @@
-// `fuzz --queue`: the workers of a queue make the runs and shrink the plans.
+// `fuzz --queue`: the workers of a queue make the runs and shrink the failures.
 
 import { UsageError } from '../../system/exit.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
@@ -6,29 +6,38 @@ import type { Dispatcher } from '../../system/queue/dispatcher.ts';
 import type { Answered } from '../../system/workers/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 import { checksumOf } from '../fuzz/progress/progress-file.ts';
-import type { Runner } from '../fuzz/runs.ts';
-import type { Range, ShrinkOrder, Summary } from '../fuzz/schemas.ts';
+import type { RangeRunner } from '../fuzz/runs.ts';
+import type { RunRange, ShrinkOrder, RangeSummary } from '../fuzz/schemas.ts';
 import { shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from '../fuzz/summary.ts';
-import { JOB_RUNS_MAX, type JobHead, problemInResult, type Result, type Work } from './jobs.ts';
+import {
+  JOB_RUNS_MAX,
+  type JobHead,
+  problemInResult,
+  type WorkerResult,
+  type JobWork,
+} from './jobs.ts';
 
-/** Jobs in Redis: for each job that the workers do at once, at least, and at most. */
-const WINDOW = { each: 4, min: 16, max: 4_096 };
-/** Ticks of a job, at most, if `--ticks` says how long runs are. */
+/** How many jobs to keep in Redis: `each` per slot of the workers, between `min` and `max`. */
+const JOBS_IN_FLIGHT = { each: 4, min: 16, max: 4_096 };
+/** The most ticks in one job, if `--ticks` says how long runs are. */
 const JOB_TICKS = 64_000;
 
 type Queue = Pick<Dispatcher, 'ask' | 'withdraw' | 'workers'>;
 
-export class FleetRunner implements Runner {
+export class FleetRunner implements RangeRunner {
   private readonly dispatcher: Queue;
   private readonly head: JobHead;
   private readonly instance: string;
   private readonly variants: VariantSource | undefined;
   private readonly underWay = new Set<Promise<unknown>>();
-  /** The last of the runs that wait to be made alone. */
+  /**
+   * The last of the queued retries. A run whose worker died is retried with no other job under way,
+   * so each retry waits for the one before it.
+   */
   private alone: Promise<unknown> | null = null;
   private isWithdrawn = false;
 
-  /** `instance` begins the id of each job. See `Progress.instance`. */
+  /** `instance` is the prefix of each job's id. See `Progress.instance`. */
   constructor(dispatcher: Queue, head: JobHead, instance: string, variants?: VariantSource) {
     this.dispatcher = dispatcher;
     this.head = head;
@@ -38,7 +47,7 @@ export class FleetRunner implements Runner {
 
   get width(): number {
     const jobs = [...this.dispatcher.workers.values()].reduce((sum, card) => sum + card.jobs, 0);
-    return Math.min(WINDOW.max, Math.max(WINDOW.min, jobs * WINDOW.each));
+    return Math.min(JOBS_IN_FLIGHT.max, Math.max(JOBS_IN_FLIGHT.min, jobs * JOBS_IN_FLIGHT.each));
   }
 
   get state(): string {
@@ -46,15 +55,16 @@ export class FleetRunner implements Runner {
   }
 
   /**
-   * It depends on nothing but the range, so that a command that reattaches asks for the jobs that are there. The first
-   * ranges are short for early findings, and the last so that all workers end at about the same time.
+   * How many of the remaining runs go into the next job. The number depends only on the range, so
+   * that a resumed command asks for the same jobs that are already in Redis. The first jobs are
+   * short to find bugs early, and the last so that all workers end at about the same time.
    */
-  sizeOf({ from, to }: Range): number {
+  sizeOf({ from, to }: RunRange): number {
     const { ticks = 1 } = this.head.campaign.overrides;
     return Math.ceil(Math.min(JOB_RUNS_MAX, JOB_TICKS / ticks, 1 + from / 4, (to - from) / 16));
   }
 
-  make(range: Range): Promise<Summary | null> {
+  make(range: RunRange): Promise<RangeSummary | null> {
     return summaryOf(range, this.head, (part) => this.attempt(part), this.variants);
   }
 
@@ -74,8 +84,11 @@ export class FleetRunner implements Runner {
     this.withdraw();
   }
 
-  /** A worker that dies takes several jobs with it. So a run is blamed only if it is lost with nothing else under way. */
-  private async attempt(range: Range): Promise<Answered<Summary | null>> {
+  /**
+   * A worker that dies loses several jobs at once. A run is therefore blamed only if it is lost
+   * again with no other job under way.
+   */
+  private async attempt(range: RunRange): Promise<Answered<RangeSummary | null>> {
     while (this.alone !== null) await this.alone;
     const first = this.askForRuns('runs', range);
     this.underWay.add(first);
@@ -91,7 +104,7 @@ export class FleetRunner implements Runner {
     return second;
   }
 
-  private async askForRuns(kind: string, range: Range): Promise<Answered<Summary | null>> {
+  private async askForRuns(kind: string, range: RunRange): Promise<Answered<RangeSummary | null>> {
     if (this.isWithdrawn) return { kind: 'answer', answer: null };
     const variants = variantsIn(range, this.variants);
     const work = { range, ...(variants && { variants }) };
@@ -104,8 +117,11 @@ export class FleetRunner implements Runner {
     };
   }
 
-  /** The answer is null if the job was withdrawn. Errors: those of the dispatcher, and for invalid data. */
-  private async ask(name: string, work: Work): Promise<Answered<Result | null>> {
+  /**
+   * Sends a job to the queue, and returns its validated result, or a null answer if the job was
+   * withdrawn. Errors: those of `Dispatcher.ask`, and for an invalid job or result.
+   */
+  private async ask(name: string, work: JobWork): Promise<Answered<WorkerResult | null>> {
     const job = { ...this.head, ...work };
     const outcome = await this.dispatcher.ask(`${this.instance}-${name}`, job);
     if (outcome.kind === 'withdrawn') return { kind: 'answer', answer: null };
@@ -113,14 +129,14 @@ export class FleetRunner implements Runner {
       return { kind: 'lost', victim: 'worker', error: new Error('none that took it has answered') };
     }
     if (outcome.kind === 'refused')
-      throw foreign(`a worker refused the job ${name}: ${outcome.reason}`);
+      throw invalidDataError(`a worker refused the job ${name}: ${outcome.reason}`);
     const problem = problemInResult(outcome.answer, job);
-    if (problem === undefined) return { kind: 'answer', answer: outcome.answer as Result };
-    throw foreign(`a worker sent an invalid result for the job ${name}: ${problem}`);
+    if (problem === undefined) return { kind: 'answer', answer: outcome.answer as WorkerResult };
+    throw invalidDataError(`a worker sent an invalid result for the job ${name}: ${problem}`);
   }
 }
 
-function foreign(message: string): UsageError {
+function invalidDataError(message: string): UsageError {
   return new UsageError(
     message,
     'give all workers the same build of Whitewater, and let nothing else write to its keys in Redis',

@@ -4,13 +4,13 @@ import { Type } from '@sinclair/typebox';
 import { isRecognizableInAnyTest, type KnownPattern } from '../../../sim/index.ts';
 import {
   FindingSchema,
-  type Identity,
-  IdentitySchema,
-  RangeSchema,
-  SearchSchema,
+  type RaftIdentity,
+  RaftIdentitySchema,
+  RunRangeSchema,
+  RunnerSettingsSchema,
   ShrinkOrderSchema,
-  type Summary,
-  SummarySchema,
+  type RangeSummary,
+  RangeSummarySchema,
   VariantSchema,
 } from '../fuzz/schemas.ts';
 import { identityText } from '../fuzz/subject.ts';
@@ -27,20 +27,20 @@ import {
   Texts,
 } from '../schema.ts';
 
-/** That of jobs and results. */
+/** The version of the format of jobs and results. */
 export const VERSION = 1;
-/** The most runs of a job: about a second's work on the core. */
+/** The most runs in one job: about a second's work on the built-in Raft. */
 export const JOB_RUNS_MAX = 64;
 
 const version = Type.Literal(VERSION);
 
 const HeadSchema = closed({
   version,
-  identity: IdentitySchema,
+  identity: RaftIdentitySchema,
   /** A checksum of the project's `sources` and libraries, if it has them. */
   sources: optional(Text),
-  ...SearchSchema.properties,
-  /** The known bugs, without the files that show them. */
+  ...RunnerSettingsSchema.properties,
+  /** The patterns by which workers recognize known bugs, without the paths of their scenarios. */
   patterns: Type.Array(
     closed({
       ...FindingSchema.properties,
@@ -51,31 +51,37 @@ const HeadSchema = closed({
   ),
 });
 const RangeWork = closed({
-  range: RangeSchema,
-  /** One for each run, if the fuzz session repeats tests. */
+  range: RunRangeSchema,
+  /** For `fuzz FILE`: the test of each run, with its added fault. */
   variants: optional(Type.Array(VariantSchema)),
 });
 const ShrinkWork = closed({ shrink: ShrinkOrderSchema });
-const RangeResult = closed({ version, summary: SummarySchema });
+const RangeResult = closed({ version, summary: RangeSummarySchema });
 const ShrinkResult = closed({ version, text: orNull(Text), problem: optional(Text) });
 
 /** What all jobs of a fuzz session have in common. */
 export type JobHead = Data<typeof HeadSchema>;
-export type Work = Data<typeof RangeWork | typeof ShrinkWork>;
-export type Job = JobHead & Work;
-export type Result = Data<typeof RangeResult | typeof ShrinkResult>;
+export type JobWork = Data<typeof RangeWork | typeof ShrinkWork>;
+export type Job = JobHead & JobWork;
+export type WorkerResult = Data<typeof RangeResult | typeof ShrinkResult>;
 
-const inRangeJob = checker(closed({ ...HeadSchema.properties, ...RangeWork.properties }));
-const inShrinkJob = checker(closed({ ...HeadSchema.properties, ...ShrinkWork.properties }));
-const inRangeResult = checker(RangeResult);
-const inShrinkResult = checker(ShrinkResult);
+const checkRangeJob = checker(closed({ ...HeadSchema.properties, ...RangeWork.properties }));
+const checkShrinkJob = checker(closed({ ...HeadSchema.properties, ...ShrinkWork.properties }));
+const checkRangeResult = checker(RangeResult);
+const checkShrinkResult = checker(ShrinkResult);
 
-/** Each version and implementation has a queue of its own, so a worker never sees the jobs of others. */
-export function queueOf({ version, checksum }: Identity): string {
+/**
+ * The queue's name. Each version and implementation has its own queue, so a worker never sees jobs
+ * that it cannot run.
+ */
+export function queueNameOf({ version, checksum }: RaftIdentity): string {
   return `${version}-${checksum}`;
 }
 
-/** The others match only in their own test, and so in no random run. */
+/**
+ * The patterns of known bugs to send to workers. Those that apply only in their own test are left
+ * out, because they match in no random run.
+ */
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns
     .filter(isRecognizableInAnyTest)
@@ -91,10 +97,14 @@ export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHea
     );
 }
 
-/** Why a worker does not take a job; undefined if it does. */
-export function problemInJob(data: unknown, own: Identity, sources?: string): string | undefined {
+/** Why a worker must refuse a job. Undefined if the job is acceptable. */
+export function problemInJob(
+  data: unknown,
+  own: RaftIdentity,
+  sources?: string,
+): string | undefined {
   const isShrinking = typeof data === 'object' && data !== null && 'shrink' in data;
-  const problem = (isShrinking ? inShrinkJob : inRangeJob)(data);
+  const problem = (isShrinking ? checkShrinkJob : checkRangeJob)(data);
   if (problem !== undefined) return problem;
   const job = data as Job;
   const [theirs, ours] = [job.identity, own].map(identityText);
@@ -108,10 +118,11 @@ export function problemInJob(data: unknown, own: Identity, sources?: string): st
   return runs >= 1 && runs <= JOB_RUNS_MAX ? undefined : `it has ${runs} runs`;
 }
 
-/** Why something cannot be the result of a job; undefined if it can. */
+/** Why `data` is not a valid result of a job. Undefined if it is valid. */
 export function problemInResult(data: unknown, job: Job): string | undefined {
-  if ('shrink' in job) return inShrinkResult(data);
+  if ('shrink' in job) return checkShrinkResult(data);
   return (
-    inRangeResult(data) ?? contradictionIn((data as { summary: Summary }).summary, job.range, job)
+    checkRangeResult(data) ??
+    contradictionIn((data as { summary: RangeSummary }).summary, job.range, job)
   );
 }

@@ -1,19 +1,20 @@
-// `whitewater worker`: does the jobs of all fuzz sessions that test what it tests, until it is stopped.
+// `whitewater worker`: runs the jobs of every fuzz session that tests the same implementation,
+// until it is stopped.
 
 import { availableParallelism, hostname } from 'node:os';
 import { type EngineOptions, loadModules } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { Address } from '../../system/queue/address.ts';
-import { consume, type Done } from '../../system/queue/consumer.ts';
+import { consume, type JobResult } from '../../system/queue/consumer.ts';
 import { ProcessPool } from '../../system/workers/index.ts';
 import { counted, printable } from '../../../sim/view/index.ts';
 import { codeChecksumOf, identityOf, identityText, loadSubject } from '../fuzz/subject.ts';
 import type { VariantSource } from '../fuzz/summary.ts';
 import { ThreadRunner } from '../fuzz/threads/thread-runner.ts';
 import { type TaskRequest, threadsFor, workersOn } from '../fuzz/threads/workers.ts';
-import { type Job, problemInJob, queueOf, type Result, VERSION } from './jobs.ts';
-import { patienceOf, type TypedQueueOptions } from '../fuzz/queue-options.ts';
+import { type Job, problemInJob, queueNameOf, type WorkerResult, VERSION } from './jobs.ts';
+import { queueTimeoutMsOf, type TypedQueueOptions } from '../fuzz/queue-options.ts';
 
 export interface TypedWorkerOptions extends TypedQueueOptions, EngineOptions {
   readonly jobs?: number | undefined;
@@ -36,7 +37,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
   const done = { runs: 0, shrunk: 0 };
   const sessions = new Set<string>();
 
-  const resultOf = async (job: Job): Promise<Result | null> => {
+  const resultOf = async (job: Job): Promise<WorkerResult | null> => {
     const { campaign: session, bail, plots } = job;
     const patterns = job.patterns.map((pattern) => ({ ...pattern, path: '', test: '' }));
     const [workers, second] = pools.map((pool) => workersOn(pool, { ...subject.tested, patterns }));
@@ -47,7 +48,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     );
     if ('shrink' in job) {
       const answer = await runner.shrink(job.shrink);
-      // Another worker can finish what this one has begun.
+      // Return the job to the queue, so that another worker can finish it.
       if (signal.aborted) return null;
       if (answer.text !== null) done.shrunk += 1;
       return { version: VERSION, ...answer };
@@ -56,7 +57,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     done.runs += summary?.totals.runs ?? 0;
     return summary && { version: VERSION, summary };
   };
-  const work = async (data: unknown): Promise<Done> => {
+  const work = async (data: unknown): Promise<JobResult> => {
     const refused = problemInJob(data, identity, codeChecksumOf(subject));
     if (refused !== undefined) {
       note(`refused a job: ${refused}`);
@@ -69,7 +70,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
     sessions.add(line);
     const answer = await resultOf(data as Job).catch((error: unknown) => {
       stop();
-      throw cannotWork(error);
+      throw workerFailureError(error);
     });
     return answer && { answer };
   };
@@ -79,7 +80,7 @@ export async function workerCommand(typed: TypedWorkerOptions, host: Host): Prom
       ...{ version: identity.version, tests: identity.name, checksum: identity.checksum },
     });
 
-  const queue = { address, name: queueOf(identity), patienceMs: patienceOf(typed), note };
+  const queue = { address, name: queueNameOf(identity), patienceMs: queueTimeoutMsOf(typed), note };
   try {
     await consume({ ...queue, card, signal, onReady }, work);
   } finally {
@@ -96,7 +97,7 @@ function variantsOf(job: Job): VariantSource | undefined {
   return variants && { at: (index) => variants[index - range.from] };
 }
 
-function cannotWork(error: unknown): UsageError {
+function workerFailureError(error: unknown): UsageError {
   return new UsageError(
     `this worker cannot make runs any more: ${(error as Error).message}`,
     'its job went back to the queue; check its --adapter and its memory, and start it again',

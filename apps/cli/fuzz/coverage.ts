@@ -1,4 +1,4 @@
-// Whether a fuzz session came across everything it should have.
+// Whether a fuzz session reached every coverage point, fault and operation that it should have.
 
 import { RANDOM_FAULTS, type RandomFault } from '../../../dsl/index.ts';
 import { canDoFault, isDrawnInEdition, isInFaultModel } from '../../../fuzz/index.ts';
@@ -8,6 +8,7 @@ import {
   EDITIONS,
   NEWEST_EDITION,
   type SuggestedReport,
+  asOfEdition,
   suggestNextReport,
   type RuleCounts,
   ruleCoverage,
@@ -21,36 +22,44 @@ import { grouped } from '../../../sim/view/index.ts';
 import type { FuzzSession, Totals } from './schemas.ts';
 import { countsWaivers } from './totals.ts';
 
-/** Runs from which on a fuzz session must have seen everything. */
+/** A fuzz session with at least this many runs must reach everything. */
 const COVERAGE_RUNS_MIN = 1_000;
 
-/** What a fuzz session did not come across. */
+/** The coverage points, faults and operations that a fuzz session never reached. */
 export interface MissingCoverage {
   readonly missing: readonly SituationId[];
   /** Faults and operations that were never carried out. */
   readonly missingFaults: readonly RandomFault[];
-  /** Why that is no failure, to be read after "not a failure"; null when it is one. */
+  /**
+   * Why the missing coverage is acceptable, as words to follow "not a failure". Null if it fails
+   * the fuzz session.
+   */
   readonly reason: string | null;
 }
 
-/** What an implementation can show and do. */
-export interface Reach {
+/** The coverage points that an implementation can reach, and the faults that it supports. */
+export interface ReachableCoverage {
   readonly situations: readonly SituationId[];
   readonly faults: readonly RandomFault[];
-  /** Shards of 0.6.0 do not say. */
+  /** The rules that are off for this implementation. Absent in shards of 0.6.0. */
   readonly rulesOff?: RuleCounts['off'] | undefined;
-  /** The adapter's, if it has any. */
+  /** The adapter's waivers, if it has any. */
   readonly waivers?: readonly RuleWaiver[] | undefined;
-  /** If the adapter does not report everything. */
+  /** What the adapter should report next about its nodes, so that more rules can be checked. */
   readonly nextStep?: SuggestedReport | undefined;
 }
 
-export function reachOf(about = CORE.about, edition = NEWEST_EDITION): Reach {
+export function reachableCoverageOf(
+  about = CORE.about,
+  edition = NEWEST_EDITION,
+): ReachableCoverage {
   const nextStep = suggestNextReport(about);
   return {
     situations: reachableCoveragePoints(about),
     faults: RANDOM_FAULTS.filter(
-      (fault) => canDoFault(about, fault, EDITIONS[edition]) && isInFaultModel(about, fault),
+      (fault) =>
+        canDoFault(about, fault, EDITIONS[edition]) &&
+        isInFaultModel(asOfEdition(about, EDITIONS[edition]), fault),
     ),
     rulesOff: rulesOff(about),
     ...((about.waivers?.length ?? 0) > 0 && { waivers: about.waivers }),
@@ -58,10 +67,13 @@ export function reachOf(about = CORE.about, edition = NEWEST_EDITION): Reach {
   };
 }
 
-/** Undefined if a version that counted no waivers made some of the runs. */
-export function rulesIn(
+/**
+ * The coverage of each rule. Undefined if some runs were made by a version that did not count
+ * waivers.
+ */
+export function ruleCoverageIn(
   totals: Totals,
-  { rulesOff: off }: Reach,
+  { rulesOff: off }: ReachableCoverage,
 ): readonly RuleCoverage[] | undefined {
   const { runs, skipped, waived = {}, gaps } = totals;
   if (off === undefined || !countsWaivers(totals)) return undefined;
@@ -69,14 +81,14 @@ export function rulesIn(
 }
 
 /**
- * A fuzz session must see all situations, faults and operations that its implementation can show, if it uses the profile
- * `everything`, no option restricts its runs, and there are enough of them.
- * A planted bug may make some of it impossible.
+ * Finds what a fuzz session has not reached. It must reach every coverage point, fault and
+ * operation that its implementation supports, provided that it uses the profile `everything`, has
+ * enough runs, and has no restricting option. A planted bug may make some of them unreachable.
  */
-export function missingIn(
+export function missingCoverageIn(
   session: FuzzSession,
   totals: Totals,
-  reach = reachOf(),
+  reach = reachableCoverageOf(),
 ): MissingCoverage {
   const { coverage, faults, runs } = totals;
   return {
@@ -89,16 +101,19 @@ export function missingIn(
     missingFaults: reach.faults.filter(
       (fault) => faults[fault] === undefined && isDrawnInEdition(EDITIONS[session.edition], fault),
     ),
-    reason: reasonOf(session, runs),
+    reason: whyCoverageMayBeMissing(session, runs),
   };
 }
 
-/** Whether anything never came up. */
-export function isMissing({ missing, missingFaults }: MissingCoverage): boolean {
+/** Whether any coverage point, fault or operation was never reached. */
+export function isCoverageMissing({ missing, missingFaults }: MissingCoverage): boolean {
   return missing.length + missingFaults.length > 0;
 }
 
-function reasonOf({ profile, overrides, bug }: FuzzSession, runs: number): string | null {
+function whyCoverageMayBeMissing(
+  { profile, overrides, bug }: FuzzSession,
+  runs: number,
+): string | null {
   const [option] = Object.keys(overrides);
   if (profile !== 'everything') return `with the profile ${profile}`;
   if (option !== undefined) return `with --${option}, which keeps runs from some of it`;

@@ -1,4 +1,5 @@
-// What a fuzz session asks the implementation besides its runs: what saved scenarios come to, and what is known.
+// The examiner does the work of a fuzz session other than its runs: it runs saved scenarios, and
+// consults and updates the list of known bugs.
 
 import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
 import { type Engine, engineOf, type Modules } from '../../system/engine-loader.ts';
@@ -7,9 +8,9 @@ import type { Rates } from '../../system/known/format.ts';
 import type { KnownSummary } from '../../system/known/summary.ts';
 import { pageKeeper } from '../../system/page/keep.ts';
 import { isFailure } from '../report/reporter.ts';
-import { listedFailures } from '../run/listed-failures.ts';
-import { type Reach, reachOf } from './coverage.ts';
-import { kindOf, sampleOf } from './known/rises.ts';
+import { newFailuresOfKnownBugs } from '../run/listed-failures.ts';
+import { type ReachableCoverage, reachableCoverageOf } from './coverage.ts';
+import { rateSettingsOf, signatureCountsOf } from './known/rises.ts';
 import { updateKnown } from './known/update-known.ts';
 import type { FuzzOptions } from './options.ts';
 import {
@@ -24,31 +25,33 @@ import type { Subject } from './subject.ts';
 import type { AnswerOf, OrderOf, Workers } from './threads/workers.ts';
 
 export interface Examiner {
-  readonly reach: Reach;
+  readonly reach: ReachableCoverage;
   /** Absent if scenarios cannot run on this machine. */
   readonly engine?: Engine;
-  /** The adapter of that engine. */
+  /** The adapter on which `engine` runs scenarios. Absent for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   /** The modules that run scenarios with `engine`. */
   readonly modules?: Modules;
   run(file: string, options?: SavedOptions): Promise<SavedRun>;
-  /** How the saved scenario of a bug fails. */
+  /** Runs the saved scenario of a bug, and says how it fails. */
   examine(
     file: string,
     run: FailedRun,
     skipsCause: boolean,
   ): Promise<{ outcome: SavedOutcome | null; signature: string }>;
-  /** Writes the page of a failure, if pages are wanted. */
+  /** With `--html`, writes the HTML page of a failed test, and adds its path to the outcome. */
   withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
-  /** The scenarios of known bugs that have run, and have ended in a user-visible failure that is not known. */
+  /** The scenarios of known bugs that have run and ended in an unlisted user-visible failure. */
   listed(): Promise<readonly SavedOutcome[]>;
-  /** With `--update-known`, lists these failures. Returns whether all are known now. */
+  /** With `--update-known`, adds these failures to the list. Returns whether all are known now. */
   list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;
-  /** The rates that the list has for such a session. */
+  /** The rates that the list of known bugs has recorded for a fuzz session with these options. */
   readonly rates?: Rates | undefined;
   /** Whether `--update-known` would refuse the adapter or the `--fail-on` of this fuzz session. */
   readonly refusesUpdate?: boolean | undefined;
-  /** Tells the list what the runs have shown, which decides whether some entries are fixed. */
+  /**
+   * Passes the results of the runs to the list of known bugs, which may then call entries fixed.
+   */
   searched?(totals: Totals): Promise<void>;
   example?(order: OrderOf<'example'>): Promise<AnswerOf<'example'>>;
   knownSummary(totals: Totals): KnownSummary | undefined;
@@ -57,18 +60,18 @@ export interface Examiner {
 /** Runs scenarios on this machine. Errors: a `UsageError` if pages cannot be written. */
 export async function localExaminer(
   { modules }: Subject,
-  tools: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },
+  context: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },
 ): Promise<Examiner> {
-  const { session, options, workers, host } = tools;
+  const { session, options, workers, host } = context;
   const { known, raft } = modules;
   const rated = session.tests === undefined ? known : undefined;
-  const rates = rated?.ratesFor(kindOf(session));
-  const whyUnrated = rated?.whyUnrated(kindOf(session));
+  const rates = rated?.ratesFor(rateSettingsOf(session));
+  const whyUnrated = rated?.whyUnrated(rateSettingsOf(session));
   const keepPage = await pageKeeper(options, engineOf(modules), host);
   const run = (file: string, more?: SavedOptions): Promise<SavedRun> =>
     runSaved(file, { modules, workers, host, tested: options, ...more });
   return {
-    reach: reachOf(atStage(raft?.about ?? CORE.about, session.stage), session.edition),
+    reach: reachableCoverageOf(atStage(raft?.about ?? CORE.about, session.stage), session.edition),
     engine: engineOf(modules),
     raft,
     modules,
@@ -84,7 +87,9 @@ export async function localExaminer(
       return { ...outcome, replay: (await keepPage?.(outcome)) ?? outcome.replay };
     },
     listed: async () =>
-      known ? listedFailures({ known, engine: engineOf(modules), host, tested: options }) : [],
+      known
+        ? newFailuresOfKnownBugs({ known, engine: engineOf(modules), host, tested: options })
+        : [],
     list: (failures, totals) =>
       known !== undefined &&
       options.updateKnown === true &&
@@ -93,7 +98,7 @@ export async function localExaminer(
     refusesUpdate: known?.refusesUpdate,
     async searched(totals) {
       known?.meet(totals.bugs.flatMap(({ first }) => first.finding ?? []));
-      const sample = options.shard === undefined && sampleOf(session, totals);
+      const sample = options.shard === undefined && signatureCountsOf(session, totals);
       if (sample) await known?.searched(sample, host.interrupted);
     },
     async example(order) {

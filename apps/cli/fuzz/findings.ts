@@ -1,56 +1,60 @@
-// The bugs of a fuzz session on their way to the report. `apps/system/failures/` groups, saves and shrinks them.
+// Takes the bugs of a fuzz session from their first failure to the report. `apps/system/failures/`
+// groups, saves and shrinks them.
 
 import { basename } from 'node:path';
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../fuzz/index.ts';
-import { bugKeyOfSymptom, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
+import { isTimeout, bugKeyOfSymptom, type StageSuggestion, symptomOf } from '../../../sim/index.ts';
 import { shortFormOf, pickTargetOptions } from '../../../sim/view/index.ts';
 import {
   blocksOf,
   familiesOf,
-  isAvoidable,
+  needsInvalidRequest,
   partitioned,
-  type Settings,
+  type ClusterOptionNeeds,
 } from '../../system/failures/ranking.ts';
 import { optionsIn, statementLines, statementsIn } from '../../system/failures/statements.ts';
-import { asReady, Triage } from '../../system/failures/triage.ts';
+import { resultsAsReady, Triage } from '../../system/failures/triage.ts';
 import { type Progress as Bar, whileShowing } from '../../system/progress.ts';
 import type { CommonCause } from '../report/common-cause.ts';
-import { stageAdvice, unrefuted } from '../report/suggested-stage.ts';
+import { stageAdvice, unrefutedStageSuggestion } from '../report/suggested-stage.ts';
 import { commonCauseOfRuns } from './common-cause.ts';
 import type { BugReport } from './reports/report.ts';
-import type { Tools } from './run-session.ts';
-import type { EarlierFiles } from './saved/earlier-files.ts';
+import type { SessionContext } from './run-session.ts';
+import type { EarlierScenarios } from './saved/earlier-files.ts';
 import type { SavedOutcome } from './saved/saved.ts';
-import type { Bug, FailedRun, Progress, Small, Totals } from './schemas.ts';
-import { filesOf, searchText } from './session.ts';
-import { groupIn, groupOf, indexesOf, lowestIndexes } from './totals.ts';
+import type { Bug, FailedRun, Progress, ShrunkRun, Totals } from './schemas.ts';
+import { filesOf, runOptionsText } from './session.ts';
+import { groupKeyOfSymptom, groupKeyOfBug, indexesOf, lowestIndexes } from './totals.ts';
 
-/** An earlier file shows the bug, so it gets none of its own. */
-const UNSAVED = { plan: null, shrunk: null, text: null, outcome: null } as const;
+/**
+ * The fields of a bug's report if a scenario of an earlier fuzz session already shows the bug, so
+ * that no new files are saved.
+ */
+const NO_SAVED_FILES = { plan: null, shrunk: null, text: null, outcome: null } as const;
 
 type FoundCause = NonNullable<Awaited<ReturnType<typeof commonCauseOfRuns>>>;
 
-export class Findings {
+export class SessionBugs {
   /** The scenario of each new bug; null if it has none. */
   readonly failures: (SavedOutcome | null)[] = [];
-  readonly smalls: Small[] = [];
+  readonly smalls: ShrunkRun[] = [];
   /** The bugs, as they were reported. */
   readonly reports: BugReport[] = [];
   commonCause: CommonCause | undefined;
-  private readonly tools: Tools;
+  private readonly context: SessionContext;
   private readonly bar: Bar;
-  private readonly earlier: EarlierFiles;
+  private readonly earlier: EarlierScenarios;
   private readonly triage: Triage<FailedRun>;
-  /** By run: the work for shrinking it. */
+  /** By run index: how much simulation work may be spent on shrinking that run. */
   private readonly budgets = new Map<number, number>();
 
-  constructor(tools: Tools, bar: Bar, earlier: EarlierFiles) {
-    const { session, options, folder, host, runner } = tools;
-    this.tools = tools;
+  constructor(context: SessionContext, bar: Bar, earlier: EarlierScenarios) {
+    const { session, options, folder, host, runner } = context;
+    this.context = context;
     this.bar = bar;
     this.earlier = earlier;
     const shrink = ({ index }: FailedRun, text: string) => {
-      // A number of runs that was typed takes the place of the session's budget.
+      // An explicit `--shrink-runs` replaces the session's budget.
       const { shrinkRuns: runs } = options;
       const budget =
         runs === undefined ? { runs: BUDGET_RUNS, work: this.budgets.get(index) } : { runs };
@@ -64,21 +68,23 @@ export class Findings {
     });
   }
 
-  /** Saves and names the first run of a bug. */
+  /** Saves and announces the first run of a bug. */
   announce(bug: Bug): void {
     try {
       if (this.isNew(bug)) this.triage.record(bug.first);
     } finally {
-      this.tools.reporter.failed?.(bug.first);
+      this.context.reporter.failed?.(bug.first);
     }
   }
 
   /** Saves, shrinks and shows every bug, and removes no earlier file. Returns how many bugs there are. */
   async show(totals: Totals, before: Progress): Promise<number> {
-    const { host, options, reporter, runner } = this.tools;
+    const { host, options, reporter, runner } = this.context;
     this.record(totals, before);
-    let cause = host.interrupted.aborted ? undefined : await commonCauseOfRuns(totals, this.tools);
-    const families = familiesOf(totals.bugs, ({ smallest }) => smallest, familyOf);
+    let cause = host.interrupted.aborted
+      ? undefined
+      : await commonCauseOfRuns(totals, this.context);
+    const families = familiesOf(totals.bugs, ({ smallest }) => smallest, bugFamilyKeyOf);
     // The report begins with the common cause.
     const order = [...new Set([cause?.cases[0].bug ?? [], families].flat(2))];
     const ready = new Map<Bug, BugReport>();
@@ -89,7 +95,11 @@ export class Findings {
       facts: `${verb} failures: ${ready.size} of ${order.length} done`,
     });
     const showAll = async (): Promise<void> => {
-      for await (const [bug, report] of asReady(order, (one) => this.reportOf(one, totals), pool)) {
+      for await (const [bug, report] of resultsAsReady(
+        order,
+        (one) => this.reportOf(one, totals),
+        pool,
+      )) {
         ready.set(bug, report);
         this.bar.hide();
         if (cause?.cases[0].bug === bug) cause = void this.showCommonCause(cause, report, totals);
@@ -112,35 +122,35 @@ export class Findings {
       if (report.known === null) this.failures.push(report.outcome);
       reporter.bug?.(report);
     }
-    return this.reports.length;
+    return this.reports.filter(({ smallest }) => !isTimeout(smallest)).length;
   }
 
   private isNew(bug: Bug): boolean {
-    return this.earlier.showing(groupOf(bug)) === undefined;
+    return this.earlier.showing(groupKeyOfBug(bug)) === undefined;
   }
 
-  /** Puts the shortest run of each new bug on disk before anything is shrunk, and allots the work for that. */
+  /** Saves the shortest run of each new bug before any shrinking, and allots the shrink budgets. */
   private record({ bugs, ...search }: Totals, before: Progress): void {
-    const { session } = this.tools;
+    const { session } = this.context;
     const fresh = bugs.filter((bug) => this.isNew(bug));
     const budgets = allotShrinkBudgets(
       search,
       fresh.map(({ smallest }) => smallest),
     );
-    const resumed = new Map(before.totals.bugs.map((bug) => [groupOf(bug), bug.smallest]));
+    const resumed = new Map(before.totals.bugs.map((bug) => [groupKeyOfBug(bug), bug.smallest]));
     for (const [at, bug] of fresh.entries()) {
       this.budgets.set(bug.smallest.index, budgets[at]);
       this.triage.record(bug.smallest);
-      for (const run of [bug.first, resumed.get(groupOf(bug)) ?? bug.first]) {
+      for (const run of [bug.first, resumed.get(groupKeyOfBug(bug)) ?? bug.first]) {
         if (!before.earlier.includes(filesOf(run, session).plan))
           this.triage.replace(run, bug.smallest);
       }
     }
   }
 
-  /** How a bug looks once it is small. */
+  /** Saves and shrinks a bug, and reruns the result to build the bug's report. */
   private async reportOf(bug: Bug, totals: Totals): Promise<BugReport> {
-    const { session, examiner, host } = this.tools;
+    const { session, examiner, host } = this.context;
     const { runs, smallest } = bug;
     const key = bugKeyOfSymptom(smallest);
     const found = {
@@ -151,9 +161,13 @@ export class Findings {
       indexes: indexesOf(bug),
       smallest,
     };
-    const known = this.earlier.showing(groupOf(bug))?.result.file;
-    if (known !== undefined) return { ...found, ...UNSAVED, known };
-    const rate = { count: runs, runs: totals.runs - totals.skipped, options: searchText(session) };
+    const known = this.earlier.showing(groupKeyOfBug(bug))?.result.file;
+    if (known !== undefined) return { ...found, ...NO_SAVED_FILES, known };
+    const rate = {
+      count: runs,
+      runs: totals.runs - totals.skipped,
+      options: runOptionsText(session),
+    };
     const saved = await this.triage.save(smallest, session.tests ? undefined : rate);
     const report = { ...found, ...saved, known: null, outcome: null };
     const file = saved.shrunk ?? saved.plan;
@@ -168,8 +182,11 @@ export class Findings {
         known: this.earlier.showing(signature)?.result.file ?? null,
       };
     const symptom = outcome && symptomOf(outcome.result, session);
-    // Version 0.8.0 named its groups by `bugKeyOfSymptom`.
-    if (symptom === null || [groupIn(session, symptom), bugKeyOfSymptom(symptom)].includes(bug.key))
+    // Accept either form of the bug's key, because version 0.8.0 stored `bugKeyOfSymptom`.
+    if (
+      symptom === null ||
+      [groupKeyOfSymptom(session, symptom), bugKeyOfSymptom(symptom)].includes(bug.key)
+    )
       return { ...report, outcome, signature };
     const instead = outcome?.result.failure?.message ?? 'it passed';
     return {
@@ -179,18 +196,18 @@ export class Findings {
   }
 
   private showCommonCause({ cause }: FoundCause, report: BugReport, totals: Totals): void {
-    const { folder, reporter } = this.tools;
+    const { folder, reporter } = this.context;
     const { rule, message } = cause;
     const { failure } = report.outcome?.result ?? {};
-    // A shard of an earlier version may have shrunk it to another rule.
+    // A shard of an earlier version may have shrunk the run to a violation of another rule.
     const isOther = rule !== undefined && failure !== undefined && failure.finding?.rule !== rule;
     const file = isOther ? report.plan : (report.shrunk ?? report.plan ?? report.known);
     const statements = statementLines(folder.textOf(file) ?? '');
-    const suggestedStage = unrefuted(failure?.suggestedStage, totals);
+    const suggestedStage = unrefutedStageSuggestion(failure?.suggestedStage, totals);
     const advice = stageAdvice(
       suggestedStage,
-      pickTargetOptions(this.tools.options),
-      this.tools.commandWith,
+      pickTargetOptions(this.context.options),
+      this.context.commandWith,
     );
     this.commonCause = {
       ...cause,
@@ -201,32 +218,36 @@ export class Findings {
     reporter.commonCause?.(this.commonCause);
   }
 
-  /** The first that a bug has, and no run refutes. */
+  /**
+   * The `--stage` to suggest, if a failure looks as if a part of the Raft is not written yet, and
+   * no other run shows that part working.
+   */
   suggestedStage(totals: Totals): StageSuggestion | undefined {
     const outcomes = this.reports.map(
       ({ outcome, smallest, signature }) =>
-        outcome ?? this.earlier.showing(groupIn(this.tools.session, { ...smallest, signature })),
+        outcome ??
+        this.earlier.showing(groupKeyOfSymptom(this.context.session, { ...smallest, signature })),
     );
     return outcomes
       .map((outcome) => outcome?.result.failure?.suggestedStage)
-      .find((one) => unrefuted(one, totals));
+      .find((one) => unrefutedStageSuggestion(one, totals));
   }
 
   private async showFamily(all: readonly BugReport[], earlier: readonly string[]): Promise<void> {
-    const { session, examiner, folder, reporter } = this.tools;
+    const { session, examiner, folder, reporter } = this.context;
     for (const { smallest, signature, text } of all)
       this.smalls.push({ index: smallest.index, signature, text });
     const sizes = new Map(all.map((report) => [report.smallest, this.sizeOf(report)]));
     const sizeOf = ({ smallest }: BugReport): number => sizes.get(smallest) ?? 0;
     const nameOf = (report: BugReport): string =>
-      groupIn(session, { ...report.smallest, signature: report.signature });
-    // Before edition 0.8, bugs that looked like several can have one signature once they are small.
+      groupKeyOfSymptom(session, { ...report.smallest, signature: report.signature });
+    // Before edition 0.8, seemingly different bugs can have the same signature once shrunk.
     const kept = partitioned(
       all.toSorted((one, other) => sizeOf(one) - sizeOf(other)),
       nameOf,
-    ).map(joined);
-    const needed = new Set(kept.filter(({ known }) => known === null).flatMap(filesIn));
-    for (const files of all.map(filesIn)) {
+    ).map(mergedReport);
+    const needed = new Set(kept.filter(({ known }) => known === null).flatMap(savedFilesOf));
+    for (const files of all.map(savedFilesOf)) {
       if (files.some((file) => earlier.includes(basename(file)))) continue;
       for (const file of files)
         if (!needed.has(file) && file !== this.commonCause?.smallest.place)
@@ -236,11 +257,13 @@ export class Findings {
     for (const report of kept) {
       const { known, outcome } = report;
       const own =
-        known === null ? { outcome: outcome && (await examiner.withPage(outcome)) } : UNSAVED;
+        known === null
+          ? { outcome: outcome && (await examiner.withPage(outcome)) }
+          : NO_SAVED_FILES;
       shown.push({ ...report, ...own });
     }
     this.reports.push(...shown);
-    const settingsOf = (report: BugReport): Settings => {
+    const settingsOf = (report: BugReport): ClusterOptionNeeds => {
       const { failure } = (report.outcome ?? this.earlier.showing(nameOf(report)))?.result ?? {};
       const text = folder.textOf(report.known ?? report.shrunk);
       return { needed: failure ? shortFormOf(failure).needs : [], kept: optionsIn(text ?? '') };
@@ -251,19 +274,22 @@ export class Findings {
   }
 
   private sizeOf({ shrunk, plan, known }: BugReport): number {
-    const text = this.tools.folder.textOf(known ?? shrunk ?? plan);
+    const text = this.context.folder.textOf(known ?? shrunk ?? plan);
     return text === null ? Number.MAX_SAFE_INTEGER : statementsIn(text);
   }
 }
 
-/** Only bugs of one family can share a block, or turn out to be one. */
-function familyOf({ key, smallest }: Bug): string {
+/**
+ * A key that is equal for bugs of the same property and rule. Only such bugs can be reported
+ * together, or turn out to be the same bug.
+ */
+function bugFamilyKeyOf({ key, smallest }: Bug): string {
   const rule = key === undefined ? undefined : smallest.finding?.rule;
-  return JSON.stringify([smallest.property, rule, isAvoidable(smallest)]);
+  return JSON.stringify([smallest.property, rule, needsInvalidRequest(smallest)]);
 }
 
-/** The first, with the runs of all. */
-function joined(reports: readonly BugReport[]): BugReport {
+/** Merges reports of the same bug into the first, which then counts the runs of all. */
+function mergedReport(reports: readonly BugReport[]): BugReport {
   const runs = reports.reduce((sum, report) => sum + report.runs, 0);
   const indexes = lowestIndexes(reports.flatMap((report) => report.indexes));
   return {
@@ -274,6 +300,6 @@ function joined(reports: readonly BugReport[]): BugReport {
   };
 }
 
-function filesIn({ plan, shrunk }: BugReport): string[] {
+function savedFilesOf({ plan, shrunk }: BugReport): string[] {
   return [plan, shrunk].flatMap((file) => file ?? []);
 }

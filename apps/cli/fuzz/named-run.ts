@@ -1,4 +1,4 @@
-// The random run that a word of the command line names: the seed of a run, or its replay id.
+// Resolves a command-line argument, either a run's seed or its replay id, to that random run.
 
 import type { RunSpec } from '../../../fuzz/index.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
@@ -6,10 +6,10 @@ import type { Modules } from '../../system/engine-loader.ts';
 import { UsageError } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import { openReplayId } from '../replay-id.ts';
-import { shapeOf, type TypedShape } from './options.ts';
+import { parseRunOptions, type TypedRunShapeOptions } from './options.ts';
 import { replayIdOf, specOfSeed } from './run-seed.ts';
 
-export interface RunNaming extends TypedShape, TestTargetOptions {
+export interface NamedRunOptions extends TypedRunShapeOptions, TestTargetOptions {
   readonly anyway?: boolean | undefined;
 }
 
@@ -19,23 +19,27 @@ export interface NamedRun {
   readonly warnings: ReturnType<typeof openReplayId>['warnings'];
 }
 
-/** Undefined for what can only be a replay id. Errors: a `UsageError` if it is neither. */
-export function specIfSeed(word: string, typed: RunNaming): RunSpec | undefined {
+/**
+ * The run for a seed. Undefined if the word has the form of a replay id. Errors: a `UsageError` if
+ * it is neither.
+ */
+export function specIfSeed(word: string, typed: NamedRunOptions): RunSpec | undefined {
   return /:(?!\d+$)|:.*:/.test(word) ? undefined : specOfSeed(word, typed);
 }
 
-/** Errors: a `UsageError`. */
+/** Resolves a seed or a replay id to its run. Errors: a `UsageError`. */
 export function openNamedRun(
   word: string,
-  typed: RunNaming,
+  typed: NamedRunOptions,
   modules: Modules,
   host: Host,
 ): NamedRun {
   const ofSeed = specIfSeed(word, typed);
   const named = ofSeed === undefined ? word : replayIdOf(ofSeed, typed, modules.raft, host.folder);
   const { spec, warnings } = openReplayId(named, typed, modules, host);
-  refuseOtherShape(spec, typed);
-  // That is another run, and the commands in its report must work without `--anyway`.
+  refuseConflictingRunOptions(spec, typed);
+  // `--anyway` replays a library's replay id on the built-in Raft, which is a different run. That
+  // run gets its own replay id, so that the commands in its report work without `--anyway`.
   const replayId =
     typed.anyway === true && modules.raft === undefined && named.includes(':on=')
       ? replayIdOf(spec, { ...typed, ...spec }, undefined, host.folder)
@@ -43,9 +47,12 @@ export function openNamedRun(
   return { spec, replayId, warnings };
 }
 
-/** A replay id has the options of its run, so others can only repeat them. */
-function refuseOtherShape({ seed, profile, overrides }: RunSpec, typed: TypedShape): void {
-  const wanted = shapeOf({ ...typed, profile: typed.profile ?? profile });
+/** A replay id fixes the options of its run, so typed options must agree with them. */
+function refuseConflictingRunOptions(
+  { seed, profile, overrides }: RunSpec,
+  typed: TypedRunShapeOptions,
+): void {
+  const wanted = parseRunOptions({ ...typed, profile: typed.profile ?? profile });
   const own = new Map<string, unknown>(Object.entries({ profile, ...overrides }));
   const other = Object.entries({ profile: wanted.profile, ...wanted.overrides }).find(
     ([name, value]) => own.get(name) !== value,

@@ -1,4 +1,4 @@
-// What `fuzz` can be asked for.
+// The options of `fuzz`, their defaults and their validation.
 
 import { availableParallelism } from 'node:os';
 import {
@@ -19,14 +19,14 @@ import { UsageError } from '../../system/exit.ts';
 import type { Address } from '../../system/queue/address.ts';
 import { readQueue, type TypedQueueOptions } from './queue-options.ts';
 import type { FuzzReporterName } from '../run/options.ts';
-import { drawnSeed } from '../run/seed.ts';
+import { resolveSeedOption } from '../run/seed.ts';
 import { rangeOf, readShard, type Shard } from './shard.ts';
 import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import type { FuzzSession, Range, Search } from './schemas.ts';
+import { commandLineWithOptions } from '../command-line.ts';
+import type { FuzzSession, RunRange, RunnerSettings } from './schemas.ts';
 
 /** Options as they come from the command line. */
-export interface TypedFuzzOptions extends TypedShape, TypedQueueOptions, EngineOptions {
+export interface TypedFuzzOptions extends TypedRunShapeOptions, TypedQueueOptions, EngineOptions {
   readonly profile: string;
   readonly seed: string;
   readonly runs?: number | undefined;
@@ -46,13 +46,13 @@ export interface TypedFuzzOptions extends TypedShape, TypedQueueOptions, EngineO
   readonly fresh?: boolean | undefined;
   readonly checkDeterminism?: boolean | undefined;
   readonly shard?: string | undefined;
-  /** The arguments, whose tests are repeated with one more fault. */
+  /** The files whose tests are repeated with one more fault. */
   readonly files?: readonly string[] | undefined;
   readonly suite?: boolean | undefined;
 }
 
 /** The options that shape a run, which `replay` takes as well. */
-export type TypedShape = { readonly [Name in NumberOverride]?: string | undefined } & {
+export type TypedRunShapeOptions = { readonly [Name in NumberOverride]?: string | undefined } & {
   readonly profile?: string | undefined;
   readonly pace?: 'steady' | 'stepwise' | undefined;
   readonly unrestricted?: boolean | undefined;
@@ -68,9 +68,9 @@ export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
   readonly runs: number;
   readonly shard: Shard | undefined;
   readonly queue: Address | undefined;
-  /** The runs that this command counts: all, or those of its shard. */
-  readonly range: Range;
-  /** Milliseconds for the runs. Infinity if only their number ends the fuzz session. */
+  /** The indexes of the runs that this command makes: all, or those of its shard. */
+  readonly range: RunRange;
+  /** The time limit in milliseconds. Infinity if only the number of runs ends the fuzz session. */
   readonly timeMs: number;
   readonly jobs: number;
 }
@@ -79,7 +79,7 @@ export const DEFAULT_PROFILE = 'everything';
 const RUNS_DEFAULT = 1_000;
 const SEED_LENGTH_MAX = 50;
 
-/** Adds what was left out, and draws the seed for `random`. Throws a `UsageError`. */
+/** Fills in defaults, and draws a seed for `--seed random`. Errors: a `UsageError`. */
 export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   if (hasTests(typed)) refuseRandomOptions(typed);
   const { minutes = Infinity, seconds = minutes * 60 } = typed;
@@ -88,7 +88,7 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   return {
     ...typed,
     ...sessionSeed(typed.seed),
-    ...shapeOf(typed),
+    ...parseRunOptions(typed),
     runs,
     shard,
     queue: readQueue(typed),
@@ -103,7 +103,7 @@ export function hasTests({ files = [], suite }: Pick<FuzzOptions, 'files' | 'sui
   return files.length > 0 || suite === true;
 }
 
-/** The options, if there are only so many runs to make. Errors: a `UsageError` if a shard would have none. */
+/** Limits the options to at most `most` runs. Errors: a `UsageError` if a shard would get none. */
 export function withRunsMax(options: FuzzOptions, most: number): FuzzOptions {
   const { shard } = options;
   const runs = Math.min(options.runs, most);
@@ -115,11 +115,11 @@ export function withRunsMax(options: FuzzOptions, most: number): FuzzOptions {
   );
 }
 
-/** A fuzz session as a command, with its files and other options. */
-export function fuzzLine(given: object): string {
+/** The `fuzz` command line for some files and options. */
+export function fuzzCommandLine(given: object): string {
   const { files = [], ...options } = given as Pick<FuzzOptions, 'files'>;
   const words = files.map((file) => shellQuoted(file.startsWith('-') ? `./${file}` : file));
-  return typedLine([`${commandName()} fuzz`, ...words].join(' '), options);
+  return commandLineWithOptions([`${commandName()} fuzz`, ...words].join(' '), options);
 }
 
 function refuseRandomOptions(typed: TypedFuzzOptions): void {
@@ -134,13 +134,21 @@ function refuseRandomOptions(typed: TypedFuzzOptions): void {
   );
 }
 
-/** What the makers of the runs are asked for. A shard cannot know whether `merge` gets `--html`. */
-export function searchOf(session: FuzzSession, { bail = false, html, shard }: FuzzOptions): Search {
+/**
+ * The settings of a fuzz session that threads and queue workers get. A shard always records the
+ * data for coverage plots, because it cannot know whether `merge` gets `--html`.
+ */
+export function runnerSettingsOf(
+  session: FuzzSession,
+  { bail = false, html, shard }: FuzzOptions,
+): RunnerSettings {
   return { campaign: session, bail, ...((html ?? shard) !== undefined && { plots: true }) };
 }
 
-/** Errors: a `UsageError`. */
-export function shapeOf(typed: TypedShape): Pick<FuzzOptions, 'profile' | 'overrides'> {
+/** Parses the options that shape a run. Errors: a `UsageError`. */
+export function parseRunOptions(
+  typed: TypedRunShapeOptions,
+): Pick<FuzzOptions, 'profile' | 'overrides'> {
   return { profile: profileOf(typed.profile ?? DEFAULT_PROFILE), overrides: overridesOf(typed) };
 }
 
@@ -149,7 +157,7 @@ export function isSessionSeed(seed: string): boolean {
 }
 
 function sessionSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
-  const drawn = drawnSeed(typed);
+  const drawn = resolveSeedOption(typed);
   if (isSessionSeed(drawn.seed)) return drawn;
   throw new UsageError(
     `${JSON.stringify(typed)} cannot be the seed of a fuzz session`,
@@ -164,7 +172,7 @@ function profileOf(typed: string): RandomProfile {
   throw new UsageError(`there is no profile ${JSON.stringify(typed)}`, hint);
 }
 
-function overridesOf(typed: TypedShape): Overrides {
+function overridesOf(typed: TypedRunShapeOptions): Overrides {
   const overrides: { -readonly [Name in keyof Overrides]: Overrides[Name] } = {};
   for (const [name, { min, max }] of NUMBER_OVERRIDES) {
     const given = typed[name];

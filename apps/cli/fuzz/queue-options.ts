@@ -8,11 +8,13 @@ import type { TypedFuzzOptions } from './options.ts';
 export interface TypedQueueOptions {
   /** True for `--queue` without a URL. */
   readonly queue?: string | true | undefined;
-  /** Seconds. */
+  /** The timeout in seconds. */
   readonly queueTimeout?: number | undefined;
 }
 
-export function patienceOf({ queueTimeout = 60 }: Pick<TypedQueueOptions, 'queueTimeout'>): number {
+export function queueTimeoutMsOf({
+  queueTimeout = 60,
+}: Pick<TypedQueueOptions, 'queueTimeout'>): number {
   return queueTimeout * 1_000;
 }
 

@@ -1,4 +1,5 @@
-// `whitewater replay`: the run of a seed or a replay id once more, with its trace, and written down if that is wanted.
+// `whitewater replay`: repeats the run of a seed or a replay id with its trace, and optionally
+// saves it as a scenario.
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
@@ -10,7 +11,7 @@ import {
   engineOf,
   loadModules,
 } from '../../system/engine-loader.ts';
-import { executeTest, explainTest, runToEnd } from '../../system/execute.ts';
+import { executeTest, withFailureCause, runToEnd } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { fingerprinted } from '../../system/files/fingerprint.ts';
 import { replaceFile } from '../../system/files/replace.ts';
@@ -29,21 +30,21 @@ import {
   pickTargetOptions,
   targetFlagsText,
 } from '../../../sim/view/index.ts';
-import { accountLines } from '../report/account.ts';
-import { announceAndExplain, reportsBeforeSearch } from '../report/announce.ts';
-import { openFile, reporterOn } from '../report/create.ts';
+import { caveatLines } from '../report/account.ts';
+import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
+import { openFile, createNamedReporter } from '../report/create.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import type { TraceOptions } from '../run/options.ts';
-import { Tally } from '../run/tally.ts';
+import { ResultTotals } from '../run/tally.ts';
 import { Tracing } from '../run/tracing.ts';
 import { openNamedRun, specIfSeed } from './named-run.ts';
-import type { TypedShape } from './options.ts';
+import type { TypedRunShapeOptions } from './options.ts';
 import { seedOptionsText } from './run-seed.ts';
 import { savedRun } from './saved/saved-run.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 
 /** Options as they come from the command line. */
-export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedShape {
+export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedRunShapeOptions {
   readonly verbose?: boolean | undefined;
   readonly anyway?: boolean | undefined;
   readonly html?: string | undefined;
@@ -68,7 +69,8 @@ export async function replayCommand(
   beginStderrFile(typed, host.folder);
   const modules = await loadModules({ ...typed, verifiesLater: true }, host.folder);
   const { spec, replayId, warnings } = openNamedRun(given, typed, modules, host);
-  // A trace cannot be taken back, so the known bugs that the run relies on are verified first.
+  // A printed trace cannot be withdrawn. So first make the run silently, and check that the known
+  // bugs that it matches are not fixed, which would change where the run ends.
   await modules.known?.settled(
     () => runToEnd(new modules.RandomRun(spec, { raft: modules.raft }), host.interrupted, {}),
     host.interrupted,
@@ -79,7 +81,7 @@ export async function replayCommand(
   const engine: Engine = { ...engineOf(modules, random), start: () => run };
   const keepPage = await pageKeeper(typed, engineOf(modules), host);
   const reporterName = typed.json === true ? 'json' : 'text';
-  const reporter = reporterOn(host.out, reporterName, engine, typed);
+  const reporter = createNamedReporter(host.out, reporterName, engine, typed);
   const { implementation } = engine;
   reporter.begin({ files: 1, seed: spec.seed, drawn: false, implementation });
   const traced =
@@ -106,7 +108,7 @@ export async function replayCommand(
   const { interrupted } = host;
   const plan = (): string => run.planText([`replay id ${replayId}`]);
   const isNews = result.failure !== undefined && known?.isAccepted !== true;
-  // The seed that was typed makes shorter commands than the replay id, which --verbose has.
+  // Suggested commands use the typed seed, which is shorter. `--verbose` shows the replay id.
   const shown =
     ofSeed === undefined || typed.json === true || typed.verbose === true || typed.anyway === true
       ? replay
@@ -120,25 +122,26 @@ export async function replayCommand(
     path: tracing.path,
     replay: shown,
   });
-  const isReported = reportsBeforeSearch(typed);
+  const isReported = reportsBeforeCauseSearch(typed);
   const explain: Parameters<typeof savedRun>[3] = (on, failed, ended, reported = ended) => {
-    if (typed.json === true) return explainTest(on, failed, ended, interrupted, progress);
+    if (typed.json === true) return withFailureCause(on, failed, ended, interrupted, progress);
     if (isReported) reporter.failing?.(outcomeOf(reported, failed));
-    return announceAndExplain(on, failed, ended, { host, progress, isReported });
+    return findCauseWithAnnouncement(on, failed, ended, { host, progress, isReported });
   };
   const saved = isNews
     ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, explain)
     : undefined;
-  // A trace file has the text of the random run, so its failure names the lines of that.
+  // The saved scenario has other line numbers than the random run's own text. A trace file holds
+  // the latter, so it needs a result whose failure refers to those lines.
   let own = result;
   if (isNews && saved === undefined) own = await explain(engine, test, result);
   else if (isNews && traced !== undefined)
-    own = await explainTest(engine, test, result, interrupted, progress);
+    own = await withFailureCause(engine, test, result, interrupted, progress);
   const outcome = outcomeOf(saved?.result ?? own, saved?.test ?? test);
   progress.hide();
   tracing.end(own, replay, engine);
   traced?.close();
-  const tally = new Tally(host);
+  const tally = new ResultTotals(host);
   tally.count(outcome);
   if (keepPage === undefined || result.failure === undefined) reporter.tested(outcome);
   else {
@@ -156,24 +159,24 @@ export async function replayCommand(
     replaceFile(target, fingerprinted(text), typed.save);
     if (typed.json === true) {
       writeJson(host.out, { type: 'saved', file: typed.save, statements: statementsIn(text) });
-    } else host.out.write(`${savedLines(typed.save, text, typed)}\n`);
+    } else host.out.write(`${savedScenarioNotice(typed.save, text, typed)}\n`);
   }
   await saveCalls?.((raft) => new modules.RandomRun(spec, { raft }));
-  const stale = accountLines({ gaps: [], knownFindings: modules.known?.summary({}) });
+  const stale = caveatLines({ gaps: [], knownFindings: modules.known?.summary({}) });
   for (const line of stale) host.err.write(`${printable(line)}\n`);
   if (result.skipped !== undefined)
     throw new UsageError(`the run was skipped, so nothing was tested: ${result.skipped.reason}`);
   const { status } = tally.summary(1, interrupted.aborted);
   if (typed.replOnFailure !== true || status !== EXIT.failed) return status;
-  const { openPrompt } = await import('../repl/repl.ts');
+  const { runRepl } = await import('../repl/repl.ts');
   const text = plan();
   const file = { path: resolve(host.folder, 'replay.raft'), shown: 'replay.raft' };
   const opening = { file, text, test: 0, isKnown: true };
-  const opened = await openPrompt(opening, { ...pickTargetOptions(typed), seed: spec.seed }, host);
+  const opened = await runRepl(opening, { ...pickTargetOptions(typed), seed: spec.seed }, host);
   return opened === EXIT.interrupted ? opened : status;
 }
 
-function savedLines(file: string, plan: string, tested: TestTargetOptions): string {
+function savedScenarioNotice(file: string, plan: string, tested: TestTargetOptions): string {
   return [
     `saved ${file}: ${grouped(statementsIn(plan))} statements; to run it, and to shrink it:`,
     `  ${commandName()} run ${shellQuoted(file)}${targetFlagsText(tested)}`,

@@ -15,26 +15,34 @@ import {
 } from '../../../sim/view/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { packageVersion } from '../../system/version.ts';
-import { typedLine } from '../command-line.ts';
+import { commandLineWithOptions } from '../command-line.ts';
 import { RUNS_MAX } from '../shared-options.ts';
-import { DEFAULT_PROFILE, isSessionSeed, shapeOf, type TypedShape } from './options.ts';
+import {
+  DEFAULT_PROFILE,
+  isSessionSeed,
+  parseRunOptions,
+  type TypedRunShapeOptions,
+} from './options.ts';
 
-const FORM = 'type the seed as `fuzz` prints it: 1.47 is run 47 of --seed 1';
+const SEED_FORMAT_HINT = 'type the seed as `fuzz` prints it: 1.47 is run 47 of --seed 1';
 
 /** Whether some fuzz session has a run with this seed. */
 export function isRunSeed(text: string): boolean {
-  return mistakeIn(text) === undefined;
+  return invalidSeedError(text) === undefined;
 }
 
-/** The run that `fuzz` makes with a seed and these options, but for its strictness. Errors: a `UsageError`. */
-export function specOfSeed(seed: string, typed: TypedShape & TestTargetOptions): RunSpec {
-  const mistake = mistakeIn(seed);
+/**
+ * The run that `fuzz` makes with this seed and these options, without `--fail-on`, `--waive` and
+ * `--stage`. Errors: a `UsageError`.
+ */
+export function specOfSeed(seed: string, typed: TypedRunShapeOptions & TestTargetOptions): RunSpec {
+  const mistake = invalidSeedError(seed);
   if (mistake !== undefined) throw mistake;
   const edition = typed.edition ?? typed.projectEdition ?? NEWEST_EDITION;
-  return { seed, ...shapeOf(typed), edition };
+  return { seed, ...parseRunOptions(typed), edition };
 }
 
-/** The replay id of a run on what is tested now. */
+/** The replay id of a run on the implementation under test. */
 export function replayIdOf(
   spec: RunSpec,
   { bug, failOn, waive, stage }: TestTargetOptions,
@@ -59,12 +67,12 @@ export function seedReplayLine(spec: RunSpec, tested: TestTargetOptions): string
   return `${commandName()} replay ${spec.seed}${seedOptionsText(spec, tested)}`;
 }
 
-/** The options that a run's seed needs beside it, each with a leading space. */
+/** The options that `replay` needs besides a run's seed, each with a leading space. */
 export function seedOptionsText(
   { profile, overrides, edition }: RunSpec,
   tested: TestTargetOptions,
 ): string {
-  const line = typedLine('', {
+  const line = commandLineWithOptions('', {
     profile: profile === DEFAULT_PROFILE ? undefined : profile,
     ...overrides,
     edition: edition === (tested.projectEdition ?? NEWEST_EDITION) ? undefined : edition,
@@ -72,8 +80,11 @@ export function seedOptionsText(
   return `${line}${targetFlagsText({ ...tested, edition: undefined })}`;
 }
 
-/** A run that no fuzz session makes would probably pass, and mislead. */
-function mistakeIn(text: string): UsageError | undefined {
+/**
+ * The error for a text that is not the seed of any session's run. Such a run would probably pass,
+ * and mislead the user.
+ */
+function invalidSeedError(text: string): UsageError | undefined {
   const shown = JSON.stringify(shortened(text, 60));
   const replay = `${commandName()} replay`;
   if (/\.raft(:\d+)?$/i.test(text)) {
@@ -91,7 +102,11 @@ function mistakeIn(text: string): UsageError | undefined {
   const [session, run] = [text.slice(0, Math.max(0, dot)), text.slice(dot + 1)];
   if (!isSessionSeed(session) || !/^\d+$/.test(run)) {
     const hint = 'or copy the whole replay id from the report';
-    return new UsageError(`${shown} is neither the seed of a run nor a replay id`, FORM, hint);
+    return new UsageError(
+      `${shown} is neither the seed of a run nor a replay id`,
+      SEED_FORMAT_HINT,
+      hint,
+    );
   }
   if (session.toLowerCase() === 'random') {
     const hint = 'replace `random` by the seed that `fuzz` drew and printed';
@@ -99,7 +114,7 @@ function mistakeIn(text: string): UsageError | undefined {
   }
   if (Number(run) >= RUNS_MAX) {
     const range = `runs have the numbers 0 to ${grouped(RUNS_MAX - 1)}`;
-    return new UsageError(`the seed ${shown} is out of range: ${range}`, FORM);
+    return new UsageError(`the seed ${shown} is out of range: ${range}`, SEED_FORMAT_HINT);
   }
   if (run === String(Number(run))) return undefined;
   return new UsageError(

@@ -1,6 +1,7 @@
-// The course of a fuzz session, wherever its runs are made: saved scenarios first, then the runs, then their bugs.
+// The steps of a fuzz session, wherever its runs are made: run the saved scenarios, make the runs,
+// and then shrink and report the bugs.
 
-import { SILENCE } from '../../system/execute.ts';
+import { SILENT_ADAPTER_MESSAGE } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { FailureFolder } from '../../system/failures/folder.ts';
 import type { Host } from '../../system/host.ts';
@@ -18,62 +19,64 @@ import {
   pickTargetOptions,
   usedWaivers,
 } from '../../../sim/view/index.ts';
-import { idleWaiverNotes } from '../report/option-notes.ts';
+import { unusedWaiverNotes } from '../report/option-notes.ts';
 import { type ShownWarning, shownWarning } from '../report/warnings.ts';
-import type { Ending, FuzzSession, Progress, Summary, Totals } from './schemas.ts';
+import type { SessionResults, FuzzSession, Progress, RangeSummary, Totals } from './schemas.ts';
 import { type FuzzSessionFolder, replayIdIn } from './session.ts';
-import { isMissing, missingIn, rulesIn } from './coverage.ts';
-import { EarlierFiles } from './saved/earlier-files.ts';
+import { isCoverageMissing, missingCoverageIn, ruleCoverageIn } from './coverage.ts';
+import { EarlierScenarios } from './saved/earlier-files.ts';
 import type { Examiner } from './examiner.ts';
-import { Findings } from './findings.ts';
+import { SessionBugs } from './findings.ts';
 import type { FuzzOptions } from './options.ts';
 import type { FuzzReporter, FuzzSessionSummary } from './reports/report.ts';
 import { withSample } from './progress/resume.ts';
-import { risesOf, unratedIn } from './known/rises.ts';
-import { makeRuns, type Runner } from './runs.ts';
-import { isLast, joined, type VariantSource } from './summary.ts';
-import { groupOf } from './totals.ts';
+import { rateRisesOf, missingRatesNote } from './known/rises.ts';
+import { makeRuns, type RangeRunner } from './runs.ts';
+import { endsSession, joinedSummaries, type VariantSource } from './summary.ts';
+import { groupKeyOfBug } from './totals.ts';
 import { momentsIn } from './variants/moments.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
-/** What a fuzz session works with. */
-export interface Tools {
+/** The settings and services that every step of a fuzz session uses. */
+export interface SessionContext {
   readonly session: FuzzSession;
   readonly options: FuzzOptions;
   readonly host: Host;
   readonly folder: FuzzSessionFolder;
   readonly reporter: FuzzReporter;
-  readonly runner: Runner;
+  readonly runner: RangeRunner;
   readonly examiner: Examiner;
-  /** Where the progress is kept. */
-  readonly journal: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
-  /** The command that goes on with it. */
+  /** Saves the fuzz session's progress for resuming, and deletes it at the end. */
+  readonly progressStore: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
+  /** The command that resumes the session. */
   readonly command: string;
-  /** The command that makes its runs with other options. */
+  /** The command that makes the same runs with other options. */
   readonly commandWith: (tested: TestTargetOptions) => string;
   /**
-   * Only if the session repeats tests: the source of its runs, unless shards have made them, and
-   * the command that makes all of these runs.
+   * For `fuzz FILE`: `variants` gives each run's test with its added fault, unless shards have made
+   * the runs. `commandForAll` is the command that tries every such fault.
    */
   readonly variants?: VariantSource | undefined;
   readonly commandForAll?: string | undefined;
-  /** For a shard: saves what it came to, and returns the name of the file. */
-  readonly saveShard?: ((ending: Ending) => string) | undefined;
+  /** For a shard: saves its results, and returns the name of the file. */
+  readonly saveShard?: ((ending: SessionResults) => string) | undefined;
 }
 
-/** Every step can be repeated: what was finished before an interruption is found done. */
-export async function runSession(tools: Tools, before: Progress): Promise<ExitStatus> {
-  const { session, command, examiner, host, journal, options, reporter, runner } = tools;
+/**
+ * Runs or resumes a fuzz session. Each step skips the work that was done before an interruption.
+ */
+export async function runSession(context: SessionContext, before: Progress): Promise<ExitStatus> {
+  const { session, command, examiner, host, progressStore, options, reporter, runner } = context;
   const bar = await createProgress(host);
   const begun = host.now();
-  const earlier = new EarlierFiles(tools, bar);
-  const findings = new Findings(tools, bar, earlier);
+  const earlier = new EarlierScenarios(context, bar);
+  const findings = new SessionBugs(context, bar, earlier);
   const isShard = options.shard !== undefined;
-  journal.saveProgress(before);
-  // What concerns the whole fuzz session is left to `merge`.
+  progressStore.saveProgress(before);
+  // A shard leaves the saved scenarios to `merge`, like all else that concerns the whole session.
   if (!isShard) await earlier.runSaved(before.earlier);
   const started = host.now();
-  const { summary, elapsedMs } = await search(tools, before, bar, findings);
+  const { summary, elapsedMs } = await makeRemainingRuns(context, before, bar, findings);
   const searched = host.now();
   const { totals, different } = summary;
   await earlier.recheck(totals);
@@ -82,16 +85,16 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
   const { failing: savedFailing } = earlier;
   const { smalls } = findings;
   await examiner.searched?.(totals);
-  const risen = isShard ? [] : await risesOf(totals, tools);
-  const missing = missingIn(session, totals, examiner.reach);
+  const risen = isShard ? [] : await rateRisesOf(totals, context);
+  const missing = missingCoverageIn(session, totals, examiner.reach);
   const uncovered = isShard ? { ...missing, reason: 'in a shard' } : missing;
-  const isUncovered = session.coverage && uncovered.reason === null && isMissing(uncovered);
+  const isUncovered = session.coverage && uncovered.reason === null && isCoverageMissing(uncovered);
   if (session.coverage) reporter.coverage(totals, uncovered);
   const interrupted = host.interrupted.aborted;
   const isListed =
     !interrupted && examiner.list([...earlier.failures, ...findings.failures], totals);
   const known = examiner.knownSummary(totals);
-  const status = statusOf({
+  const status = exitStatusOf({
     interrupted,
     internal: different.length > 0,
     failed:
@@ -99,10 +102,10 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
       (risen.length > 0 && known?.recorded === undefined) ||
       earlier.failingOnOtherSeeds > 0 ||
       (totals.failed + savedFailing > 0 && !isListed),
-    usage: earlier.unreadable > 0 || isEmpty(totals),
+    usage: earlier.unreadable > 0 || hasTestedNothing(totals),
   });
   const waivers = usedWaivers(totals.waived ?? {}, examiner.reach.waivers);
-  const optionNotes = isShard ? [] : idleWaiverNotes(session.waive ?? [], waivers);
+  const optionNotes = isShard ? [] : unusedWaiverNotes(session.waive ?? [], waivers);
   const ending: FuzzSessionSummary = {
     session,
     command,
@@ -116,29 +119,30 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
     different: different.length,
     runsHere: totals.runs - before.totals.runs,
     moments:
-      session.tests && momentsIn(session.tests, totals, isShard ? undefined : tools.commandForAll),
+      session.tests &&
+      momentsIn(session.tests, totals, isShard ? undefined : context.commandForAll),
     gaps: totals.gaps,
-    rules: rulesIn(totals, examiner.reach),
+    rules: ruleCoverageIn(totals, examiner.reach),
     failOn: session.failOn ?? 'convention',
     stage: session.stage,
     suggestedStage: stageAdvice(
       findings.suggestedStage(totals),
-      pickTargetOptions(tools.options),
-      tools.commandWith,
+      pickTargetOptions(context.options),
+      context.commandWith,
     ),
-    ruleWarnings: warningsIn(totals, tools),
+    ruleWarnings: warningsIn(totals, context),
     waivers,
     ...(optionNotes.length > 0 && { optionNotes }),
     nextStep: examiner.reach.nextStep,
     commonCause: findings.commonCause,
     knownFindings: known && {
       ...known,
-      ...unratedIn(known, totals, tools),
+      ...missingRatesNote(known, totals, context),
       ...(risen.length > 0 && { risen }),
     },
     shardFile: interrupted
       ? undefined
-      : tools.saveShard?.({ summary, smalls, elapsedMs: elapsedMs + host.now() - searched }),
+      : context.saveShard?.({ summary, smalls, elapsedMs: elapsedMs + host.now() - searched }),
   };
   let overview: string | undefined;
   try {
@@ -148,50 +152,50 @@ export async function runSession(tools: Tools, before: Progress): Promise<ExitSt
         options.html,
         ending,
         { reports: findings.reports, saved: earlier.runs },
-        tools,
+        context,
       );
     }
   } finally {
     reporter.end({ ...ending, overview });
   }
-  if (!interrupted) journal.forgetProgress();
-  if (status === EXIT.usage && isEmpty(totals)) throw nothingTested(totals, options);
+  if (!interrupted) progressStore.forgetProgress();
+  if (status === EXIT.usage && hasTestedNothing(totals)) throw nothingTested(totals, options);
   return status;
 }
 
-/** Makes the runs that are left, and reports each new way to fail. */
-async function search(
-  tools: Tools,
+/** Makes the remaining runs, and announces each new bug. */
+async function makeRemainingRuns(
+  context: SessionContext,
   before: Progress,
   bar: Bar,
-  findings: Findings,
-): Promise<Omit<Ending, 'smalls'>> {
-  const { session, options, host, journal, reporter, runner } = tools;
+  findings: SessionBugs,
+): Promise<Omit<SessionResults, 'smalls'>> {
+  const { session, options, host, progressStore, reporter, runner } = context;
   const { bail = false, range, timeMs } = options;
   const wanted = range.to - range.from;
   const started = host.now();
   const elapsed = (): number => before.elapsedMs + host.now() - started;
-  let summary: Summary = { totals: before.totals, different: before.different };
+  let summary: RangeSummary = { totals: before.totals, different: before.different };
   let { samples = [] } = before;
   const from = range.from + before.totals.runs;
   const order = {
     runner,
     bail,
-    range: { from, to: isLast(summary, bail) ? from : range.to },
+    range: { from, to: endsSession(summary, bail) ? from : range.to },
     totals: () => summary.totals,
     isOver: () => elapsed() >= timeMs,
     signal: host.interrupted,
   };
-  const count = (made: Summary): void => {
-    const old = new Set(summary.totals.bugs.map(groupOf));
-    const found = made.totals.bugs.filter((bug) => !old.has(groupOf(bug)));
+  const count = (made: RangeSummary): void => {
+    const old = new Set(summary.totals.bugs.map(groupKeyOfBug));
+    const found = made.totals.bugs.filter((bug) => !old.has(groupKeyOfBug(bug)));
     if (found.length + made.different.length > 0) bar.hide();
     for (const bug of found) findings.announce(bug);
     samples = withSample(samples, range.from + summary.totals.runs, made);
-    summary = joined(summary, withoutFirstPlans(made));
+    summary = joinedSummaries(summary, withoutFirstPlans(made));
     const { totals, different } = summary;
     for (const run of made.different) reporter.differed(replayIdIn(session, run.index), run);
-    journal.saveProgress({ ...before, totals, different, samples, elapsedMs: elapsed() });
+    progressStore.saveProgress({ ...before, totals, different, samples, elapsedMs: elapsed() });
     show();
   };
   const show = (): void => {
@@ -208,19 +212,22 @@ async function search(
       ].join(', '),
     );
   };
-  // One run on a server can take long.
+  // Refresh the progress on a timer too, because one run on a server can take long.
   const timer = setInterval(show, 1_000);
   await makeRuns(order, count).finally(() => {
     clearInterval(timer);
     bar.hide();
   });
-  if (summary.isSilent) host.err.write(`${SILENCE}\n`);
+  if (summary.isSilent) host.err.write(`${SILENT_ADAPTER_MESSAGE}\n`);
   return { summary, elapsedMs: elapsed() };
 }
 
-/** A test with one more fault has no replay id, so it is saved, in a folder that later fuzz sessions do not run. */
-function warningsIn({ warnings = [] }: Totals, tools: Tools): ShownWarning[] {
-  const { session, options, variants, folder, host } = tools;
+/**
+ * The rule warnings, each with a run to replay. A test with one more fault has no replay id, so it
+ * is saved, in a folder that later fuzz sessions do not run.
+ */
+function warningsIn({ warnings = [] }: Totals, context: SessionContext): ShownWarning[] {
+  const { session, options, variants, folder, host } = context;
   const replay = { file: '', seed: null, line: null, name: null, tested: options };
   const examples = new FailureFolder(folder.shownFile('warnings'), host.folder);
   return warnings.map((one) => {
@@ -233,14 +240,14 @@ function warningsIn({ warnings = [] }: Totals, tools: Tools): ShownWarning[] {
   });
 }
 
-/** The first status that applies. */
-function statusOf(facts: Record<Exclude<keyof typeof EXIT, 'ok'>, boolean>): ExitStatus {
+/** The exit status: the most urgent one that applies. */
+function exitStatusOf(facts: Record<Exclude<keyof typeof EXIT, 'ok'>, boolean>): ExitStatus {
   const order = ['interrupted', 'internal', 'failed', 'usage'] as const;
   return EXIT[order.find((name) => facts[name]) ?? 'ok'];
 }
 
-/** A known panic at every start tests as little as a refusal. */
-function isEmpty({ runs, skipped, accepted, ticks }: Totals): boolean {
+/** Whether nothing was tested: every run was skipped, or ended in a known panic at its start. */
+function hasTestedNothing({ runs, skipped, accepted, ticks }: Totals): boolean {
   return skipped === runs || (skipped + accepted === runs && ticks === 0);
 }
 
@@ -257,8 +264,11 @@ function nothingTested({ runs }: Totals, options: FuzzOptions): UsageError {
   );
 }
 
-/** Those are on disk by now, and the progress is written again after each range. */
-function withoutFirstPlans(summary: Summary): Summary {
+/**
+ * Drops the recorded text of each bug's first run. That text is on disk by now, and would otherwise
+ * be written again with the progress after each range.
+ */
+function withoutFirstPlans(summary: RangeSummary): RangeSummary {
   const bugs = summary.totals.bugs.map((bug) => ({ ...bug, first: { ...bug.first, plan: null } }));
   return { ...summary, totals: { ...summary.totals, bugs } };
 }

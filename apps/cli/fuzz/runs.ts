@@ -1,40 +1,40 @@
-// Hands out the runs of a fuzz session in ranges. They come back in any order, but are counted in the order of their
-// numbers. So the progress is always that of runs 0 to N, and an interruption loses only what was under way.
+// Hands out the runs of a fuzz session in ranges. Ranges finish in any order, but are counted in
+// the order of their indexes. The saved progress therefore always covers runs 0 to N, and an
+// interruption loses only the ranges that were not counted yet.
 
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
-import type { Range, ShrinkOrder, Summary, Totals } from './schemas.ts';
-import { isLast } from './summary.ts';
+import type { RunRange, ShrinkOrder, RangeSummary, Totals } from './schemas.ts';
+import { endsSession } from './summary.ts';
 
-/** Milliseconds between two looks at the time limit, for a runner that may not answer for long. */
-const LOOK_MS = 100;
+/** Milliseconds between two checks of the time limit, for a runner that may be slow to answer. */
+const POLL_MS = 100;
 
 /** Where the runs of a fuzz session are made: on threads, in shards, or by the workers of a queue. */
-export interface Runner {
+export interface RangeRunner {
   /** How many ranges may be under way now. */
   readonly width: number;
-  /** How many of the runs that are left make the next range, from 1. */
-  sizeOf(left: Range, counted: Totals): number;
-  /** Null if it was interrupted or withdrawn. */
-  make(range: Range): Promise<Summary | null>;
-  /** The smallest scenario for the plan of run `index`. */
+  /** How many of the remaining runs to put into the next range, at least 1. */
+  sizeOf(left: RunRange, counted: Totals): number;
+  /** Makes the runs of a range. Returns null if the range was interrupted or withdrawn. */
+  make(range: RunRange): Promise<RangeSummary | null>;
+  /** Shrinks the recorded run with that index. */
   shrink(order: ShrinkOrder, index: number): Promise<ShrinkAnswer>;
   /** Ends all that is under way, because the fuzz session cannot go on. */
   stop(): void;
-  /** Takes back the ranges that are under way. Without it, they are waited for. */
+  /** Cancels the ranges of runs that are under way. If absent, the session waits for them. */
   withdraw?(): void;
-  /** Some words for the progress bar. */
+  /** A status for the progress bar, such as the number of workers. */
   readonly state?: string;
   /** How long the runs and the shrinking took, if they were made before this command. */
   readonly milliseconds?: number;
 }
 
-/** What is to be done. */
 export interface RunsOptions {
-  readonly runner: Runner;
+  readonly runner: RangeRunner;
   /** The runs that are left. */
-  readonly range: Range;
+  readonly range: RunRange;
   readonly bail: boolean;
-  /** What is counted so far. */
+  /** The totals of the runs that are counted so far. */
   readonly totals: () => Totals;
   /** Whether no further range is to begin. */
   readonly isOver: () => boolean;
@@ -42,29 +42,29 @@ export interface RunsOptions {
 }
 
 /**
- * Calls `count` with one summary after another, in the order of their runs. Errors: what `count` and the runner throw;
- * nothing is under way any more then.
+ * Makes the runs, and calls `count` with the summary of each range in order. Errors: whatever
+ * `count` or the runner throws, after all started work has ended.
  */
 export async function makeRuns(
   { runner, range, bail, totals, isOver, signal }: RunsOptions,
-  count: (summary: Summary) => void,
+  count: (summary: RangeSummary) => void,
 ): Promise<void> {
   const failure = new AbortController();
-  const waiting = new Map<number, Summary>();
+  const waiting = new Map<number, RangeSummary>();
   let [next, given, limit] = [range.from, range.from, range.to];
   let underWay = 0;
   let wake = (): void => undefined;
 
-  const take = async (part: Range): Promise<void> => {
+  const take = async (part: RunRange): Promise<void> => {
     const made = await runner.make(part);
     if (failure.signal.aborted) return;
-    // Nothing behind a gap can be counted.
+    // Runs are counted in order, so no run after a missing range can count.
     if (made === null) limit = Math.min(limit, part.from);
     else waiting.set(part.from, made);
     for (let summary = waiting.get(next); summary && next < limit; summary = waiting.get(next)) {
       waiting.delete(next);
       next += summary.totals.runs;
-      if (isLast(summary, bail)) limit = next;
+      if (endsSession(summary, bail)) limit = next;
       count(summary);
     }
     if (next >= limit) runner.withdraw?.();
@@ -86,7 +86,7 @@ export async function makeRuns(
   const mayBegin = (): boolean =>
     underWay < runner.width && given < limit && !signal.aborted && !failure.signal.aborted;
 
-  const timer = runner.withdraw && setInterval(() => isOver() && runner.withdraw?.(), LOOK_MS);
+  const timer = runner.withdraw && setInterval(() => isOver() && runner.withdraw?.(), POLL_MS);
   for (;;) {
     while (mayBegin() && !isOver()) begin();
     if (underWay === 0) break;

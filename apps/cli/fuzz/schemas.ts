@@ -1,5 +1,6 @@
-// The data of a fuzz session, as progress files, shards and queues hold it. It may come from another machine, so nothing
-// in it is a command, and what becomes a part of a file's name cannot leave the folder.
+// The schemas of a fuzz session's data, as progress files, shards and queues store it. The data may
+// come from another machine, so no field is a command, and no field that becomes part of a file
+// name can lead out of the folder.
 
 import { Type } from '@sinclair/typebox';
 import {
@@ -24,7 +25,7 @@ import {
 } from '../../../sim/index.ts';
 import type { Code } from '../../system/code/code.ts';
 import type { CountedGap } from '../report/account.ts';
-import type { Difference } from '../report/reporter.ts';
+import type { RunDivergence } from '../report/reporter.ts';
 import type { CountedWarning } from '../report/warnings.ts';
 import {
   closed,
@@ -40,7 +41,7 @@ import {
 
 const Checksum = Type.String({ pattern: '^[0-9a-f]{8}$' });
 const Version = Type.String({ pattern: '^[\\w.+-]{1,40}$' });
-const Half = Type.Integer({ minimum: 0, maximum: 2 ** 32 - 1 });
+const Uint32 = Type.Integer({ minimum: 0, maximum: 2 ** 32 - 1 });
 const Counts = Type.Record(Text, Count);
 const WAIVABLE = RULES.map(({ code }): string => code).filter(
   (code) => waiverProblem(code) === undefined,
@@ -48,36 +49,38 @@ const WAIVABLE = RULES.map(({ code }): string => code).filter(
 const AdapterRule = Type.String({ pattern: ADAPTER_RULE_PATTERN.source });
 const Waivable = Type.Union([oneOf(WAIVABLE), AdapterRule]);
 
-export const IdentitySchema = closed({
-  /** That of Whitewater. */
+export const RaftIdentitySchema = closed({
+  /** The version of Whitewater. */
   version: Version,
-  /** For people. */
+  /** The implementation's name, for display. */
   name: Text,
-  /** A checksum of all that the adapter declares, or of the bug's edits. */
+  /** A checksum of everything that the adapter declares, or of a planted bug's edits. */
   checksum: Checksum,
 });
 
 /** What two machines must have in common to make the same runs. It has no path, and names no program. */
-export type Identity = Data<typeof IdentitySchema>;
+export type RaftIdentity = Data<typeof RaftIdentitySchema>;
 
-const TestsSchema = closed({
-  /** As they were typed. They are only shown, and never opened. */
+const RepeatedTestsInfoSchema = closed({
+  /** The files as the user typed them. They are only shown, and never opened. */
   files: Texts,
   suite: Type.Boolean(),
-  /** Present only if it was typed, because it then changes what the files mean. */
+  /** Present only if `--edition` was given, because it then changes what the files mean. */
   edition: optional(oneOf(EDITION_NAMES)),
   /** How many tests are repeated, and how many cannot be. */
   repeated: Count,
   skipped: Count,
-  /** Their distinct moments, and the runs that it takes to try all. */
+  /** At how many distinct points of the tests a fault can be added, and how many runs try all. */
   moments: Count,
   runs: Count,
-  /** Of what the tests do without another fault, which decides these runs. */
+  /**
+   * A checksum of what the tests do without an added fault, which determines the session's runs.
+   */
   checksum: Checksum,
 });
 
 /** The tests that a fuzz session repeats with one more fault. */
-export type Tests = Data<typeof TestsSchema>;
+export type RepeatedTestsInfo = Data<typeof RepeatedTestsInfoSchema>;
 
 export const VariantSchema = closed({
   origin: Text,
@@ -107,53 +110,61 @@ const FuzzSessionSchema = closed({
   ),
   /** Whether coverage points, faults and operations are counted. */
   coverage: Type.Boolean(),
-  /** Whether every run is repeated, to compare. */
+  /** Whether every run is repeated to check determinism (`--check-determinism`). */
   audit: Type.Boolean(),
-  /** The absolute path of the folder of a planted bug. Other machines get only its name: see `portable`. */
+  /** The absolute path of a planted bug. Other machines get its name: see `portableSession`. */
   bug: orNull(Type.String({ pattern: '^[\\w-]+$' })),
   /** Name and version of the implementation, unless it is the built-in Raft. */
   implementation: Type.Optional(Text),
   /** A checksum of the known bugs that count, if there is a list. */
   known: Type.Optional(Checksum),
-  /** Absent for `convention`, whatever the adapter asks for. */
+  /** The effective `--fail-on`, including the adapter's default. Absent for `convention`. */
   failOn: optional(oneOf(EVIDENCE_KINDS)),
   /** The rules of `--waive`, sorted. */
   waive: optional(Type.Array(Waivable)),
-  /** Absent if everything is tested. */
+  /** The stage of `--stage`. Absent if everything is tested. */
   stage: optional(oneOf(STAGES)),
-  /** Absent if the runs are random. */
-  tests: optional(TestsSchema),
+  /** The tests that the session repeats. Absent if the runs are random. */
+  tests: optional(RepeatedTestsInfoSchema),
 });
 
-/** What decides the runs of a fuzz session and what is known of them; how many there are does not. */
+/**
+ * The settings that determine a fuzz session's runs and how they are judged. The number of runs is
+ * not among them.
+ */
 export type FuzzSession = Data<typeof FuzzSessionSchema>;
 
-export const SearchSchema = closed({
+export const RunnerSettingsSchema = closed({
   /** The fuzz session, under the name that shards and jobs store. */
   campaign: FuzzSessionSchema,
   bail: Type.Boolean(),
-  /** Whether `firstReached` is wanted even if the fuzz session counts no coverage. */
+  /**
+   * Whether to record the first run that reaches each coverage point, for the plots of `--html`,
+   * even if the fuzz session counts no coverage.
+   */
   plots: optional(Type.Literal(true)),
 });
 
-/** The runs of a fuzz session, and whether the first that fails ends it. */
-export type Search = Data<typeof SearchSchema>;
+/**
+ * A fuzz session with the options that its runners need. With `bail`, the first failure ends it.
+ */
+export type RunnerSettings = Data<typeof RunnerSettingsSchema>;
 
-export const RangeSchema = closed({ from: Count, to: Count });
+export const RunRangeSchema = closed({ from: Count, to: Count });
 
 /** Runs `from` up to, but not including, `to`. */
-export type Range = Data<typeof RangeSchema>;
+export type RunRange = Data<typeof RunRangeSchema>;
 
 export const ShrinkOrderSchema = closed({
   /** A failing scenario with one test. */
   text: Text,
-  /** Runs to spend on it, about. */
+  /** Roughly how many candidate runs shrinking may use. */
   runs: Count,
-  /** The work to spend on it, about. Absent if only `runs` counts. */
+  /** Roughly how much work shrinking may use. Absent if only `runs` limits it. */
   work: optional(Count),
 });
 
-/** What is shrunk. */
+/** A request to shrink a scenario. */
 export type ShrinkOrder = Data<typeof ShrinkOrderSchema>;
 
 export const FindingSchema = closed({
@@ -168,7 +179,7 @@ export const FindingSchema = closed({
 
 const FailedRunSchema = closed({
   index: Count,
-  /** Its replay id. */
+  /** The run's replay id. */
   ticket: Text,
   /** The test and the added fault. Absent for a random run. */
   origin: optional(Text),
@@ -177,40 +188,43 @@ const FailedRunSchema = closed({
   property: Type.String({ pattern: '^[\\w -]{1,80}$' }),
   /** See `Failure`. Absent in progress that version 0.5.0 saved. */
   level: optional(oneOf<Level>(['harm', 'rule', 'expectation'])),
-  /** Absent if no rule broke, and before version 0.7.0. */
+  /** Absent if no rule was violated, and before version 0.7.0. */
   evidence: optional(oneOf(EVIDENCE_KINDS)),
   finding: optional(FindingSchema),
   /** What went wrong, in one sentence. */
   message: Text,
-  /** The same in a few words. Absent before version 0.8.0. */
+  /** What went wrong, in a few words. Absent before version 0.8.0. */
   headline: optional(Text),
   /** See `symptomOf`. */
   signature: Text,
   ticks: Count,
   hash: Type.String({ pattern: '^[0-9a-f-]{16}$' }),
-  /** Statements of its plan. */
+  /** How many statements `plan` has. */
   statements: Count,
-  /** Everything it did, as a scenario; null when its thread died. */
+  /** Everything that the run did, as a scenario. Null if its thread died. */
   plan: orNull(Text),
 });
 
 export type FailedRun = Data<typeof FailedRunSchema>;
 
 const BugSchema = closed({
-  /** That of the first run. */
+  /** The signature of the bug's first run. */
   signature: Text,
-  /** What its runs have in common. Absent before edition 0.8, where that is the signature. */
+  /**
+   * The key by which the bug's runs are grouped. Absent before edition 0.8, which groups by
+   * signature.
+   */
   key: optional(Text),
   runs: Count,
   /** The lowest indexes of its runs. Absent for a single run, and before version 1.0. */
   indexes: optional(Type.Array(Count)),
-  /** The one with the lowest index. It has its plan only until that is saved. */
+  /** The run with the lowest index. Its `plan` is dropped once it has been saved. */
   first: FailedRunSchema,
-  /** The one with the shortest plan. */
+  /** The run with the fewest statements. */
   smallest: FailedRunSchema,
 });
 
-/** Runs that fail by what looks like one bug. */
+/** A group of failed runs that seem to have the same bug. */
 export type Bug = Data<typeof BugSchema>;
 
 const WarningSchema = closed({
@@ -229,21 +243,24 @@ const TotalsSchema = closed({
   runs: Count,
   ticks: Count,
   failed: Count,
-  /** Runs that the implementation cannot make. */
+  /** Runs that were skipped, because the implementation does not support them. */
   skipped: Count,
-  /** Runs that ended with a known bug. They are not among those that failed. */
+  /** Runs that ended with a known bug. They do not count as failed. */
   accepted: Count,
-  /** Runs that broke a known rule or expectation, and then passed. They are not among those that passed. */
+  /** Runs that continued past a known violation, and then passed. They do not count as passed. */
   continued: Count,
   /** Present if a library applied a write in any run. */
   appliedWrite: optional(Type.Literal(true)),
-  /** If tests are repeated: the moments whose last fault is among these runs. */
+  /** For `fuzz FILE`: at how many points of the tests these runs tried the last untried fault. */
   moments: optional(Count),
-  /** By entry of the known bugs: the runs that showed it. */
+  /** By entry of the known bugs: how many runs showed that entry. */
   seen: Type.Unsafe<Record<string, number>>(
     Type.Record(Type.Integer(), Count, { additionalProperties: false }),
   ),
-  /** By signature of the known bugs: the runs that showed it, and the first. Absent without a list, and before 0.8.0. */
+  /**
+   * By signature of the known bugs: how many runs showed it, and the index of the first. Absent
+   * without a list, and before 0.8.0.
+   */
   signatures: optional(Type.Record(Text, closed({ runs: Count, first: Count }))),
   /** Known panics whose message or function is not the listed one. Absent if there are none. */
   inexact: optional(Type.Array(closed({ entry: Count, message: Text, index: Count }))),
@@ -255,14 +272,17 @@ const TotalsSchema = closed({
       runs: Count,
     } satisfies FieldsOf<CountedGap>),
   ),
-  /** By `rule/waiver`: the runs that used it. Absent if a version before 0.7.0 made some of the runs. */
+  /**
+   * By `rule/waiver`: how many runs used that waiver. Absent if a version before 0.7.0 made some of
+   * the runs.
+   */
   waived: optional(Counts),
   /** The rules that only warned. Absent if there are none. */
   warnings: optional(Type.Array(WarningSchema)),
   /** A hash over the hashes of all runs. */
-  digest: Type.Tuple([Half, Half]),
+  digest: Type.Tuple([Uint32, Uint32]),
   bugs: Type.Array(BugSchema),
-  /** Null unless it is counted. */
+  /** The coverage counts. Null unless the session counts coverage. */
   coverage: orNull(
     Type.Unsafe<CoverageData>(
       closed({
@@ -273,7 +293,10 @@ const TotalsSchema = closed({
       } satisfies FieldsOf<CoverageData>),
     ),
   ),
-  /** By coverage point: the first run that reached it. Absent unless every run watched for them. */
+  /**
+   * By coverage point: the index of the first run that reached it. Absent unless every run recorded
+   * its coverage points.
+   */
   firstReached: optional(Counts),
   /** In how many runs each fault and operation was carried out. */
   faults: Type.Unsafe<Partial<Record<RandomFault, number>>>(
@@ -281,65 +304,81 @@ const TotalsSchema = closed({
   ),
 });
 
-/** What some runs came to. In an older progress file, a field that it lacks has the value in `NOTHING`. */
+/**
+ * The aggregated results of some runs. A field that an older progress file lacks takes its value
+ * from `EMPTY_TOTALS`.
+ */
 export type Totals = Data<typeof TotalsSchema>;
 
 const DifferentRunSchema = closed({
   index: Count,
-  difference: closed({ message: Text, first: Text, second: Text } satisfies FieldsOf<Difference>),
+  difference: closed({
+    message: Text,
+    first: Text,
+    second: Text,
+  } satisfies FieldsOf<RunDivergence>),
 });
 
-/** A run that came to something else when it was repeated. */
+/** A run that had another hash when it was repeated, and so is not deterministic. */
 export type DifferentRun = Data<typeof DifferentRunSchema>;
 
-export const SummarySchema = closed({
+export const RangeSummarySchema = closed({
   totals: TotalsSchema,
   different: Type.Array(DifferentRunSchema),
-  /** Whether it gave up on an implementation that does not answer. */
+  /** Whether the range was abandoned because the adapter did not answer. */
   isSilent: optional(Type.Boolean()),
 });
 
-/** What a range came to. It has all runs of the range, unless it `isLast`. */
-export type Summary = Data<typeof SummarySchema>;
+/**
+ * The results of a range of runs. They cover the whole range, unless the fuzz session ends within
+ * it, because of `--bail` or an adapter that does not answer.
+ */
+export type RangeSummary = Data<typeof RangeSummarySchema>;
 
-const SmallSchema = closed({
+const ShrunkRunSchema = closed({
   index: Count,
-  /** How it fails. */
+  /** The signature of the scenario's failure. */
   signature: Text,
-  /** The smallest scenario; null if the plan was not shrunk. */
+  /** The shrunk scenario. Null if the run was not shrunk. */
   text: orNull(Text),
 });
 
-/** What the plan of a failed run was shrunk to. */
-export type Small = Data<typeof SmallSchema>;
+/** The result of shrinking the failed run with that index. */
+export type ShrunkRun = Data<typeof ShrunkRunSchema>;
 
-export const EndingSchema = closed({
-  summary: SummarySchema,
-  smalls: Type.Array(SmallSchema),
+export const SessionResultsSchema = closed({
+  summary: RangeSummarySchema,
+  smalls: Type.Array(ShrunkRunSchema),
   elapsedMs: Count,
 });
 
-/** What is known at the end of a fuzz session. */
-export type Ending = Data<typeof EndingSchema>;
+/** The final results of a fuzz session, as a shard stores them. */
+export type SessionResults = Data<typeof SessionResultsSchema>;
 
-const SampleSchema = closed({ ...RangeSchema.properties, digest: TotalsSchema.properties.digest });
+const HashedRunsSchema = closed({
+  ...RunRangeSchema.properties,
+  digest: TotalsSchema.properties.digest,
+});
 
 /** Finished runs, with the hash that they must have when they are repeated. */
-export type Sample = Data<typeof SampleSchema>;
+export type HashedRuns = Data<typeof HashedRunsSchema>;
 
 export const ProgressSchema = Type.Object({
-  /** The edition in which it began. */
+  /** The edition in which the session began. */
   edition: oneOf(EDITION_NAMES),
-  /** What runs 0 up to `totals.runs` came to. */
+  /** The results of the first `totals.runs` runs. */
   totals: TotalsSchema,
   different: Type.Array(DifferentRunSchema),
-  /** Milliseconds that were spent on them. */
+  /** Milliseconds that were spent on those runs. */
   elapsedMs: Type.Number({ minimum: 0 }),
   /** Scenarios that were in the folder before the fuzz session began. */
   earlier: Texts,
-  /** Drawn when it first uses a queue, so that it finds its own jobs again, and never those of another start. */
+  /**
+   * A random id, drawn when the session first uses a queue. A resumed session finds its own jobs by
+   * it, and never those of a session that was started afresh.
+   */
   instance: Type.Optional(Text),
-  /** What the runs were made with. Absent before 0.9.0, as are the samples. */
+  /** The code under test that made the runs. Absent before 0.9.0, as are the samples. */
   code: optional(
     closed({
       commands: Text,
@@ -347,10 +386,10 @@ export const ProgressSchema = Type.Object({
       libraries: optional(Type.Record(Text, Text)),
     } satisfies FieldsOf<Code>),
   ),
-  samples: optional(Type.Array(SampleSchema)),
-  /** The checksum of the tests that it repeats. */
+  samples: optional(Type.Array(HashedRunsSchema)),
+  /** The checksum of the tests that the session repeats. */
   tests: optional(Checksum),
 });
 
-/** How far a fuzz session is. */
+/** The saved state from which a fuzz session resumes. */
 export type Progress = Data<typeof ProgressSchema>;

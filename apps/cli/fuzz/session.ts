@@ -1,5 +1,6 @@
-// A fuzz session: random runs number 0, 1, 2 and so on, each of which is decided by its number. So to go on after an
-// interruption, it is enough to know how many runs are done and what they came to.
+// A fuzz session makes random runs number 0, 1, 2 and so on, each of which is determined by its
+// index. To resume after an interruption, it is therefore enough to know how many runs are done,
+// and their totals.
 
 import { basename } from 'node:path';
 import { type RunSpec, ticketOf, variantIdOf } from '../../../fuzz/index.ts';
@@ -7,21 +8,21 @@ import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { type BugFiles, FailureFolder, filesNamed } from '../../system/failures/folder.ts';
 import { packageVersion } from '../../system/version.ts';
-import { typedLine } from '../command-line.ts';
+import { commandLineWithOptions } from '../command-line.ts';
 import type { Shard } from './shard.ts';
-import { refuseOtherVersion } from '../stored-version.ts';
+import { rejectUnreplayableVersion } from '../stored-version.ts';
 import type { FuzzOptions } from './options.ts';
 import { checksumOf, progressText } from './progress/progress-file.ts';
-import type { FailedRun, FuzzSession, Progress, Tests } from './schemas.ts';
-import { NOTHING } from './totals.ts';
+import type { FailedRun, FuzzSession, Progress, RepeatedTestsInfo } from './schemas.ts';
+import { EMPTY_TOTALS } from './totals.ts';
 
-/** The run of a fuzz session with a number, from 0. */
+/** The specification of a session's run with that index, which counts from 0. */
 export function specOf(session: FuzzSession, index: number): RunSpec {
   const { seed, profile, overrides, edition, failOn = 'convention', waive, stage } = session;
   return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
 }
 
-/** The replay id of that run. */
+/** The replay id of a session's run with that index. */
 export function replayIdIn(session: FuzzSession, index: number): string {
   const { version, implementation, bug, tests } = session;
   if (tests !== undefined) return variantIdOf(version, specOf(session, index).seed, tests.checksum);
@@ -34,7 +35,7 @@ export function replayIdIn(session: FuzzSession, index: number): string {
 }
 
 /** The options that shape the runs of a fuzz session, and so decide how often a bug occurs. */
-export function searchText({
+export function runOptionsText({
   edition,
   profile,
   overrides,
@@ -44,7 +45,7 @@ export function searchText({
   tests,
 }: FuzzSession): string {
   // Repeated tests say nothing about a bug's rate in random runs.
-  return typedLine(tests === undefined ? 'fuzz' : 'fuzz FILES', {
+  return commandLineWithOptions(tests === undefined ? 'fuzz' : 'fuzz FILES', {
     edition,
     profile,
     ...overrides,
@@ -54,32 +55,39 @@ export function searchText({
   });
 }
 
-/** What tells fuzz sessions in one folder apart. A fuzz session keeps its file when Whitewater is upgraded. */
-type Settings = Omit<FuzzSession, 'version' | 'edition' | 'tests'> & {
-  readonly tests?: Pick<Tests, 'files' | 'suite'> | undefined;
+/**
+ * The settings that distinguish fuzz sessions in one folder. They omit the version, so that a
+ * session keeps its progress file when Whitewater is upgraded.
+ */
+type SessionSettings = Omit<FuzzSession, 'version' | 'edition' | 'tests'> & {
+  readonly tests?: Pick<RepeatedTestsInfo, 'files' | 'suite'> | undefined;
 };
 
-/** A shard of a fuzz session with so many runs. */
-type Share = Shard & { readonly runs: number };
+/** A shard, with the number of runs in the whole fuzz session. */
+type ShardOfSession = Shard & { readonly runs: number };
 
-const PROGRESS = '.progress.json';
+const PROGRESS_EXTENSION = '.progress.json';
 /** Where version 0.1.0 kept its progress. */
-const JOURNAL = 'campaign.jsonl';
-const AFRESH = 'start the fuzz session again with --fresh, or name another folder with --out';
+const OLD_PROGRESS_FILE = 'campaign.jsonl';
+const START_AFRESH_HINT =
+  'start the fuzz session again with --fresh, or name another folder with --out';
 
-/** The folder of a fuzz session: its progress while it is not finished, and a plan and a scenario for each bug. */
+/**
+ * The folder of a fuzz session. It holds the progress until the session ends, and a recorded run
+ * and a shrunk scenario for each bug.
+ */
 export class FuzzSessionFolder extends FailureFolder {
-  /** How the files begin that belong to this fuzz session alone. */
+  /** The name prefix of the files that belong to this fuzz session alone. */
   readonly stem: string;
   /** After `load`: the release that saved the progress, if that is not this one. */
   upgradedFrom: string | undefined;
   private readonly progressFile: string;
 
   /** Makes the folder if there is none. */
-  constructor(shown: string, current: string, settings: Settings, share?: Share) {
+  constructor(shown: string, current: string, settings: SessionSettings, share?: ShardOfSession) {
     super(shown, current, 'name another folder with --out');
-    // Fuzz sessions with other settings have files of their own, so they do not get in each other's way.
-    // These fields, in this order, are part of the format. Version 0.5.0 put itself before them.
+    // Sessions with other settings get other file names, so that they can share a folder. These
+    // fields, in this order, are part of the format. Version 0.5.0 put its version before them.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
     const { failOn, waive, stage, tests } = settings;
     const key = {
@@ -91,14 +99,14 @@ export class FuzzSessionFolder extends FailureFolder {
     const [stem, oldStem] = [key, { version: '0.5.0', ...key }].map(
       (each) => `${tests ? 'tests' : profile}-${seed}${part}-${checksumOf(each)}`,
     );
-    const [name, older] = [`${stem}${PROGRESS}`, `${oldStem}${PROGRESS}`];
+    const [name, older] = [`${stem}${PROGRESS_EXTENSION}`, `${oldStem}${PROGRESS_EXTENSION}`];
     this.stem = stem;
     this.progressFile = this.has(older) && !this.has(name) ? older : name;
     this.make();
   }
 
   /**
-   * How far the fuzz session was when it was interrupted; the beginning if it was not, or with
+   * Loads the progress of an interrupted session. Returns empty progress if there is none, or with
    * `fresh`. Without `edition`, an interrupted session keeps its edition. A new session takes the
    * project's edition, or else the newest.
    */
@@ -112,35 +120,39 @@ export class FuzzSessionFolder extends FailureFolder {
       const earlier = this.scenarios();
       return {
         edition: edition ?? projectEdition,
-        totals: NOTHING,
+        totals: EMPTY_TOTALS,
         different: [],
         elapsedMs: 0,
         earlier,
       };
     }
     const shown = this.shownFile(this.progressFile);
-    // Loaded only now, because it needs TypeBox.
+    // Import the reader late, because it loads TypeBox.
     const { readProgress } = await import('./progress/read-progress.ts');
     const { version, progress } = readProgress(this.textOf(this.progressFile) ?? '');
     if (version !== undefined)
-      refuseOtherVersion(`the fuzz session in ${shown}`, version, `or ${AFRESH}`);
-    if (progress === undefined) throw new UsageError(`cannot read ${shown}: it is damaged`, AFRESH);
+      rejectUnreplayableVersion(`the fuzz session in ${shown}`, version, `or ${START_AFRESH_HINT}`);
+    if (progress === undefined)
+      throw new UsageError(`cannot read ${shown}: it is damaged`, START_AFRESH_HINT);
     // The first format has no version.
     if (version !== packageVersion()) this.upgradedFrom = version ?? '0.5.0';
     if (edition === undefined || edition === progress.edition) return progress;
     throw new UsageError(
       `the fuzz session in ${shown} was interrupted in edition ${progress.edition}`,
       'to continue it, leave out --edition',
-      `or ${AFRESH}`,
+      `or ${START_AFRESH_HINT}`,
     );
   }
 
-  /** A sentence for each unfinished fuzz session that a user may take for this one, if this one begins. */
+  /**
+   * If this session starts at run 0: a warning for each similar unfinished session that the user
+   * may have meant to resume.
+   */
   warnings(): string[] {
     if (this.has(this.progressFile)) return [];
     const stem = (name: string): string => name.slice(0, name.lastIndexOf('-'));
     return this.names()
-      .filter((name) => name.endsWith(PROGRESS) && stem(name) === stem(this.progressFile))
+      .filter((name) => name.endsWith(PROGRESS_EXTENSION) && stem(name) === stem(this.progressFile))
       .map(
         (name) =>
           `this fuzz session starts at run 0, because ${this.shownFile(name)} is for other options, another implementation or a version before 0.5.0`,
@@ -151,20 +163,24 @@ export class FuzzSessionFolder extends FailureFolder {
     this.write(this.progressFile, progressText(progress));
   }
 
-  /** The fuzz session is finished. */
+  /** Deletes the progress file, once the fuzz session is finished. */
   forgetProgress(): void {
     this.remove(this.progressFile);
   }
 
   private refuseJournal(): void {
-    const text = this.textOf(JOURNAL) ?? '';
+    const text = this.textOf(OLD_PROGRESS_FILE) ?? '';
     const version = /^\{"type":"head".*?"version":"([\d.]+)"/.exec(text)?.[1];
     if (version === undefined || /^\{"type":"end"/m.test(text)) return;
-    refuseOtherVersion(`the fuzz session in ${this.shownFile(JOURNAL)}`, version, `or ${AFRESH}`);
+    rejectUnreplayableVersion(
+      `the fuzz session in ${this.shownFile(OLD_PROGRESS_FILE)}`,
+      version,
+      `or ${START_AFRESH_HINT}`,
+    );
   }
 }
 
-/** The files of a failed run, named after what broke and which run it was. */
+/** The file names for a failed run, made from the violated property and the run's seed. */
 export function filesOf(run: FailedRun, { seed, known }: FuzzSession): BugFiles {
   const check = run.ticket.slice(run.ticket.lastIndexOf(':') + 1);
   // With another list of known bugs, the same run ends in another failure.

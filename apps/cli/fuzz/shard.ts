@@ -1,9 +1,9 @@
-// `--shard 2/8`: which runs of a fuzz session are a shard's.
+// `--shard 2/8`: which runs of a fuzz session belong to a shard.
 
 import { UsageError } from '../../system/exit.ts';
 import { commandName, counted } from '../../../sim/view/index.ts';
 import type { TypedFuzzOptions } from './options.ts';
-import type { Range } from './schemas.ts';
+import type { RunRange } from './schemas.ts';
 
 export const SHARDS_MAX = 10_000;
 
@@ -13,8 +13,11 @@ export interface Shard {
   readonly count: number;
 }
 
-/** Shards follow each other, so that `--bail` can end a merge where it ends one machine. */
-export function rangeOf({ index, count }: Shard, runs: number): Range {
+/**
+ * A shard's runs. Shards are consecutive ranges, so that with `--bail` a merge stops at the same
+ * run as a session on one machine.
+ */
+export function rangeOf({ index, count }: Shard, runs: number): RunRange {
   const endOf = (shard: number): number => Math.floor((shard * runs) / count);
   return { from: endOf(index - 1), to: endOf(index) };
 }
@@ -23,7 +26,10 @@ export function shardText({ index, count }: Shard): string {
   return `${index}/${count}`;
 }
 
-/** The shard that was typed, if any. Errors: a `UsageError`, also for options with which shards would not add up. */
+/**
+ * Parses `--shard`, if it was given. Errors: a `UsageError`, also for options with which the shards
+ * could not be merged.
+ */
 export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefined {
   if (typed.shard === undefined) return undefined;
   const shard = shardOf(typed.shard);

@@ -12,7 +12,7 @@ import { theFile } from '../../system/files/collect.ts';
 import { fingerprinted } from '../../system/files/fingerprint.ts';
 import { freeName } from '../../system/files/free-name.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { behindLinks, targetPath } from '../../system/files/target.ts';
+import { followLinks, targetPath } from '../../system/files/target.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { createProgress, secondsText } from '../../system/progress.ts';
 import {
@@ -26,12 +26,12 @@ import {
   pickTargetOptions,
   targetFlagsText,
 } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import { paintFor } from '../paint.ts';
+import { commandLineWithOptions } from '../command-line.ts';
+import { textStylesFor } from '../paint.ts';
 import { reportLook } from '../report/failure.ts';
 import { scenarioLines } from '../report/shrunk.ts';
 import { type LoadedFile, loadTests, pickTests } from '../run/load.ts';
-import { drawnSeed } from '../run/seed.ts';
+import { resolveSeedOption } from '../run/seed.ts';
 import { shrinkWatcher } from '../shrink-watcher.ts';
 import { bugLines } from './reports/bug-text.ts';
 
@@ -45,7 +45,7 @@ export interface TypedShrinkOptions extends TestTargetOptions {
 
 const RUNS_MAX = 1_000_000_000;
 
-/** Shrinks the test of a file that the path names. What is interrupted keeps the best so far. */
+/** Shrinks the test that the path names. If interrupted, it saves the smallest scenario so far. */
 export async function shrinkCommand(
   path: string,
   typed: TypedShrinkOptions,
@@ -53,13 +53,13 @@ export async function shrinkCommand(
 ): Promise<ExitStatus> {
   const started = host.now();
   const budgetRuns = typed.runs ?? BUDGET_RUNS;
-  const { seed } = drawnSeed(typed.seed);
+  const { seed } = resolveSeedOption(typed.seed);
   const modules = await loadModules({ ...typed, sharesCore: true }, host.folder);
   const raft = raftName(typed, modules.raft?.about);
   const file = await theFile(path, host.folder);
   const usual = `${file.shown.replace(/(\.plan)?\.raft$/i, '')}.shrunk.raft`;
   const out = typed.out ?? freeName(usual, host.folder, 'scenario');
-  if (behindLinks(resolve(host.folder, out)) === behindLinks(file.path)) {
+  if (followLinks(resolve(host.folder, out)) === followLinks(file.path)) {
     throw new UsageError(
       `--out ${out} is the file that is to be shrunk`,
       'give another file, so that what it says is not lost',
@@ -67,7 +67,7 @@ export async function shrinkCommand(
   }
   const target = targetPath(out, { option: '--out', folder: host.folder, writes: 'scenario' });
   const loaded = loadTests(engineOf(modules), file, host);
-  const test = theTest(loaded);
+  const test = onlyTestOf(loaded);
   const circumstances = { modules, seed, host };
   const progress = await createProgress(host);
   const shrunk = await shrinkTest(
@@ -87,11 +87,11 @@ export async function shrinkCommand(
   const failure = typed.json === true ? undefined : await failureOf(out, text, circumstances);
   const milliseconds = host.now() - started;
   const ending = { file: file.shown, out, ...shrunk, budgetRuns };
-  report({ ...ending, failure, milliseconds }, raft, typed, host);
+  printShrinkReport({ ...ending, failure, milliseconds }, raft, typed, host);
   return host.interrupted.aborted ? EXIT.interrupted : EXIT.ok;
 }
 
-function theTest(loaded: LoadedFile): TestCase {
+function onlyTestOf(loaded: LoadedFile): TestCase {
   const tests = pickTests(loaded);
   const [test] = tests;
   if (test !== undefined && tests.length === 1) return test;
@@ -104,8 +104,8 @@ function theTest(loaded: LoadedFile): TestCase {
   throw new UsageError(`${file.shown} has ${tests.length} tests there`, hint);
 }
 
-/** A run that is about to be shrunk. */
-interface Circumstances {
+/** What is needed to rerun the shrunk test. */
+interface RerunContext {
   readonly modules: Modules;
   readonly seed: string;
   readonly host: Host;
@@ -118,11 +118,14 @@ function nothingToShrink(file: string, raft: string, typed: TestTargetOptions): 
   );
 }
 
-/** Undefined if the shrunk test expects its violation, or after an interruption. */
+/**
+ * Runs the shrunk test, and returns its failure. Undefined if the test expects its violation, or
+ * after an interruption.
+ */
 async function failureOf(
   file: string,
   text: string,
-  { modules, seed, host }: Circumstances,
+  { modules, seed, host }: RerunContext,
 ): Promise<Failure | undefined> {
   const engine = engineOf(modules);
   const test = engine.parseFile(file, text, { read: () => undefined }).tests.at(0);
@@ -130,20 +133,20 @@ async function failureOf(
   return (await executeTest(engine, test, { seed, trace: false }, host.interrupted)).failure;
 }
 
-/** What came of it. */
-interface Ending extends Shrunk {
+/** The result of the command, for its report. */
+interface ShrinkReport extends Shrunk {
   readonly file: string;
   readonly out: string;
-  /** Statements that the test carried out. */
+  /** How many statements the original test carried out. */
   readonly before: number;
   readonly budgetRuns: number;
-  /** How the text fails. */
+  /** How the shrunk scenario fails. */
   readonly failure: Failure | undefined;
   readonly milliseconds: number;
 }
 
-function report(
-  { file, out, before, text, runs, unfinished, budgetRuns, failure, milliseconds }: Ending,
+function printShrinkReport(
+  { file, out, before, text, runs, unfinished, budgetRuns, failure, milliseconds }: ShrinkReport,
   raft: string,
   typed: TypedShrinkOptions,
   host: Host,
@@ -162,9 +165,13 @@ function report(
   }
   const options = { seed: seedOf(typed), ...pickTargetOptions(typed) };
   const commands = ['view', 'run'].map(
-    (name) => [name, typedLine(`${commandName()} ${name} ${shellQuoted(out)}`, options)] as const,
+    (name) =>
+      [
+        name,
+        commandLineWithOptions(`${commandName()} ${name} ${shellQuoted(out)}`, options),
+      ] as const,
   );
-  const look = reportLook(host.out, paintFor(host.out));
+  const look = reportLook(host.out, textStylesFor(host.out));
   const change =
     after < before
       ? `shrunk from ${counted(before, 'statement')} to ${grouped(after)}`
@@ -181,15 +188,15 @@ function report(
   host.out.write(`${lines.join('\n')}\n`);
 }
 
-/** A command that may find more. */
+/** The line that suggests a command with a larger budget. */
 function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions): string {
   const runs = Math.min(RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
   const options = { runs, seed: seedOf(typed), out: typed.out, ...pickTargetOptions(typed) };
-  const more = typedLine(`${commandName()} shrink ${shellQuoted(file)}`, options);
+  const more = commandLineWithOptions(`${commandName()} shrink ${shellQuoted(file)}`, options);
   return `The budget ran out, so the scenario may shrink further: ${more}`;
 }
 
-/** The seed for a command to type, unless it is the default. */
+/** The seed for a suggested command. Undefined for the default seed. */
 function seedOf({ seed }: TypedShrinkOptions): string | undefined {
   return seed === '1' ? undefined : seed;
 }

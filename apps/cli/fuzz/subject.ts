@@ -16,18 +16,18 @@ import type { Host } from '../../system/host.ts';
 import { packageVersion } from '../../system/version.ts';
 import { printable, pickTargetOptions } from '../../../sim/view/index.ts';
 import { checksumOf } from './progress/progress-file.ts';
-import type { FuzzSession, Identity } from './schemas.ts';
-import type { Setup } from './threads/workers.ts';
+import type { FuzzSession, RaftIdentity } from './schemas.ts';
+import type { FuzzSetup } from './threads/workers.ts';
 
 export interface Subject {
   readonly modules: Modules;
-  /** For threads. */
+  /** The options from which worker threads load the same Raft and the same known bugs. */
   readonly tested: EngineOptions;
-  /** Its part of a fuzz session. */
+  /** The fields of `FuzzSession` that identify the subject. */
   readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
   /** A checksum of the project's `sources`, for shards and workers. */
   readonly sources?: string | undefined;
-  /** The same for the libraries outside its folder. */
+  /** A checksum of the libraries outside the project's folder. */
   readonly libraries?: string | undefined;
 }
 
@@ -36,19 +36,25 @@ export function codeChecksumOf({ sources, libraries }: Subject): string | undefi
   return libraries === undefined ? sources : checksumOf([sources, libraries]);
 }
 
-/** What threads test, without the known bugs. It begins the file for standard error. */
-export function givenIn(options: EngineOptions, { folder }: Host): EngineOptions {
+/**
+ * The options from which threads load the subject, without the known bugs. Also empties the file of
+ * `--stderr-out`.
+ */
+export function subjectOptionsOf(options: EngineOptions, { folder }: Host): EngineOptions {
   const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
   const stderrOut = beginStderrFile(options, folder);
   return { stderrOut, ...pickTargetOptions(options), bug, cause: options.cause };
 }
 
-/** Errors: a `UsageError` if the adapter, the bug or the list does not work. */
+/**
+ * Loads the Raft under test and its list of known bugs. Errors: a `UsageError` if the adapter, the
+ * planted bug or the list does not work.
+ */
 export async function loadSubject(
   options: EngineOptions,
   host: Host,
-  setup: Pick<Setup, 'loadModules'>,
-  given = givenIn(options, host),
+  setup: Pick<FuzzSetup, 'loadModules'>,
+  given = subjectOptionsOf(options, host),
 ): Promise<Subject> {
   const { bug = null, project } = given;
   const code = project && codeOf(given, host.folder);
@@ -62,8 +68,9 @@ export async function loadSubject(
     host.interrupted,
   );
   const { known, patterns, raft } = modules;
-  // Stored sessions with a list of version 1 are named after the cases that count. Others must not depend on which
-  // cases have been verified.
+  // A checksum of the known bugs goes into the name of the session's progress file. For a list in
+  // format 1 it covers only bugs that are not fixed, so rerun their scenarios first. For later
+  // formats, it must not depend on which scenarios have been rerun.
   if (known?.version === 1) await known.verify(host.interrupted);
   const listed =
     patterns &&
@@ -71,7 +78,7 @@ export async function loadSubject(
       patterns.map(({ path: _path, alsoAt: _alsoAt, site: _site, line: _line, ...rest }) => rest),
     );
   if (options.verifiesLater !== true) await known?.verify(host.interrupted);
-  // It was only asked what it is: the threads have their own.
+  // This adapter process was only needed for its declarations. The threads start their own.
   raft?.end();
   const names = {
     bug,
@@ -81,27 +88,36 @@ export async function loadSubject(
   return { modules, tested: { ...given, patterns }, names, sources, libraries };
 }
 
-/** The identity that a release of Whitewater gives a subject. */
+/**
+ * The name and checksum of the Raft under test, as Whitewater `version` computes them. Shards and
+ * queue workers compare them, to make sure that they test the same thing.
+ */
 export async function identityOf(
   { modules, names }: Subject,
   version = packageVersion(),
-): Promise<Identity> {
+): Promise<RaftIdentity> {
   const { bug, implementation } = names;
   const about = modules.raft?.about;
   const edits = bug === null ? null : (await loadPlanting()).loadBug(bug).edits;
   const name = bug === null ? (implementation ?? 'the core') : `the bug ${basename(bug)}`;
   const checksum = checksumOf(
-    [name, about === undefined ? null : declaredIn(about, version), edits],
+    [name, about === undefined ? null : declarationsForChecksum(about, version), edits],
     (_key, value) => (value instanceof Set ? [...(value as Set<string>)].sort() : value),
   );
   return { version, name, checksum };
 }
 
 /** Capabilities that Whitewater also derives for an unchanged adapter, each with the release that began to do so. */
-const DERIVED_SINCE: Readonly<Partial<Record<Capability, string>>> = { 'first-election': '0.9.0' };
+const DERIVED_SINCE: Readonly<Partial<Record<Capability, string>>> = {
+  'first-election': '0.9.0',
+  'any-values': '1.2.0',
+};
 
-/** Without the later fields that say nothing new, so that the shards of each release have the same checksum. */
-function declaredIn(
+/**
+ * The declarations that go into an identity's checksum. Newer fields that add no information are
+ * left out, so that the checksum matches the shards of each earlier release.
+ */
+function declarationsForChecksum(
   { reports, failOn, waivers, model, ...older }: Implementation,
   version: string,
 ): object {
@@ -111,6 +127,10 @@ function declaredIn(
       [...older.can].filter((one) => !isNewerVersion(DERIVED_SINCE[one] ?? version, version)),
     ),
     warnsOfRejectedWrites: undefined,
+    // Leave these fields out, because they follow from other declarations.
+    ...(older.server && {
+      server: { ...older.server, takesOnlyWriteErrors: undefined, hasUnnamedSnapshots: undefined },
+    }),
     ...(reports !== undefined && reports.size < ADAPTER_REPORTS.length && { reports }),
     ...(failOn !== 'convention' && { failOn }),
     ...(waivers !== undefined && waivers.length > 0 && { waivers }),
@@ -119,11 +139,11 @@ function declaredIn(
 }
 
 /** Such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */
-export function identityText({ version, name, checksum }: Identity): string {
+export function identityText({ version, name, checksum }: RaftIdentity): string {
   return `${name} (${checksum}) with Whitewater ${version}`;
 }
 
-/** A fuzz session for other machines, on which the folder of a bug has another path. */
-export function portable(session: FuzzSession): FuzzSession {
+/** Prepares a session for other machines, by reducing a planted bug's path to its name. */
+export function portableSession(session: FuzzSession): FuzzSession {
   return { ...session, bug: session.bug === null ? null : basename(session.bug) };
 }

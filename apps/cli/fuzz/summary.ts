@@ -1,16 +1,17 @@
-// What a range of runs came to. Threads, shards and workers on a queue all make summaries with `summaryOf`, and all
-// are added up with `joined`, so a fuzz session has the same result wherever its runs are made.
+// The summary of a range of runs. Threads, shards and queue workers all make summaries with
+// `summaryOf`, and all are added up with `joinedSummaries`, so a fuzz session has the same result
+// wherever its runs are made.
 
 import type { Variant, Variants } from '../../../fuzz/index.ts';
 import { Coverage } from '../../../sim/index.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
 import type { Answered } from '../../system/workers/index.ts';
-import type { FuzzSession, Range, Search, Summary, Totals } from './schemas.ts';
+import type { FuzzSession, RunRange, RunnerSettings, RangeSummary, Totals } from './schemas.ts';
 import { specOf, replayIdIn } from './session.ts';
-import { bugOf, digestOf, heldIn, NOTHING, sumOf } from './totals.ts';
+import { bugOf, digestOf, passedIn, EMPTY_TOTALS, sumOf } from './totals.ts';
 
 /** The summary of two ranges, of which `second` follows `first`. */
-export function joined(first: Summary, second: Summary): Summary {
+export function joinedSummaries(first: RangeSummary, second: RangeSummary): RangeSummary {
   return {
     totals: sumOf(first.totals, second.totals),
     different: [...first.different, ...second.different],
@@ -18,22 +19,22 @@ export function joined(first: Summary, second: Summary): Summary {
   };
 }
 
-/** Whether the runs after these do not count. */
-export function isLast({ totals, isSilent }: Summary, bail: boolean): boolean {
+/** Whether the session ends with this range, because of `--bail` or an adapter that is silent. */
+export function endsSession({ totals, isSilent }: RangeSummary, bail: boolean): boolean {
   return isSilent === true || (bail && totals.failed > 0);
 }
 
-/** Why a summary that fits its schema cannot be that of a range; undefined if it can. */
+/** Why a summary that fits its schema cannot belong to a range. Undefined if it is consistent. */
 export function contradictionIn(
-  summary: Summary,
-  { from, to }: Range,
-  { campaign: session, bail }: Search,
+  summary: RangeSummary,
+  { from, to }: RunRange,
+  { campaign: session, bail }: RunnerSettings,
 ): string | undefined {
   const { runs, failed, bugs, coverage } = summary.totals;
-  if (runs === 0 || runs > to - from || (runs < to - from && !isLast(summary, bail)))
+  if (runs === 0 || runs > to - from || (runs < to - from && !endsSession(summary, bail)))
     return `it has ${runs} runs instead of ${to - from}`;
   const byBugs = bugs.reduce((sum, bug) => sum + bug.runs, 0);
-  if (heldIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
+  if (passedIn(summary.totals) < 0 || byBugs !== failed) return 'its counts do not add up';
   const failing = bugs.flatMap(({ first, smallest }) => [first, smallest]);
   const tallies = Object.values(summary.totals.signatures ?? {});
   if (tallies.some((one) => one.runs > runs) || (summary.totals.moments ?? 0) > runs)
@@ -50,26 +51,26 @@ export function contradictionIn(
   }
 }
 
-/** The runs of a fuzz session that repeats tests, by their number. */
+/** For `fuzz FILE`: gives the test of each run, with its added fault, by the run's index. */
 export type VariantSource = Pick<Variants, 'at'>;
 
-export function variantsIn({ from, to }: Range, source?: VariantSource): Variant[] | undefined {
+export function variantsIn({ from, to }: RunRange, source?: VariantSource): Variant[] | undefined {
   return source && Array.from({ length: to - from }, (_, offset) => source.at(from + offset));
 }
 
-/** One try at a range. The answer is null if it was interrupted. */
-export type Attempt = (range: Range) => Promise<Answered<Summary | null>>;
+/** Tries once to make a range of runs on a worker. The answer is null if that was interrupted. */
+export type RangeAttempt = (range: RunRange) => Promise<Answered<RangeSummary | null>>;
 
 /**
- * The summary of a range; null if it was interrupted. If a run ends or hangs what makes it, the halves are made again,
- * apart, until only that run is left. It counts as failed.
+ * Makes a range's runs, and returns their summary, or null if interrupted. If a run kills or hangs
+ * its worker, the range is bisected until that run is isolated. That run counts as failed.
  */
 export async function summaryOf(
-  range: Range,
-  search: Search,
-  attempt: Attempt,
+  range: RunRange,
+  search: RunnerSettings,
+  attempt: RangeAttempt,
   variants?: VariantSource,
-): Promise<Summary | null> {
+): Promise<RangeSummary | null> {
   const { from, to } = range;
   const answered = await attempt(range);
   if (answered.kind === 'answer') return answered.answer;
@@ -79,26 +80,31 @@ export async function summaryOf(
   }
   const middle = (from + to) >> 1;
   const first = await summaryOf({ from, to: middle }, search, attempt, variants);
-  if (first === null || isLast(first, search.bail)) return first;
+  if (first === null || endsSession(first, search.bail)) return first;
   const second = await summaryOf({ from: middle, to }, search, attempt, variants);
-  return second && joined(first, second);
+  return second && joinedSummaries(first, second);
 }
 
-type Lost = Exclude<Answered<unknown>, { readonly kind: 'answer' }>;
+type LostAnswer = Exclude<Answered<unknown>, { readonly kind: 'answer' }>;
 
-/** What a run does of which nothing comes back. */
-export function reasonOf(answered: Lost): string {
+/** What a run without a result did, as a verb phrase such as `hangs`. */
+export function lostRunText(answered: LostAnswer): string {
   if (answered.kind === 'stuck') return 'hangs';
   return `ends its ${answered.victim ?? 'thread'}: ${answered.error.message}`;
 }
 
 export function shrinkAnswerOf(answered: Answered<ShrinkAnswer>): ShrinkAnswer {
   if (answered.kind === 'answer') return answered.answer;
-  return { text: null, problem: `it was not shrunk, because a candidate ${reasonOf(answered)}` };
+  return { text: null, problem: `it was not shrunk, because a candidate ${lostRunText(answered)}` };
 }
 
-function lostRun(session: FuzzSession, index: number, answered: Lost, variant?: Variant): Totals {
-  const reason = reasonOf(answered);
+function lostRun(
+  session: FuzzSession,
+  index: number,
+  answered: LostAnswer,
+  variant?: Variant,
+): Totals {
+  const reason = lostRunText(answered);
   const hash = '-'.repeat(16);
   const bug = bugOf(session, {
     index,
@@ -122,5 +128,5 @@ function lostRun(session: FuzzSession, index: number, answered: Lost, variant?: 
     ...(variant?.endsMoment && { moments: 1 }),
     ...(session.known && { signatures: {} }),
   };
-  return { ...NOTHING, ...counts, digest: digestOf(index, hash), bugs: [bug] };
+  return { ...EMPTY_TOTALS, ...counts, digest: digestOf(index, hash), bugs: [bug] };
 }

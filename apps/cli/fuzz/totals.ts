@@ -1,5 +1,5 @@
-// What runs come to, and how that adds up. Adding does not depend on how the runs were grouped, so a fuzz session has the
-// same result on one thread and on many.
+// The totals of runs, and how they are added up. The sum does not depend on how the runs were
+// grouped, so a fuzz session has the same result on one thread and on many.
 
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import {
@@ -8,19 +8,21 @@ import {
   EDITIONS,
   foldText,
   bugIdOfSymptom,
+  grouped,
+  isTimeout,
   mergeGroupsByName,
   type Symptom,
 } from '../../../sim/index.ts';
-import { joinedInexact } from '../../system/known/inexact.ts';
+import { distinctInexactMatches } from '../../system/known/inexact.ts';
 import { joinedTallies } from '../../system/known/rates.ts';
 import { joinedGaps, joinedWaivers } from '../report/account.ts';
 import { joinedWarnings } from '../report/warnings.ts';
 import type { Bug, FailedRun, FuzzSession, Totals } from './schemas.ts';
 
-/** The most runs of a bug that are named. */
+/** The most run indexes that are kept for a bug. */
 const INDEXES_MAX = 20;
 
-export const NOTHING: Totals = {
+export const EMPTY_TOTALS: Totals = {
   runs: 0,
   ticks: 0,
   failed: 0,
@@ -46,29 +48,29 @@ export function hashText({ digest }: Totals): string {
   return digest.map((half) => half.toString(16).padStart(8, '0')).join('');
 }
 
-/** Runs that were made, and broke nothing. */
-export function heldIn({ runs, failed, skipped, accepted, continued }: Totals): number {
+/** How many runs passed without any violation, known or not. */
+export function passedIn({ runs, failed, skipped, accepted, continued }: Totals): number {
   return runs - failed - skipped - accepted - continued;
 }
 
-/** Whether the waivers of all its runs are known. */
+/** Whether waivers were counted in all of the runs. */
 export function countsWaivers({ runs, waived }: Totals): boolean {
   return runs === 0 || waived !== undefined;
 }
 
-/** A bug that one run has shown. */
+/** Makes a bug from a single failed run. */
 export function bugOf({ edition }: FuzzSession, run: FailedRun): Bug {
   const key = EDITIONS[edition].groupsByRule && { key: bugIdOfSymptom(run) };
   return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
 }
 
-/** The name of a bug in its fuzz session. */
-export function groupOf({ key, signature }: Pick<Bug, 'key' | 'signature'>): string {
+/** The key by which a bug's runs are grouped in its fuzz session. */
+export function groupKeyOfBug({ key, signature }: Pick<Bug, 'key' | 'signature'>): string {
   return key ?? signature;
 }
 
-/** The name of the bug that a failure would count as. */
-export function groupIn({ edition }: FuzzSession, symptom: Symptom): string {
+/** The key of the bug under which a failure would be grouped: see `groupKeyOfBug`. */
+export function groupKeyOfSymptom({ edition }: FuzzSession, symptom: Symptom): string {
   return EDITIONS[edition].groupsByRule ? bugIdOfSymptom(symptom) : symptom.signature;
 }
 
@@ -92,7 +94,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     }),
     seen,
     ...((one.inexact ?? other.inexact) && {
-      inexact: joinedInexact([...(one.inexact ?? []), ...(other.inexact ?? [])]),
+      inexact: distinctInexactMatches([...(one.inexact ?? []), ...(other.inexact ?? [])]),
     }),
     ...([one, other].every(({ runs, signatures }) => runs === 0 || signatures) &&
       (one.signatures ?? other.signatures) && {
@@ -107,7 +109,7 @@ export function sumOf(one: Totals, other: Totals): Totals {
     bugs: joinedBugs([...one.bugs, ...other.bugs]),
     coverage: joinedCoverage(one.coverage, other.coverage),
     ...([one, other].every(({ runs, firstReached }) => runs === 0 || firstReached) && {
-      firstReached: earliest(one.firstReached, other.firstReached),
+      firstReached: joinedFirstReached(one.firstReached, other.firstReached),
     }),
     faults: joinedFaults(one.faults, other.faults),
   };
@@ -116,13 +118,18 @@ export function sumOf(one: Totals, other: Totals): Totals {
 function joinedBugs(bugs: readonly Bug[]): Bug[] {
   const indexes = new Map<string, number[]>();
   for (const bug of bugs)
-    indexes.set(groupOf(bug), [...(indexes.get(groupOf(bug)) ?? []), ...indexesOf(bug)]);
-  return mergeGroupsByName(bugs, groupOf, (run) => run.statements).map((bug) =>
-    bug.runs === 1 ? bug : { ...bug, indexes: lowestIndexes(indexes.get(groupOf(bug)) ?? []) },
+    indexes.set(groupKeyOfBug(bug), [
+      ...(indexes.get(groupKeyOfBug(bug)) ?? []),
+      ...indexesOf(bug),
+    ]);
+  return mergeGroupsByName(bugs, groupKeyOfBug, (run) => run.statements).map((bug) =>
+    bug.runs === 1
+      ? bug
+      : { ...bug, indexes: lowestIndexes(indexes.get(groupKeyOfBug(bug)) ?? []) },
   );
 }
 
-/** The runs of a bug that can be named. */
+/** The indexes of a bug's runs, as far as they were kept. */
 export function indexesOf({ indexes, first, smallest }: Bug): readonly number[] {
   return indexes ?? lowestIndexes([first.index, smallest.index]);
 }
@@ -131,7 +138,10 @@ export function lowestIndexes(indexes: readonly number[]): number[] {
   return [...new Set(indexes)].sort((one, other) => one - other).slice(0, INDEXES_MAX);
 }
 
-/** In the order of `RANDOM_FAULTS`, so that a report does not depend on the order of the sums. */
+/**
+ * Adds the counts in the order of `RANDOM_FAULTS`, so that a report does not depend on the order in
+ * which ranges were added.
+ */
 function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['faults'] {
   const sum: Record<string, number> = {};
   for (const fault of RANDOM_FAULTS) {
@@ -141,8 +151,8 @@ function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['f
   return sum;
 }
 
-/** The lower run for each coverage point. */
-function earliest(
+/** For each coverage point, the lower of the two run indexes. */
+function joinedFirstReached(
   one: Totals['firstReached'] = {},
   other: Totals['firstReached'] = {},
 ): Record<string, number> {
@@ -157,4 +167,13 @@ function joinedCoverage(one: CoverageData | null, other: CoverageData | null): C
   const sum = Coverage.fromJSON(one);
   sum.merge(Coverage.fromJSON(other));
   return sum.toJSON();
+}
+
+/** How many runs failed because the adapter timed out. They do not count as bugs. */
+export function timedOutIn({ bugs }: Totals): number {
+  return bugs.reduce((sum, { first, runs }) => sum + (isTimeout(first) ? runs : 0), 0);
+}
+
+export function timedOutText(runs: number): string {
+  return `${grouped(runs)} without a result because the adapter timed out`;
 }

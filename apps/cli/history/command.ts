@@ -1,4 +1,4 @@
-// `whitewater history`: checks whether histories of clients are linearizable, and shows why one is not.
+// `whitewater history`: checks client histories for linearizability, and shows each violation.
 
 import {
   HISTORY_STEPS_MAX,
@@ -8,13 +8,13 @@ import {
   windowSentence,
 } from '../../../sim/linearizability/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
-import { breathe, type Host, writeJson } from '../../system/host.ts';
+import { yieldToEventLoop, type Host, writeJson } from '../../system/host.ts';
 import { counted, grouped, printable, shellQuoted, type Style } from '../../../sim/view/index.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import { findHistories, type FoundHistory } from './find.ts';
-import { judge, type Outcome } from './judge.ts';
+import { checkFoundHistory, type HistoryOutcome } from './judge.ts';
 
-/** Options as they were typed. */
+/** The flags of `history`, before defaults are applied. */
 export interface TypedHistoryOptions {
   readonly budget?: number | undefined;
   readonly keyed?: true | undefined;
@@ -24,15 +24,15 @@ export interface TypedHistoryOptions {
   readonly json?: true | undefined;
 }
 
-/** Histories by what became of them. */
-interface Tally {
+/** The number of histories with each verdict. */
+interface VerdictCounts {
   linearizable: number;
   violated: number;
   unknown: number;
   unreadable: number;
 }
 
-/** Checks files and prints a verdict for each. */
+/** Checks each history for linearizability, and prints its verdict. */
 export async function historyCommand(
   paths: readonly string[],
   typed: TypedHistoryOptions,
@@ -46,31 +46,38 @@ export async function historyCommand(
     );
   const histories = await findHistories(paths, host);
   const files = histories.flatMap((history) => history.files);
-  const tally: Tally = { linearizable: 0, violated: 0, unknown: 0, unreadable: 0 };
-  const style = paintFor(host.out);
+  const tally: VerdictCounts = { linearizable: 0, violated: 0, unknown: 0, unreadable: 0 };
+  const style = textStylesFor(host.out);
   for (const history of histories) {
-    await breathe();
+    await yieldToEventLoop();
     if (host.interrupted.aborted) return EXIT.interrupted;
-    const outcome = judge(history, { keyed, initial, anyInitial, ignoreNilReads }, budget);
+    const outcome = checkFoundHistory(
+      history,
+      { keyed, initial, anyInitial, ignoreNilReads },
+      budget,
+    );
     tally[outcome.kind === 'checked' ? outcome.verdict : 'unreadable'] += 1;
-    if (typed.json) writeObjects(history, outcome, typed, host);
-    else writeText(history, outcome, typed, style, host);
+    if (typed.json) writeHistoryJson(history, outcome, typed, host);
+    else writeHistoryReport(history, outcome, typed, style, host);
   }
-  const status = statusOf(tally);
+  const status = exitStatusOf(tally);
   if (typed.json) writeJson(host.out, { type: 'summary', files: files.length, ...tally, status });
   else host.out.write(`${summaryLine(tally, files.length, style)}\n`);
   return status;
 }
 
-/** Bad input first, then a violation; a verdict that is not known is no success either. */
-function statusOf({ unreadable, violated, unknown }: Tally): ExitStatus {
+/**
+ * Returns the exit status of `history`. Unreadable input takes priority, and an unknown verdict
+ * counts as a failure.
+ */
+function exitStatusOf({ unreadable, violated, unknown }: VerdictCounts): ExitStatus {
   if (unreadable > 0) return EXIT.usage;
   return violated > 0 || unknown > 0 ? EXIT.failed : EXIT.ok;
 }
 
-function writeText(
+function writeHistoryReport(
   history: FoundHistory,
-  outcome: Outcome,
+  outcome: HistoryOutcome,
   { budget = HISTORY_STEPS_MAX, initial, anyInitial, ignoreNilReads }: TypedHistoryOptions,
   style: Style,
   host: Host,
@@ -115,7 +122,10 @@ function writeText(
   host.out.write(`\n${shown.join('\n')}\n\n`);
 }
 
-/** The lines for remarks of one kind. A history whose events all have other fields must not fill the screen. */
+/**
+ * The most "not checked" or "ignored" lines for one history. Without a limit, a history whose
+ * events all have different unknown fields would fill the screen.
+ */
 const REMARKS_MAX = 12;
 
 function remarkLines(label: string, remarks: readonly Unchecked[]): readonly string[] {
@@ -127,7 +137,7 @@ function remarkLines(label: string, remarks: readonly Unchecked[]): readonly str
   return more === 0 ? lines : [...lines, `${label}: ${grouped(more)} more, which --json lists`];
 }
 
-function summaryLine(tally: Tally, files: number, style: Style): string {
+function summaryLine(tally: VerdictCounts, files: number, style: Style): string {
   const parts = [style.good(`${grouped(tally.linearizable)} linearizable`)];
   if (tally.violated > 0) parts.push(style.bad(`${grouped(tally.violated)} not linearizable`));
   if (tally.unknown > 0) parts.push(style.remark(`${grouped(tally.unknown)} unknown`));
@@ -136,9 +146,9 @@ function summaryLine(tally: Tally, files: number, style: Style): string {
   return `${parts.join(', ')}  ${style.faint(`(${counted(files, 'file')})`)}`;
 }
 
-function writeObjects(
+function writeHistoryJson(
   history: FoundHistory,
-  outcome: Outcome,
+  outcome: HistoryOutcome,
   { initial, anyInitial, ignoreNilReads }: TypedHistoryOptions,
   host: Host,
 ): void {
@@ -148,7 +158,7 @@ function writeObjects(
     return;
   }
   const { window, ...rest } = outcome.check;
-  const shown = window === undefined ? {} : { window: windowObject(window, outcome.unit) };
+  const shown = window === undefined ? {} : { window: violationWindowJson(window, outcome.unit) };
   const { verdict, unchecked, ignored, unknownResults, readsLeftOut, hint } = outcome;
   const skipped = unchecked.length === 0 ? {} : { unchecked };
   writeJson(host.out, {
@@ -163,8 +173,11 @@ function writeObjects(
   });
 }
 
-/** The culprit as its position; times that never come are null in JSON. */
-function windowObject(window: ViolationWindow, unit: string): object {
+/**
+ * Converts the part of a history that is not linearizable into an object for `--json`. The
+ * offending operation becomes its offset in `operations`, and infinite times become null in JSON.
+ */
+function violationWindowJson(window: ViolationWindow, unit: string): object {
   const { culprit, sources: _sources, ...rest } = window;
   const sentence = windowSentence(window, unit);
   return { ...rest, unit, culprit: window.operations.indexOf(culprit), sentence };

@@ -1,4 +1,5 @@
-// From what the user typed to histories. The folder of a test run has other files too, and can have one for each client.
+// Resolves the paths on the command line into histories. The folder of a Jepsen or etcd run also
+// has unrelated files, and one history can be split into a file for each client.
 
 import { basename, dirname, join, posix, resolve, sep } from 'node:path';
 import { clientsIn } from '../../../sim/linearizability/index.ts';
@@ -9,28 +10,36 @@ import type { FileText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 import { GZIP, textOfFile, textOfInput } from './text.ts';
 
-/** What histories in a folder are called. */
-const ENDINGS = ['.edn', '.json', '.jsonl', '.log', '.txt'].flatMap((ending) => [
+/** The file extensions that a folder is searched for. */
+const HISTORY_EXTENSIONS = ['.edn', '.json', '.jsonl', '.log', '.txt'].flatMap((ending) => [
   ending,
   `${ending}.gz`,
 ]);
-/** Jepsen writes the same history to each of these. The first that exists is read. */
+/**
+ * The names of the files to which Jepsen writes copies of one history. The first that exists is
+ * read.
+ */
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
-/** The part of a path that says whose operations a file has. */
-const CLIENT = /client[-_ ]?\d+/i;
+/** Matches a file or folder name that belongs to one client, such as `client-3`. */
+const CLIENT_NAME_PATTERN = /client[-_ ]?\d+/i;
 
 /** The files of one history. */
 export interface FoundHistory {
-  /** The file, or the folder of several. */
+  /** The path to print: the file, or the folder if the history has several files. */
   readonly shown: string;
   readonly files: readonly FoundFile[];
-  /** What standard input held, if this is that. */
+  /** The text of standard input, if the history comes from there. */
   readonly input?: FileText;
-  /** The files of an etcd report with the responses to watches, which are not read. */
+  /**
+   * The files of an etcd robustness report that hold the responses to etcd's watch requests. They
+   * are not checked.
+   */
   readonly watches?: readonly FoundFile[];
 }
 
-/** The histories that some paths name. Errors: a `UsageError` for a path that names nothing. */
+/**
+ * Finds the histories in files, folders and globs. Throws a `UsageError` if a path matches none.
+ */
 export async function findHistories(paths: readonly string[], host: Host): Promise<FoundHistory[]> {
   const { folder } = host;
   if (paths.includes('-')) {
@@ -42,52 +51,63 @@ export async function findHistories(paths: readonly string[], host: Host): Promi
   const found = new Map<string, FoundFile>();
   const watches = new Map<string, FoundFile>();
   for (const typed of paths) {
-    const files = await collectFiles([typed], folder, { endings: ENDINGS });
+    const files = await collectFiles([typed], folder, { endings: HISTORY_EXTENSIONS });
     const isFolder = files.every(({ path }) => path.startsWith(join(resolve(folder, typed), sep)));
-    for (const file of isFolder ? withoutRest(files) : files) found.set(file.path, file);
-    for (const file of files) if (isInReport(file, 'watch.json')) watches.set(file.path, file);
+    for (const file of isFolder ? withoutResultsAndLogs(files) : files) found.set(file.path, file);
+    for (const file of files)
+      if (isEtcdClientFile(file, 'watch.json')) watches.set(file.path, file);
   }
-  return joined(withoutCopies([...found.values()])).map((history) => {
+  return groupIntoHistories(withoutGzipCopies([...found.values()])).map((history) => {
     const reportOf = ({ path }: FoundFile): string => dirname(dirname(path));
     const [first] = history.files;
-    if (!isInReport(first, 'operations.json')) return history;
+    if (!isEtcdClientFile(first, 'operations.json')) return history;
     const own = [...watches.values()].filter((file) => reportOf(file) === reportOf(first));
-    return { ...history, watches: withoutCopies(own) };
+    return { ...history, watches: withoutGzipCopies(own) };
   });
 }
 
-/** The path that a file has when it is not compressed. */
-function plainPath({ path }: FoundFile): string {
+/** The file's path without `.gz`. */
+function pathWithoutGz({ path }: FoundFile): string {
   return path.replace(GZIP, '');
 }
 
-/** `gzip -k` leaves a client's file twice, and its operations must count once. */
-function withoutCopies(files: readonly FoundFile[]): readonly FoundFile[] {
+/**
+ * Drops a client's gzipped file if the plain file is there too, as after `gzip -k`. Otherwise its
+ * operations would count twice.
+ */
+function withoutGzipCopies(files: readonly FoundFile[]): readonly FoundFile[] {
   const paths = new Set(files.map(({ path }) => path));
   return files.filter(
-    (file) => !(GZIP.test(file.path) && isOfClient(file) && paths.has(plainPath(file))),
+    (file) => !(GZIP.test(file.path) && isSingleClientFile(file) && paths.has(pathWithoutGz(file))),
   );
 }
 
-/** Whether a file has this name in the folder of a client, as in a report of etcd. */
-function isInReport(file: FoundFile, name: string): boolean {
-  return basename(plainPath(file)) === name && CLIENT.test(basename(dirname(file.path)));
+/** Whether the file is called `name` and is in a client's folder, as in an etcd report. */
+function isEtcdClientFile(file: FoundFile, name: string): boolean {
+  return (
+    basename(pathWithoutGz(file)) === name && CLIENT_NAME_PATTERN.test(basename(dirname(file.path)))
+  );
 }
 
 /** Whether the name of a file says that it has the operations of one client. */
-export function isOfClient({ path }: FoundFile): boolean {
-  return CLIENT.test(basename(path)) || CLIENT.test(basename(dirname(path)));
+export function isSingleClientFile({ path }: FoundFile): boolean {
+  return (
+    CLIENT_NAME_PATTERN.test(basename(path)) || CLIENT_NAME_PATTERN.test(basename(dirname(path)))
+  );
 }
 
-/** Leaves out the results and logs of runs of Jepsen and of etcd's robustness tests. */
-function withoutRest(files: readonly FoundFile[]): readonly FoundFile[] {
-  const paths = new Set(files.map(plainPath));
+/**
+ * Keeps only the history files of Jepsen runs and etcd robustness reports, without their results
+ * and logs. Files outside such folders are all kept.
+ */
+function withoutResultsAndLogs(files: readonly FoundFile[]): readonly FoundFile[] {
+  const paths = new Set(files.map(pathWithoutGz));
   const histories = new Set<string>();
   const runs = new Set<string>();
   for (const file of files) {
-    const path = plainPath(file);
+    const path = pathWithoutGz(file);
     const [folder, name] = [dirname(path), basename(path)];
-    const isEtcd = isInReport(file, 'operations.json');
+    const isEtcd = isEtcdClientFile(file, 'operations.json');
     const isJepsen =
       name === JEPSEN_HISTORIES.find((each) => paths.has(join(folder, each))) &&
       ['results.edn', 'jepsen.log'].some((mark) => mark !== name && paths.has(join(folder, mark)));
@@ -95,25 +115,30 @@ function withoutRest(files: readonly FoundFile[]): readonly FoundFile[] {
     if (isEtcd || isJepsen) runs.add(join(isEtcd ? dirname(folder) : folder, sep));
   }
   return files.filter((file) => {
-    const path = plainPath(file);
+    const path = pathWithoutGz(file);
     const around = [...runs].filter((run) => path.startsWith(run));
-    // `jepsen.independent` repeats the operations of each key in a run of its own.
+    // `jepsen.independent` copies the operations of each key into a subfolder of the run.
     const isRepeated = around.some((run) => path.startsWith(join(run, 'independent', sep)));
     return around.length === 0 || (histories.has(path) && !isRepeated);
   });
 }
 
-/** Neighbours whose operations have times are one history, if their names or their contents show different clients. */
-function joined(files: readonly FoundFile[]): FoundHistory[] {
+/**
+ * Groups files into histories. Files in one folder form one history if their operations have
+ * timestamps, and their names or contents show that they come from different clients.
+ */
+function groupIntoHistories(files: readonly FoundFile[]): FoundHistory[] {
   const neighbours = new Map<string, FoundFile[]>();
   for (const file of files) {
     const folder = posix.dirname(file.shown);
-    const home = CLIENT.test(basename(dirname(file.path))) ? posix.join(folder, '..') : folder;
+    const home = CLIENT_NAME_PATTERN.test(basename(dirname(file.path)))
+      ? posix.join(folder, '..')
+      : folder;
     neighbours.set(home, [...(neighbours.get(home) ?? []), file]);
   }
   const wholes = new Map<FoundFile, FoundHistory>();
   for (const [shown, group] of neighbours) {
-    const parts = group.length > 1 ? partsAmong(group) : [];
+    const parts = group.length > 1 ? clientFilesAmong(group) : [];
     if (parts.length > 1) for (const part of parts) wholes.set(part, { shown, files: parts });
   }
   return files.flatMap((file) => {
@@ -122,8 +147,8 @@ function joined(files: readonly FoundFile[]): FoundHistory[] {
   });
 }
 
-function partsAmong(files: readonly FoundFile[]): readonly FoundFile[] {
-  const patternOf = (file: FoundFile): string => plainPath(file).replace(/\d+/g, '0');
+function clientFilesAmong(files: readonly FoundFile[]): readonly FoundFile[] {
+  const patternOf = (file: FoundFile): string => pathWithoutGz(file).replace(/\d+/g, '0');
   const patterns = new Set<string>();
   const timed = new Map<FoundFile, ReadonlySet<string>>();
   for (const file of files) {
@@ -131,9 +156,10 @@ function partsAmong(files: readonly FoundFile[]): readonly FoundFile[] {
     const read = textOfFile(file.path, file.shown);
     const clients = read.ok ? clientsIn(read.text) : undefined;
     if (clients !== undefined) timed.set(file, clients);
-    if (clients !== undefined && isOfClient(file)) patterns.add(patternOf(file));
+    if (clients !== undefined && isSingleClientFile(file)) patterns.add(patternOf(file));
   }
-  // A damaged file of a client stays a part, because the others alone would raise a false alarm.
+  // A client's file is included even if it is damaged, because the other files alone could show a
+  // false violation.
   if (patterns.size > 0) return files.filter((file) => patterns.has(patternOf(file)));
   const all = [...timed.values()].flatMap((clients) => [...clients]);
   return new Set(all).size === all.length ? [...timed.keys()] : [];

@@ -1,4 +1,4 @@
-// The verdict on one history, and the options under which a violation would be none.
+// Checks one history. For a violation, it also looks for flags under which the history would pass.
 
 import {
   checkHistoryFrom,
@@ -12,58 +12,72 @@ import {
   type ViolationWindow,
 } from '../../../sim/linearizability/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { type FoundHistory, isOfClient } from './find.ts';
-import { GZIP, SHORTEN, textOfFile } from './text.ts';
+import { type FoundHistory, isSingleClientFile } from './find.ts';
+import { GZIP, TOO_LARGE_HINT, textOfFile } from './text.ts';
 
-/** The characters to which the compressed files of one history may expand together. */
-const EXPANDED_MAX = 100_000_000;
+/**
+ * The limit on the total size of one history's gzipped files after decompression, in characters.
+ */
+const DECOMPRESSED_LENGTH_MAX = 100_000_000;
 
-/** The result for a history. */
-export interface Checked {
+/** The result for a history that could be read. */
+export interface CheckedHistory {
   readonly kind: 'checked';
   readonly check: HistoryCheck;
   readonly unit: string;
   readonly unchecked: readonly Unchecked[];
   readonly ignored: readonly Unchecked[];
-  /** The operations that may or may not have taken effect, and the answered reads whose values are not checked. */
+  /**
+   * `unknownResults` counts operations that may or may not have taken effect. `readsLeftOut` counts
+   * answered reads whose values are not checked.
+   */
   readonly unknownResults: number;
   readonly readsLeftOut: number;
-  /** As in `check`, except that a history with unchecked parts is never linearizable. */
+  /**
+   * The checker's verdict, except that `linearizable` becomes `unknown` if parts of the history
+   * were not checked.
+   */
   readonly verdict: HistoryCheck['verdict'];
   readonly hint?: string | undefined;
 }
 
-/** The result, or why the history could not be read. */
-export type Outcome =
-  Checked | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
+/** The result of checking a history, or the reason why it could not be read. */
+export type HistoryOutcome =
+  | CheckedHistory
+  | { readonly kind: 'unreadable'; readonly message: string; readonly place: object };
 
-export function judge(history: FoundHistory, options: HistoryReadOptions, budget: number): Outcome {
+export function checkFoundHistory(
+  history: FoundHistory,
+  options: HistoryReadOptions,
+  budget: number,
+): HistoryOutcome {
   const files: HistoryFile[] = [];
   let expanded = 0;
   for (const file of history.files) {
     const read = history.input ?? textOfFile(file.path, file.shown);
     if (!read.ok) return { kind: 'unreadable', message: read.problem, place: {} };
     if (GZIP.test(file.path)) expanded += read.text.length;
-    if (expanded > EXPANDED_MAX) {
-      const message = `the files in ${history.shown} expand to more than ${EXPANDED_MAX / 1_000_000} MB; ${SHORTEN}`;
+    if (expanded > DECOMPRESSED_LENGTH_MAX) {
+      const message = `the files in ${history.shown} expand to more than ${DECOMPRESSED_LENGTH_MAX / 1_000_000} MB; ${TOO_LARGE_HINT}`;
       return { kind: 'unreadable', message, place: {} };
     }
     files.push({ name: file.shown, text: read.text });
   }
-  const attempt = (tried: HistoryReadOptions): Outcome => checkFiles(files, tried, budget);
+  const attempt = (tried: HistoryReadOptions): HistoryOutcome => checkFiles(files, tried, budget);
   const first = attempt(options);
   if (first.kind === 'unreadable') return first;
-  const outcome = { ...first, ignored: [...first.ignored, ...watchesOf(history)] };
+  const outcome = { ...first, ignored: [...first.ignored, ...uncheckedWatchFilesOf(history)] };
   if (outcome.check.window === undefined) return outcome;
-  const isPart = files.length === 1 && outcome.unit === 'events' && isOfClient(history.files[0]);
+  const isPart =
+    files.length === 1 && outcome.unit === 'events' && isSingleClientFile(history.files[0]);
   const hint = isPart
     ? 'if other clients have files of their own, name the folder that has all of them'
-    : (hintFor(outcome.check.window, options, attempt) ??
-      openHint(outcome.check.window, options, attempt));
+    : (nilOrInitialValueHint(outcome.check.window, options, attempt) ??
+      anyInitialHint(outcome.check.window, options, attempt));
   return { ...outcome, hint };
 }
 
-function watchesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
+function uncheckedWatchFilesOf({ watches = [] }: FoundHistory): readonly Unchecked[] {
   if (watches.length === 0) return [];
   return [{ what: 'files with watches', count: watches.length, line: 1, file: watches[0].shown }];
 }
@@ -72,7 +86,7 @@ function checkFiles(
   files: readonly HistoryFile[],
   options: HistoryReadOptions,
   budget: number,
-): Outcome {
+): HistoryOutcome {
   const read = readHistoryFiles(files, options);
   if (!read.ok) {
     const { file = files[0].name, line, column } = read;
@@ -100,11 +114,14 @@ function checkFiles(
   };
 }
 
-/** A window that has no order from any value cannot be explained by the first one. */
-function openHint(
+/**
+ * Returns a hint to use `--any-initial` if the history is linearizable with that flag. The flag
+ * cannot help if the violating operations have no valid order from any initial value.
+ */
+function anyInitialHint(
   { start }: ViolationWindow,
   options: HistoryReadOptions,
-  attempt: (options: HistoryReadOptions) => Outcome,
+  attempt: (options: HistoryReadOptions) => HistoryOutcome,
 ): string | undefined {
   if (start === 'any' || options.initial !== undefined) return undefined;
   const outcome = attempt({ ...options, anyInitial: true });
@@ -112,16 +129,20 @@ function openHint(
   return 'there is no violation if keys had values before the history began, as after an earlier run; to assume that, add --any-initial';
 }
 
-/** Names options only if the history is linearizable with them. */
-function hintFor(
+/**
+ * Suggests `--ignore-nil-reads`, `--initial` or both, but only if the history is linearizable with
+ * them.
+ */
+function nilOrInitialValueHint(
   { culprit, start }: ViolationWindow,
   options: HistoryReadOptions,
-  attempt: (options: HistoryReadOptions) => Outcome,
+  attempt: (options: HistoryReadOptions) => HistoryOutcome,
   reasons: readonly string[] = [],
   words: readonly string[] = [],
 ): string | undefined {
   const found = valueFound(culprit);
-  // A response with a version says for certain whether its key is missing.
+  // A response with a key's version number proves whether the key exists, so no flag about nil
+  // reads or initial values can help.
   if (found === undefined || culprit.versions !== undefined) return undefined;
   let tried: HistoryReadOptions;
   if (found === null && culprit.call.kind === 'read' && options.ignoreNilReads !== true) {
@@ -136,6 +157,6 @@ function hintFor(
   const outcome = attempt(tried);
   if (outcome.kind === 'unreadable' || outcome.check.verdict === 'unknown') return undefined;
   const { window } = outcome.check;
-  if (window !== undefined) return hintFor(window, tried, attempt, reasons, words);
+  if (window !== undefined) return nilOrInitialValueHint(window, tried, attempt, reasons, words);
   return `there is no violation if ${reasons.join(', and if ')}; to assume that, add ${words.join(' ')}`;
 }

@@ -1,29 +1,34 @@
-// The text of a history's file, which may be compressed with gzip.
+// Reads the text of a history file, which may be compressed with gzip.
 
 import { gunzipSync } from 'node:zlib';
 import { decoded, FILE_BYTES_MAX, type FileText, readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 
-/** The ending of a compressed file. Only a search needs it: the first bytes decide how a file is read. */
+/**
+ * The extension of a gzipped file. It is for finding files: a file's first bytes decide whether it
+ * is decompressed.
+ */
 export const GZIP = /\.gz$/i;
 
-/** What to do about a history that is too large. */
-export const SHORTEN = 'record a shorter run, or split the history by key';
+/** The hint for a history that is too large. */
+export const TOO_LARGE_HINT = 'record a shorter run, or split the history by key';
 
 export function textOfFile(path: string, shown: string): FileText {
-  return advised(readText(path, shown, historyText));
+  return withSizeHint(readText(path, shown, historyText));
 }
 
 export async function textOfInput(host: Host): Promise<FileText> {
-  return advised(await host.readInput(FILE_BYTES_MAX, historyText));
+  return withSizeHint(await host.readInput(FILE_BYTES_MAX, historyText));
 }
 
-function advised(read: FileText): FileText {
-  return !read.ok && read.isTooLarge ? { ok: false, problem: `${read.problem}; ${SHORTEN}` } : read;
+function withSizeHint(read: FileText): FileText {
+  return !read.ok && read.isTooLarge
+    ? { ok: false, problem: `${read.problem}; ${TOO_LARGE_HINT}` }
+    : read;
 }
 
 function historyText(bytes: Buffer, shown: string): FileText {
-  // An empty file would pass for that of a client that did nothing.
+  // An empty `.gz` file is treated as damaged, or it would look like a client that did nothing.
   const isCompressed =
     bytes.toString('hex', 0, 2) === '1f8b' || (bytes.length < 2 && GZIP.test(shown));
   let plain = bytes;
@@ -34,7 +39,7 @@ function historyText(bytes: Buffer, shown: string): FileText {
   }
   if (plain.toString('latin1', 257, 262) === 'ustar' && plain.includes(0))
     return { ok: false, problem: `${shown} is a tar archive; unpack it, and name the folder` };
-  // A log has whatever bytes its programs wrote, and we never write it again.
+  // A log can contain any bytes, and we never write it back, so Latin-1 is a safe fallback.
   return decoded(plain, shown, 'latin1');
 }
 

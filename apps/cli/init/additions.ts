@@ -7,32 +7,35 @@ import { DEFAULT_EDITION, NEWEST_EDITION } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
 import type { Language } from './languages.ts';
-import { IGNORED_OUTPUT, type Layout } from './project.ts';
+import { IGNORED_OUTPUT, type KitLayout } from './project.ts';
 import { hasText, textAt } from './write.ts';
 
-export interface Addition {
+export interface LinesToAdd {
   readonly file: string;
   readonly lines: readonly string[];
-  /** What they are for, or how else to add them. */
+  /** A sentence that says what the added lines are for, or how else to add them. */
   readonly note?: string;
 }
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** `files` is what `init` would write into an empty folder. */
+/**
+ * Lists the lines that the user must add to existing files. `files` is what `init` would write into
+ * an empty folder.
+ */
 export function additionsFor(
   folder: string,
   files: ReadonlyMap<string, string>,
   language: Language,
-  { below }: Layout,
-): Addition[] {
-  const compared = Object.entries(COMPARED).flatMap(([file, compare]) => {
+  { below }: KitLayout,
+): LinesToAdd[] {
+  const compared = Object.entries(MISSING_LINES_BY_FILE).flatMap(([file, compare]) => {
     const [theirs, ours] = [textAt(join(folder, file)), files.get(file)];
     return theirs === undefined || ours === undefined ? [] : { file, ...compare(theirs, ours) };
   });
-  const beside = below === '' ? [] : besideKit(folder, language, below);
+  const beside = below === '' ? [] : buildAdditions(folder, language, below);
   // With the kit in a subfolder, `init` writes no .gitignore at the top.
-  const output = COMPARED['.gitignore'](
+  const output = MISSING_LINES_BY_FILE['.gitignore'](
     textAt(join(folder, '.gitignore')) ?? '',
     below && IGNORED_OUTPUT,
   );
@@ -41,14 +44,17 @@ export function additionsFor(
   );
 }
 
-const COMPARED: Record<string, (theirs: string, ours: string) => Omit<Addition, 'file'>> = {
+const MISSING_LINES_BY_FILE: Record<
+  string,
+  (theirs: string, ours: string) => Omit<LinesToAdd, 'file'>
+> = {
   '.gitignore': (theirs, ours) => {
     const plain = (line: string): string => line.trim().replace(/^(\*\*)?\/|\/\**$/g, '');
     const ignored = theirs.split('\n').map(plain);
     return { lines: ours.split('\n').filter((line) => line && !ignored.includes(plain(line))) };
   },
   'package.json': (theirs, ours) => {
-    const [has, needs] = [objectIn(theirs), objectIn(ours)];
+    const [has, needs] = [parseJsonObject(theirs), parseJsonObject(ours)];
     const present = (key: string): Json => ({
       ...(has[key] as Json),
       ...(key === 'devDependencies' && (has.dependencies as Json)),
@@ -65,19 +71,20 @@ const COMPARED: Record<string, (theirs: string, ours: string) => Omit<Addition, 
     );
     return {
       lines: [
-        ...(isModule ? [] : [keyLine('type', 'module')]),
-        ...groups.map(({ key, lacking }) => keyLine(key, Object.fromEntries(lacking))),
+        ...(isModule ? [] : [jsonFieldLine('type', 'module')]),
+        ...groups.map(({ key, lacking }) => jsonFieldLine(key, Object.fromEntries(lacking))),
       ],
       note: `This does it: npm pkg set ${[...(isModule ? [] : ['type=module']), ...settings].join(' ')}`,
     };
   },
   [PROJECT_FILE]: (theirs, ours) => {
-    const [has, needs] = [objectIn(theirs), objectIn(ours)];
-    // How another adapter is built is not known.
+    const [has, needs] = [parseJsonObject(theirs), parseJsonObject(ours)];
+    // If the existing project file names another adapter, the `build` and `sources` of the new
+    // example adapter do not apply, so only `edition` is suggested.
     const keys = has.adapter === needs.adapter ? Object.keys(needs) : ['edition'];
     const lacking = keys.filter((key) => !(key in has));
     return {
-      lines: lacking.map((key) => keyLine(key, needs[key])),
+      lines: lacking.map((key) => jsonFieldLine(key, needs[key])),
       ...(lacking.includes('edition') && { note: `${EDITION_NOTE}\n${OLDER_TESTS}` }),
     };
   },
@@ -87,7 +94,9 @@ export const EDITION_NOTE =
   'The project file’s "edition" keeps the meaning of your tests and the runs of `fuzz` after an upgrade.';
 const OLDER_TESTS = `A test without an \`edition\` line then has edition ${NEWEST_EDITION}; \`edition ${DEFAULT_EDITION}\` in its first line keeps its meaning.`;
 
-/** What a new project file does to the tests that were there before it. */
+/**
+ * A note that the new project file changes the edition of existing tests. Empty if it changes none.
+ */
 export function olderTestsNote(cwd: string, files: ReadonlyMap<string, string>): string[] {
   const older = globSync('**/*.raft', { cwd, ignore: ['**/node_modules', '**/whitewater-out'] })
     .filter((file) => !hasText(join(cwd, file), files.get(file) ?? ''))
@@ -95,9 +104,20 @@ export function olderTestsNote(cwd: string, files: ReadonlyMap<string, string>):
   return older === undefined ? [] : [OLDER_TESTS, `That concerns ${older}, for example.`];
 }
 
-/** Keeps the project's own build away from the kit's folder. */
-function besideKit(folder: string, { folder: language }: Language, below: string): Addition[] {
-  const unless = (file: string, needless: (text: string) => boolean, line: string): Addition[] => {
+/**
+ * The additions that make the project's own build work with the kit's subfolder: a workspace entry
+ * for Go, and an exclusion for Rust and TypeScript.
+ */
+function buildAdditions(
+  folder: string,
+  { folder: language }: Language,
+  below: string,
+): LinesToAdd[] {
+  const unless = (
+    file: string,
+    needless: (text: string) => boolean,
+    line: string,
+  ): LinesToAdd[] => {
     const text = textAt(join(folder, file));
     const isDone = text === undefined || text.includes(below) || needless(text);
     return isDone ? [] : [{ file, lines: [line] }];
@@ -109,17 +129,17 @@ function besideKit(folder: string, { folder: language }: Language, below: string
   }
   if (language !== 'javascript') return [];
   const lists = (text: string): boolean => /"(include|files)"\s*:\s*\[(?!\s*"\*)/.test(text);
-  return unless('tsconfig.json', lists, keyLine('exclude', ['node_modules', below]));
+  return unless('tsconfig.json', lists, jsonFieldLine('exclude', ['node_modules', below]));
 }
 
 /**
  * What the user must add so that an adapter in a subfolder can use the project's library. `init`
  * leaves this out of the files that it writes, because the example needs no library.
  */
-export function linkToLibrary(folder: string, language: Language, below: string): Addition {
+export function linkToLibrary(folder: string, language: Language, below: string): LinesToAdd {
   const nameIn = (file: string, pattern: RegExp, otherwise: string): string =>
     pattern.exec(textAt(join(folder, file)) ?? '')?.[1] ?? otherwise;
-  const add = (file: string, lines: string[], note?: string): Addition => ({
+  const add = (file: string, lines: string[], note?: string): LinesToAdd => ({
     file: `${below}/${file}`,
     lines,
     ...(note !== undefined && { note }),
@@ -159,13 +179,13 @@ export function linkToLibrary(folder: string, language: Language, below: string)
   }
 }
 
-function keyLine(key: string, value: unknown): string {
+function jsonFieldLine(key: string, value: unknown): string {
   return `"${key}": ${JSON.stringify(value, null, 1)
     .replace(/(?<=\[)\n *|\n(?=])/g, '')
     .replace(/\n */g, ' ')}`;
 }
 
-function objectIn(text: string): Json {
+function parseJsonObject(text: string): Json {
   try {
     return { ...(JSON.parse(text) as Json) };
   } catch {

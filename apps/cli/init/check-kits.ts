@@ -1,4 +1,4 @@
-// Looks at a project's kits before a command builds and starts its adapter.
+// Checks a project's kits before a command builds and starts its adapter.
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -10,10 +10,16 @@ import { stampPath } from './kit.ts';
 import { type Language, LANGUAGES } from './languages.ts';
 import { undoKilledSwap } from './swap.ts';
 
-/** The only release whose server kits let a server reach real data. */
-const UNGUARDED = '1.0.0';
+/**
+ * The only release whose server kits have no file guard, and so let a server under test change real
+ * files and databases.
+ */
+const UNGUARDED_RELEASE = '1.0.0';
 
-/** Errors: a `UsageError` if a kit is being updated. */
+/**
+ * Undoes an `init --update` that was killed, and warns of a server kit that lets the server change
+ * real files. Throws a `UsageError` if a kit is being updated right now.
+ */
 export function checkKits(adapter: string, host: Host): void {
   const roots = kitRoots(host.folder, adapter);
   for (const root of roots) {
@@ -27,7 +33,7 @@ export function checkKits(adapter: string, host: Host): void {
     const kits = Object.values(LANGUAGES).flatMap((language) => unguardedKit(root, language) ?? []);
     if (kits.some((kit) => !isBuildOutput(kit, roots, host.folder)))
       warn(
-        `the server kit of ${UNGUARDED} lets a server under test change your real files and databases`,
+        `the server kit of ${UNGUARDED_RELEASE} lets a server under test change your real files and databases`,
       );
   }
 }
@@ -36,10 +42,13 @@ function unguardedKit(root: string, language: Language): InstalledKit | undefine
   const has = (file: string): boolean => existsSync(join(root, file));
   if (language.server === undefined || !has(language.server.kitPart)) return undefined;
   const kit = has(stampPath(language)) ? undefined : kitIn(root, language);
-  return kit?.release === UNGUARDED ? kit : undefined;
+  return kit?.release === UNGUARDED_RELEASE ? kit : undefined;
 }
 
-/** Cannot be taken for a language or a flag. */
+/**
+ * The kit's folder as an argument of `init --update`. It gets `./` in front if it could be mistaken
+ * for a language or a flag.
+ */
 function folderArgument(root: string, host: Host): string {
   return withSlashes(relative(host.folder, root)).replace(/^(?=-|[\w+]+$)/, './');
 }

@@ -9,34 +9,34 @@ import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { commandIn } from '../../system/started.ts';
 import { packageRoot } from '../../system/version.ts';
 import { commandName, commandShell, printable, shellQuoted } from '../../../sim/view/index.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import {
-  type Addition,
+  type LinesToAdd,
   additionsFor,
   EDITION_NOTE,
   linkToLibrary,
   olderTestsNote,
 } from './additions.ts';
 import {
-  ALIASES,
+  LANGUAGE_ALIASES,
   type Language,
-  languageBelow,
+  languageInSubfolder,
   languageForServer,
-  languageOn,
+  languageForPlatform,
   LANGUAGES,
 } from './languages.ts';
 import { layoutIn } from './layout.ts';
 import {
-  checksOf,
+  adapterTestCommands,
   FIRST_TEST,
-  firstFiles,
+  firstTestFiles,
   GUIDE,
   projectFiles,
   SERVER_GUIDE,
-  stepsBefore,
+  buildStepsBeforeTests,
 } from './project.ts';
 import { checkTool } from './toolchain.ts';
-import { hasText, isTaken, writeProject } from './write.ts';
+import { hasText, isPathTaken, writeProject } from './write.ts';
 
 export interface InitOptions {
   readonly config?: true | undefined;
@@ -44,9 +44,9 @@ export interface InitOptions {
   readonly json?: true | undefined;
 }
 
-/** Writes a test for the built-in Raft. */
+/** Runs `init` without a language, which writes a first test for the built-in Raft. */
 export function firstTestCommand({ config, server, json }: InitOptions, host: Host): ExitStatus {
-  if (server) throw noServer('--server needs a language');
+  if (server) throw serverUnsupportedError('--server needs a language');
   if (config) {
     throw new UsageError(
       '--config needs a language, because the file names an adapter',
@@ -54,7 +54,7 @@ export function firstTestCommand({ config, server, json }: InitOptions, host: Ho
       `if you have an adapter, save this as ${PROJECT_FILE}: { "adapter": "./my-adapter" }`,
     );
   }
-  const files = firstFiles();
+  const files = firstTestFiles();
   const next = `${commandName()} run ${FIRST_TEST}`;
   writeProject({ path: host.folder, shown: 'this folder' }, files, `to run it: ${next}`);
   const status = EXIT.ok;
@@ -63,7 +63,7 @@ export function firstTestCommand({ config, server, json }: InitOptions, host: Ho
     writeJson(host.out, { type: 'project', ...project, programs: [], tools: [], next, status });
     return status;
   }
-  const { strong } = paintFor(host.out);
+  const { strong } = textStylesFor(host.out);
   const lines = [
     `Wrote ${FIRST_TEST}. To run it, and to watch it in a browser:`,
     `  ${strong(next)}`,
@@ -76,7 +76,10 @@ export function firstTestCommand({ config, server, json }: InitOptions, host: Ho
   return status;
 }
 
-/** Ends with 1 if the project was written, but a tool to build it is missing or too old. */
+/**
+ * Runs `init LANGUAGE`. Exits with 1 if the project was written, but a tool to build it is missing
+ * or too old.
+ */
 export function initCommand(
   typed: string,
   folder: string,
@@ -86,19 +89,20 @@ export function initCommand(
   const name = nameOf(typed);
   const path = resolve(host.folder, folder);
   const chosen = server ? serverOf(name) : LANGUAGES[name];
-  warnOfSystem(chosen, server ? `${name} with --server` : name, host);
+  warnOfUnsupportedOs(chosen, server ? `${name} with --server` : name, host);
   const layout = layoutIn(path, chosen, config === true);
   const { below } = layout;
-  const language = languageBelow(below, languageOn(process.platform, chosen));
-  const all = projectFiles(chosen, process.platform, config, layout);
+  const language = languageInSubfolder(below, languageForPlatform(process.platform, chosen));
+  const setUp = chosen.ownSetUp?.(path) ?? chosen.setUp;
+  const all = projectFiles({ ...chosen, setUp }, process.platform, config, layout);
   const isKept = (file: string): boolean =>
     existsSync(join(path, file)) && !hasText(join(path, file), all.get(file) ?? '');
   const kept = [...new Set([...all.keys(), '.gitignore'])].filter(isKept);
   const files = new Map([...all].filter(([file]) => !kept.includes(file)));
   const additions = additionsFor(path, all, language, layout);
-  const isNewConfig = config === true && !isTaken(join(path, PROJECT_FILE));
+  const isNewConfig = config === true && !isPathTaken(join(path, PROJECT_FILE));
   const notes = isNewConfig ? olderTestsNote(path, all) : [];
-  const hint = `name a new folder: ${commandName()} init ${name} ${freeName(host.folder)}${server ? ' --server' : ''}${config ? ' --config' : ''}`;
+  const hint = `name a new folder: ${commandName()} init ${name} ${freeAdapterFolderName(host.folder)}${server ? ' --server' : ''}${config ? ' --config' : ''}`;
   writeProject({ path, shown: path === host.folder ? 'this folder' : folder }, files, hint);
 
   const tools = language.tools.map(checkTool);
@@ -110,8 +114,8 @@ export function initCommand(
     path === host.folder
       ? []
       : `cd ${shellQuoted(folder.startsWith('-') ? `./${folder}` : folder)}`,
-    stepsBefore(language, 0, isBuilt, below),
-    `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${checksOf(programs[0], isBuilt)[0]}`,
+    buildStepsBeforeTests(language, 0, isBuilt, below),
+    `${host.script === undefined ? commandName() : commandIn(path, host.script)} ${adapterTestCommands(programs[0], isBuilt)[0]}`,
   ].flat();
   const next = steps.join(' && ');
   const pack = `npm pack --silent ${shellQuoted(packageRoot())}`;
@@ -126,7 +130,7 @@ export function initCommand(
     writeJson(host.out, { type: 'project', ...project, programs, tools, next, pack, status });
     return status;
   }
-  const style = paintFor(host.out);
+  const style = textStylesFor(host.out);
   const rows = [
     ...programs.map((program) => [program.edit, `the adapter for ${program.for}`]),
     ...(config ? [[PROJECT_FILE, 'the adapter that commands in this folder build and test']] : []),
@@ -136,7 +140,7 @@ export function initCommand(
   ];
   const width = Math.max(...rows.map(([file]) => file.length));
   const where = printable(folder === '.' ? 'this folder' : folder);
-  const addition = ({ file, lines, note }: Addition, purpose = 'Add'): string[] => [
+  const addition = ({ file, lines, note }: LinesToAdd, purpose = 'Add'): string[] => [
     `${purpose} to ${file}:`,
     ...lines.map((line) => `  ${style.strong(printable(line))}`),
     ...(note === undefined ? [] : [note]),
@@ -182,7 +186,7 @@ export function initCommand(
 
 export function nameOf(typed: string): string {
   const word = typed.toLowerCase();
-  const name = Object.hasOwn(ALIASES, word) ? ALIASES[word] : word;
+  const name = Object.hasOwn(LANGUAGE_ALIASES, word) ? LANGUAGE_ALIASES[word] : word;
   if (Object.hasOwn(LANGUAGES, name)) return name;
   throw new UsageError(
     `there is no kit for ${shellQuoted(typed)}`,
@@ -191,8 +195,11 @@ export function nameOf(typed: string): string {
   );
 }
 
-/** The project is written all the same, because it may be meant for a container or for CI. */
-function warnOfSystem({ lacks }: Language, kit: string, host: Host): void {
+/**
+ * Warns if the kit does not work on this operating system. The project is still written, because it
+ * may be meant for a container or for CI.
+ */
+function warnOfUnsupportedOs({ lacks }: Language, kit: string, host: Host): void {
   const needed = lacks?.(process.platform);
   if (needed === undefined) return;
   const place = process.platform === 'win32' ? 'WSL' : 'a Linux container';
@@ -202,11 +209,11 @@ function warnOfSystem({ lacks }: Language, kit: string, host: Host): void {
 function serverOf(name: string): Language {
   const language = languageForServer(LANGUAGES[name]);
   if (language === undefined)
-    throw noServer(`the kit for ${name} does not carry a Raft’s own sockets`);
+    throw serverUnsupportedError(`the kit for ${name} does not carry a Raft’s own sockets`);
   return language;
 }
 
-function noServer(message: string): UsageError {
+function serverUnsupportedError(message: string): UsageError {
   const names = Object.keys(LANGUAGES).filter((name) => LANGUAGES[name].server !== undefined);
   return new UsageError(
     message,
@@ -215,7 +222,7 @@ function noServer(message: string): UsageError {
   );
 }
 
-function freeName(parent: string): string {
+function freeAdapterFolderName(parent: string): string {
   for (let count = 1; ; count++) {
     const name = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
     if (!existsSync(join(parent, name))) return name;

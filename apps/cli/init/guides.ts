@@ -9,21 +9,24 @@ import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, printable, shellQuoted } from '../../../sim/view/index.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import type { InitOptions } from './command.ts';
-import { stamped } from './kit.ts';
+import { withStamp } from './kit.ts';
 import { LANGUAGES } from './languages.ts';
 import { packagedKit } from './packaged.ts';
-import { firstFiles, IGNORED_OUTPUT } from './project.ts';
+import { firstTestFiles, IGNORED_OUTPUT } from './project.ts';
 import { checkTool } from './toolchain.ts';
 import { writeProject } from './write.ts';
 
 interface Guide {
   readonly page: string;
-  /** The source of `src/raft.ts`, below the kit's folder in adapters/. */
+  /**
+   * The file that becomes the project's `src/raft.ts`, as a path below the kit's folder in
+   * adapters/.
+   */
   readonly raft: string;
   readonly about: string;
-  /** Absent if the Raft is complete. */
+  /** The `stage` for the project file. Absent if the guide's Raft is complete. */
   readonly stage?: string;
 }
 
@@ -45,7 +48,7 @@ export function isGuide(word: string): word is GuideName {
   return Object.hasOwn(GUIDES, word);
 }
 
-/** Always writes a project file. Ends with 1 if npm is missing or too old. */
+/** Writes a guide's project, with a project file. Exits with 1 if npm is missing or too old. */
 export function guideCommand(
   name: GuideName,
   folder: string,
@@ -58,7 +61,7 @@ export function guideCommand(
   }
   const path = resolve(host.folder, folder);
   const shown = path === host.folder ? 'this folder' : folder;
-  const files = filesOf(name);
+  const files = guideProjectFiles(name);
   writeProject({ path, shown }, files, `name a new folder: ${commandName()} init ${name} FOLDER`);
 
   const tools = LANGUAGE.tools.map(checkTool);
@@ -72,7 +75,7 @@ export function guideCommand(
     writeJson(host.out, { type: 'project', ...project, programs, tools, next, status });
     return status;
   }
-  const { strong, faint } = paintFor(host.out);
+  const { strong, faint } = textStylesFor(host.out);
   const lines = [
     `Wrote ${files.size} files to ${printable(shown)}.`,
     '',
@@ -89,27 +92,27 @@ export function guideCommand(
   return status;
 }
 
-function filesOf(name: GuideName): Map<string, string> {
+function guideProjectFiles(name: GuideName): Map<string, string> {
   const { raft, stage }: Guide = GUIDES[name];
   const { build, adapter } = LANGUAGE.commands('');
   const config = { adapter, build, sources: LANGUAGE.sources, stage, edition: NEWEST_EDITION };
   const kit = [...packagedKit(LANGUAGE)].filter(([file]) => !LANGUAGE.shims?.includes(file));
   return new Map([
-    ...stamped(LANGUAGE, kit),
-    ['package.json', packaged('package.json')],
-    ['tsconfig.json', packaged('tsconfig.json')],
-    ['src/raft.ts', movedToSrc(packaged(raft))],
-    ['src/adapter.ts', movedToSrc(packaged(`guides/${name}/adapter.ts`))],
+    ...withStamp(LANGUAGE, kit),
+    ['package.json', readPackagedFile('package.json')],
+    ['tsconfig.json', readPackagedFile('tsconfig.json')],
+    ['src/raft.ts', withImportsFromSrc(readPackagedFile(raft))],
+    ['src/adapter.ts', withImportsFromSrc(readPackagedFile(`guides/${name}/adapter.ts`))],
     ['.gitignore', `${LANGUAGE.ignored.join('\n')}\n${IGNORED_OUTPUT}`],
     [PROJECT_FILE, projectFileText(config)],
-    ...(stage === undefined ? firstFiles() : []),
+    ...(stage === undefined ? firstTestFiles() : []),
   ]);
 }
 
-function packaged(file: string): string {
+function readPackagedFile(file: string): string {
   return readFileSync(join(packageRoot(), 'adapters', LANGUAGE.folder, file), 'utf8');
 }
 
-function movedToSrc(source: string): string {
+function withImportsFromSrc(source: string): string {
   return source.replaceAll("'../../src/", "'./").replaceAll("'../../kit/", "'../kit/");
 }

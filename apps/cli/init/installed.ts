@@ -1,4 +1,4 @@
-// Finds the kits that a project has, and tells their release.
+// Finds the kits that are installed in a project, and identifies the release of each.
 
 import { existsSync, lstatSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
@@ -11,45 +11,57 @@ import {
   type Checksums,
   checksumsOf,
   isKitPath,
-  type Stamp,
+  type KitStamp,
   stampAt,
   stampPath,
 } from './kit.ts';
 import type { Language } from './languages.ts';
 import { packagedKit } from './packaged.ts';
-import { UNSTAMPED } from './unstamped.ts';
+import { UNSTAMPED_CHECKSUMS } from './unstamped.ts';
 import { textAt } from './write.ts';
 
 export interface InstalledKit {
-  /** The folder that holds the kit's folders. */
+  /** The parent folder of the kit's own folders. */
   readonly root: string;
   readonly language: Language;
-  readonly stamp: Stamp | undefined;
-  /** Without a stamp, the release whose files are the most alike. */
+  readonly stamp: KitStamp | undefined;
+  /**
+   * The release that wrote the kit, as its stamp file records. Without that file, it is the release
+   * whose files match best.
+   */
   readonly release: string;
-  /** The checksums that each file had in any release. A kit that was copied by hand can mix them. */
+  /**
+   * For each file of the kit, its checksums in all releases, because a kit that was copied by hand
+   * can mix releases.
+   */
   readonly known: ReadonlyMap<string, readonly string[]>;
 }
 
-type Version = Pick<Stamp, 'release' | 'files'>;
+type KitVersion = Pick<KitStamp, 'release' | 'files'>;
 
-/** Where a kit may be: where `init` puts it, and around the adapter. Never Whitewater's own originals. */
+/**
+ * The folders that may hold a kit: those where `init` writes one, and the ancestors of the
+ * adapter's programs. Whitewater's own `adapters/` folders are excluded.
+ */
 export function kitRoots(folder: string, adapter?: string): string[] {
   const around = programsOf(adapter).flatMap((program) =>
-    foldersAround(resolve(folder, program), folder),
+    ancestorsOf(resolve(folder, program), folder),
   );
-  const all = new Set([...usualRoots(folder), ...around]);
-  return [...all].filter((root) => !isOriginal(root));
+  const all = new Set([...defaultKitRoots(folder), ...around]);
+  return [...all].filter((root) => !isPackagedKitRoot(root));
 }
 
-function usualRoots(folder: string): string[] {
+function defaultKitRoots(folder: string): string[] {
   const below = namesIn(folder).filter((name) =>
     new RegExp(`^${ADAPTER_FOLDER}(-\\d+)?$`).test(name),
   );
   return [folder, ...below.map((name) => join(folder, name))];
 }
 
-/** An invalid command is reported when the adapter starts, with its line in the project file. */
+/**
+ * Returns the programs in the adapter's command line. An invalid command line gives none: it is
+ * reported later, when the adapter starts, with its line in the project file.
+ */
 function programsOf(adapter: string | undefined): string[] {
   try {
     return adapter === undefined ? [] : programsIn(adapter);
@@ -59,24 +71,24 @@ function programsOf(adapter: string | undefined): string[] {
   }
 }
 
-/** Whether it is in the folder `adapters` of any copy of Whitewater. */
-function isOriginal(root: string): boolean {
+/** Whether `root` is directly inside the `adapters` folder of a copy of Whitewater. */
+function isPackagedKitRoot(root: string): boolean {
   const parent = dirname(root);
   return basename(parent) === 'adapters' && existsSync(join(parent, '../bin/whitewater.js'));
 }
 
-/** Up to the first that also holds `folder`. */
-function foldersAround(path: string, folder: string): string[] {
+/** The ancestors of `path`, up to and including the first that also contains `folder`. */
+function ancestorsOf(path: string, folder: string): string[] {
   const parent = dirname(path);
   if (parent === path) return [];
-  return isWithin(folder, parent) ? [parent] : [parent, ...foldersAround(parent, folder)];
+  return isWithin(folder, parent) ? [parent] : [parent, ...ancestorsOf(parent, folder)];
 }
 
 export function isWithin(path: string, folder: string): boolean {
   return join(path, sep).startsWith(join(folder, sep));
 }
 
-/** Empty if it is no folder that can be read. */
+/** The sorted names in a folder. Empty if the folder cannot be read. */
 function namesIn(folder: string): string[] {
   try {
     return readdirSync(folder).sort();
@@ -85,14 +97,17 @@ function namesIn(folder: string): string[] {
   }
 }
 
-/** If the user has named the language, the folder of a kit whose files were all moved away counts too. */
+/**
+ * The language's kit in `root`, if there is one. If the user named the language (`isNamed`), an
+ * emptied kit folder also counts as a kit.
+ */
 export function kitIn(root: string, language: Language, isNamed = false): InstalledKit | undefined {
   const has = (file: string): boolean => existsSync(join(root, file));
   if (![...language.kitFolders, ...(language.shims ?? [])].some(has)) return undefined;
   const stamp = stampAt(join(root, stampPath(language)));
   if (stamp !== undefined && stamp.kit !== language.folder) return undefined;
 
-  const versions = versionsOf(language);
+  const versions = kitVersionsOf(language);
   const known = new Map<string, string[]>();
   for (const { files } of [...versions, ...(stamp ? [stamp] : [])]) {
     for (const [file, sums] of Object.entries(files))
@@ -107,54 +122,63 @@ export function kitIn(root: string, language: Language, isNamed = false): Instal
 }
 
 /**
- * A compiler such as tsc mirrors the kit beside the built adapter, as in `dist/kit`. Such a
- * copy has the kit's file names, but neither its stamp nor its texts, and its source is in another
- * of the `roots`. An edited kit in a place where `init` writes one is never taken for a copy.
+ * Whether a kit is only a compiler's copy of a kit in another of the `roots`, as tsc writes to
+ * `dist/kit`. Such a copy has the kit's file names, but other contents and no stamp file. An edited
+ * kit in a folder where `init` writes kits is never taken for a copy.
  */
 export function isBuildOutput(
   { root, language, stamp, known }: InstalledKit,
   roots: readonly string[],
   folder: string,
 ): boolean {
-  if (stamp !== undefined || usualRoots(folder).includes(root)) return false;
+  if (stamp !== undefined || defaultKitRoots(folder).includes(root)) return false;
   const { kitFile } = language;
   if (known.get(kitFile)?.includes(checksumAt(join(root, kitFile))) === true) return false;
   const isSource = (other: string): boolean => !isWithin(other, root);
   return roots.some((other) => isSource(other) && kitIn(other, language) !== undefined);
 }
 
-/** At any depth, apart from hidden files and Python's caches. */
+/** Whether a folder has a file at any depth, not counting hidden files and Python's caches. */
 export function holdsFiles(folder: string): boolean {
   return namesIn(folder)
     .filter((name) => !/^\.|^__pycache__$/.test(name))
     .some((name) => !lstatSync(join(folder, name)).isDirectory() || holdsFiles(join(folder, name)));
 }
 
-/** Oldest first, up to today's. */
-function versionsOf(language: Language): Version[] {
+/**
+ * The checksums of the kit's files, oldest first, in this release and in each release that wrote no
+ * stamp file.
+ */
+function kitVersionsOf(language: Language): KitVersion[] {
   let files: Checksums = {};
-  const unstamped = Object.entries(UNSTAMPED[language.folder]).map(([release, changed]) => {
-    files = { ...files, ...changed };
-    return { release, files };
-  });
+  const unstamped = Object.entries(UNSTAMPED_CHECKSUMS[language.folder]).map(
+    ([release, changed]) => {
+      files = { ...files, ...changed };
+      return { release, files };
+    },
+  );
   return [...unstamped, { release: packageVersion(), files: checksumsOf(packagedKit(language)) }];
 }
 
-/** Undefined if the files are the user's own, such as a package that is also called `protocol`. */
+/**
+ * For a kit without a stamp file, returns the release that its files match best. Returns undefined
+ * if the files are the user's own, such as a package that is also called `protocol`.
+ */
 function likeliestRelease(
   root: string,
   present: readonly string[],
-  versions: readonly Version[],
+  versions: readonly KitVersion[],
 ): string | undefined {
   const sums = new Map(present.map((file) => [file, checksumAt(join(root, file))]));
   const compared = versions.map(({ release, files }) => {
     const named = [...sums].filter(([file]) => file in files);
     const same = named.filter(([file, sum]) => files[file].split(' ').includes(sum)).length;
     const missing = Object.keys(files).length - named.length;
-    // A formatter may have changed every file.
+    // A formatter may have changed every checksum. So the files also count as a kit if most names
+    // match, and one file contains text that is typical of a kit.
     const isKit =
       same > 0 ||
-      (named.length > missing && named.some(([file]) => readsLikeKit(join(root, file))));
+      (named.length > missing && named.some(([file]) => containsKitText(join(root, file))));
     return { release, isKit, likeness: same + named.length - missing };
   });
   return compared
@@ -163,6 +187,6 @@ function likeliestRelease(
     .at(0)?.release;
 }
 
-function readsLikeKit(path: string): boolean {
+function containsKitText(path: string): boolean {
   return /whitewater|function adapterFor\b/i.test(textAt(path) ?? '');
 }

@@ -1,38 +1,39 @@
-// Which files of a project are the kit's, and the stamp that says which release wrote them.
+// Tells a kit's files from the user's, and reads and writes the kit's stamp file, which records the
+// release that wrote the kit and the checksums of its files.
 
 import { createHash } from 'node:crypto';
 import { packageVersion } from '../../system/version.ts';
 import type { Language } from './languages.ts';
 import { textAt } from './write.ts';
 
-/** By the path in the folder that holds the kit. */
+/** The checksum of each file, by its path relative to the folder that holds the kit. */
 export type Checksums = Readonly<Record<string, string>>;
 
-export interface Stamp {
-  /** Its folder in adapters/. */
+export interface KitStamp {
+  /** The name of the kit's folder in adapters/, such as `go`. */
   readonly kit: string;
   readonly release: string;
   readonly files: Checksums;
 }
 
-/** Cannot leave its folder, on any system. */
+/** Matches a relative path that cannot escape its folder on any operating system. */
 const PLAIN_PATH = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;
 
 export function isKitPath({ kitFolders, shims = [] }: Language, file: string): boolean {
   return shims.includes(file) || kitFolders.some((folder) => file.startsWith(`${folder}/`));
 }
 
-/** It is inside the kit, so that a copy of the kit has it too. */
+/** The path of the stamp file. It is inside the kit, so that a copy of the kit has it too. */
 export function stampPath({ kitFolders }: Language): string {
   return `${kitFolders[0]}/whitewater-kit.json`;
 }
 
-/** Adds the stamp for those of the files that are the kit's. */
-export function stamped(
+/** Returns the files plus a stamp file, which has the checksums of those that belong to the kit. */
+export function withStamp(
   language: Language,
   files: readonly [string, string][],
 ): [string, string][] {
-  const stamp: Stamp = {
+  const stamp: KitStamp = {
     kit: language.folder,
     release: packageVersion(),
     files: checksumsOf(files.filter(([file]) => isKitPath(language, file))),
@@ -40,17 +41,17 @@ export function stamped(
   return [...files, [stampPath(language), `${JSON.stringify(stamp, null, 2)}\n`]];
 }
 
-/** Undefined if it is missing or damaged. */
-export function stampAt(path: string): Stamp | undefined {
-  const { kit, release, files } = objectAt(path);
+/** Reads a stamp file. Undefined if it is missing or damaged. */
+export function stampAt(path: string): KitStamp | undefined {
+  const { kit, release, files } = readJsonObject(path);
   const isRelease = typeof release === 'string' && /^\d+\.\d+\.\d[\w.+-]*$/.test(release);
   return typeof kit === 'string' && isRelease && areChecksums(files)
     ? { kit, release, files }
     : undefined;
 }
 
-/** Empty unless the file holds a JSON object. */
-export function objectAt(path: string): Readonly<Record<string, unknown>> {
+/** Reads a JSON object from a file. Returns an empty object if that fails. */
+export function readJsonObject(path: string): Readonly<Record<string, unknown>> {
   try {
     return { ...(JSON.parse(textAt(path) ?? '') as object) };
   } catch {
@@ -70,13 +71,13 @@ export function checksumsOf(files: Iterable<readonly [string, string]>): Checksu
   return Object.fromEntries(sorted.map(([file, text]) => [file, checksumOf(text)]));
 }
 
-/** Empty if there is no text file that can be read. */
+/** The checksum of a text file, or an empty string if the file cannot be read. */
 export function checksumAt(path: string): string {
   const text = textAt(path);
   return text === undefined ? '' : checksumOf(text);
 }
 
-/** Line endings do not count, because git changes them. */
+/** A short checksum of a text. It ignores CRLF versus LF, because Git changes line endings. */
 export function checksumOf(text: string): string {
   return createHash('sha256').update(text.replaceAll('\r\n', '\n')).digest('hex').slice(0, 12);
 }

@@ -1,79 +1,100 @@
-// The projects that `init` writes. Each is a copy of a folder in adapters/, where it builds as it is,
-// and of that kit's pages in docs/kits/.
+// Describes the project that `init` writes for each language. A project is a copy of a folder in
+// adapters/, which builds unchanged, and of that kit's pages in docs/kits/.
 
 import { posix } from 'node:path';
+import { setupGoStepFor } from './own-go.ts';
 
-/** A program that must be installed. */
-export interface Tool {
+/** A tool that must be installed to build a kit, such as a compiler. */
+export interface BuildTool {
   readonly name: string;
-  /** Prints its version. */
+  /** The command that prints the tool's version. */
   readonly command: readonly [program: string, ...words: string[]];
   /** The oldest version that works. */
   readonly needed: string;
   readonly from: string;
-  /** Another way, for a version that is too old but can download a newer one. */
+  /**
+   * Advice for a tool that is older than `needed` but at least version `since`, from which on it
+   * can download a newer version of itself.
+   */
   readonly download?: { readonly since: string; readonly advice: string };
 }
 
-/** An adapter in a project. Its commands run in the project's folder. */
-export interface Program {
-  /** The libraries that it is for. */
+/** An example adapter that `init` writes. Its commands run in the project's folder. */
+export interface ExampleAdapter {
+  /** The kind of library that this adapter suits, as a phrase. */
   readonly for: string;
-  /** The file in which to connect one. */
+  /** The file that the user edits to connect a library. */
   readonly edit: string;
   readonly build?: string;
   readonly adapter: string;
 }
 
-interface Commands {
-  /** Needed once, before the first build. */
+interface AdapterCommands {
+  /** The command that installs dependencies. It is needed once, before the first build. */
   readonly install?: string;
   readonly build?: string;
   readonly adapter: string;
 }
 
 export interface Language {
-  /** In adapters/. */
+  /** The name of the kit's folder in adapters/. */
   readonly folder: string;
-  readonly tools: readonly Tool[];
-  /** What the kit needs, and why, if it does not work on a system. */
+  readonly tools: readonly BuildTool[];
+  /** If the kit does not work on a platform, returns the system that it needs, and why. */
   readonly lacks?: (platform: NodeJS.Platform) => string | undefined;
-  /** The first one is a black box. The workflows, the next command and the README's steps use it. */
-  readonly programs: readonly [Program, ...Program[]];
   /**
-   * The commands of `programs[0]` for the project file, which runs them without a shell. `below` is
-   * the kit's folder, or empty.
+   * The example adapters. The first is a black-box adapter, which the workflows, the suggested next
+   * command and the README's steps use.
    */
-  readonly commands: (below: string) => Commands;
-  /** For the project file. They also cover a library around the kit's folder. */
+  readonly programs: readonly [ExampleAdapter, ...ExampleAdapter[]];
+  /**
+   * Returns the commands that install, build and start the first example adapter. They go into the
+   * project file, and run without a shell. `below` is the kit's subfolder, or empty.
+   */
+  readonly commands: (below: string) => AdapterCommands;
+  /** The `sources` globs of the project file. They also match a library above the kit's folder. */
   readonly sources: readonly string[];
-  /** Shows that a folder has this kit. */
+  /** A file whose presence shows that a folder has this kit. */
   readonly kitFile: string;
-  /** The kit itself, which `--update` replaces. The examples and build files become the user's. */
+  /**
+   * The folders of the kit itself, which `--update` replaces. The examples and build files belong
+   * to the user.
+   */
   readonly kitFolders: readonly [string, ...string[]];
-  /** Files outside those folders that only lead to the kit. Not every project has them. */
+  /** Files outside `kitFolders` that only re-export the kit. Not every project has them. */
   readonly shims?: readonly string[];
-  /** Files of a project that the kit would disturb without replacing them: another build, or a module's name. */
+  /**
+   * Names that make `init` put the kit into a subfolder, although it would not overwrite them:
+   * files of another build system, or modules with the same name as one of ours.
+   */
   readonly clashes?: readonly string[];
-  /** What the builds write. */
+  /** The build outputs, as lines of .gitignore. */
   readonly ignored: readonly string[];
-  /** The step of the workflow that installs the tools. */
-  readonly setUp?: string;
-  /** The example of `--server`, in `SERVER_FOLDER`. Its fields replace those of the language. */
-  readonly server?: Pick<Program, 'edit'> &
+  /** The step of a GitHub workflow that installs the language's tools. */
+  readonly setUp?: string | undefined;
+  /**
+   * If the project in `folder` names a supported version of the language's tools, returns a
+   * workflow step that installs that version. The step replaces `setUp`.
+   */
+  readonly ownSetUp?: (folder: string) => string | undefined;
+  /**
+   * The example server that `init --server` writes into `SERVER_FOLDER`. Its fields override the
+   * language's fields of the same name.
+   */
+  readonly server?: Pick<ExampleAdapter, 'edit'> &
     Pick<Language, 'commands'> &
     Partial<Pick<Language, 'lacks'>> & {
-      /** Shows that a kit can run servers. */
+      /** A path that exists only in kits that can run servers. */
       readonly kitPart: string;
     };
 }
 
-/** In a kit's folder: a server with real sockets, and its adapter. */
+/** The subfolder of a kit with the example server, which uses real sockets, and its adapter. */
 export const SERVER_FOLDER = 'server/';
 
-const TICKED = 'a library that is driven by ticks and messages';
-const PLAIN = 'a library with asynchronous writes, like etcd’s raft';
-const GO: Tool = {
+const TICK_DRIVEN_LIBRARY = 'a library that is driven by ticks and messages';
+const ASYNC_WRITE_LIBRARY = 'a library with asynchronous writes, like etcd’s raft';
+const GO: BuildTool = {
   name: 'Go',
   command: ['go', 'version'],
   needed: '1.22',
@@ -81,7 +102,7 @@ const GO: Tool = {
   download: {
     since: '1.21',
     advice:
-      'or let Go download it: add the line `toolchain go1.26.8` to go.mod, and to go.work if you have one. If you build without that line, Go may download 1.22 by itself',
+      'or let Go download it: add the line `toolchain go1.27.5` to go.mod, and to go.work if you have one. If you build without that line, Go may download 1.22 by itself',
   },
 };
 
@@ -90,7 +111,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     folder: 'go',
     tools: [GO],
     programs: [
-      { for: TICKED, edit: 'main.go', build: 'go build -o bin/adapter', adapter: 'bin/adapter' },
+      {
+        for: TICK_DRIVEN_LIBRARY,
+        edit: 'main.go',
+        build: 'go build -o bin/adapter',
+        adapter: 'bin/adapter',
+      },
       {
         for: 'a Raft with goroutines, such as a course’s',
         edit: 'lab/raft',
@@ -107,6 +133,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     kitFolders: ['protocol', 'blocking', 'folder', 'goroutines', 'sockets'],
     ignored: ['bin/'],
     setUp: "uses: actions/setup-go@v6\n  with: { go-version: '1.26', cache: false }",
+    ownSetUp: setupGoStepFor,
     server: {
       edit: 'server/adapter.go',
       kitPart: 'sockets',
@@ -127,7 +154,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
     ],
     programs: [
       {
-        for: `${TICKED}, or one on tokio`,
+        for: `${TICK_DRIVEN_LIBRARY}, or one on tokio`,
         edit: 'src/main.rs',
         build: 'cargo build --release',
         adapter: 'target/release/whitewater-adapter',
@@ -184,7 +211,7 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         edit: 'adapter.py',
         adapter: 'python3 adapter.py',
       },
-      { for: PLAIN, edit: 'plain_adapter.py', adapter: 'python3 plain_adapter.py' },
+      { for: ASYNC_WRITE_LIBRARY, edit: 'plain_adapter.py', adapter: 'python3 plain_adapter.py' },
       {
         for: 'a library that uses asyncio',
         edit: 'asyncio_adapter.py',
@@ -217,11 +244,12 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
         build: 'npm install && npm run build',
         adapter: 'node dist/src/adapter.js',
       },
-      { for: PLAIN, edit: 'adapter.mjs', adapter: 'node main.mjs' },
+      { for: ASYNC_WRITE_LIBRARY, edit: 'adapter.mjs', adapter: 'node main.mjs' },
     ],
     commands: (below) => {
       const npm = `npm${below && ` --prefix ${below}`}`;
-      // In a subfolder, `dist` mirrors the whole project.
+      // With the kit in a subfolder, tsc compiles the whole project into `dist`, so the subfolder's
+      // name appears twice in the path.
       const adapter = `node ${posix.join(below, 'dist', below, 'src/adapter.js')}`;
       return { install: `${npm} install`, build: `${npm} run build`, adapter };
     },
@@ -267,7 +295,10 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
   },
 };
 
-/** The language with its server's adapter as the only program. Undefined if its kit carries no sockets. */
+/**
+ * Returns the language with the server's adapter as its only program. Undefined if the kit does not
+ * support servers.
+ */
 export function languageForServer(language: Language): Language | undefined {
   if (language.server === undefined) return undefined;
   const { edit, ...replaced } = language.server;
@@ -275,7 +306,7 @@ export function languageForServer(language: Language): Language | undefined {
   return {
     ...language,
     ...replaced,
-    programs: [{ ...program, ...stepsOf(replaced.commands('')) }],
+    programs: [{ ...program, ...buildAndStartCommands(replaced.commands('')) }],
   };
 }
 
@@ -283,24 +314,31 @@ export function isForServer({ programs, server }: Language): boolean {
   return server !== undefined && programs[0].edit.endsWith(server.edit);
 }
 
-function stepsOf({ install, build, adapter }: Commands): Pick<Program, 'build' | 'adapter'> {
+function buildAndStartCommands({
+  install,
+  build,
+  adapter,
+}: AdapterCommands): Pick<ExampleAdapter, 'build' | 'adapter'> {
   const steps = [install ?? [], build ?? []].flat();
   return { ...(steps.length > 0 && { build: steps.join(' && ') }), adapter };
 }
 
-/** One command a line, because Windows PowerShell has no `&&`. */
-export function linesOf(commands: string): string[] {
+/** Splits commands at `&&` into one per line, because Windows PowerShell has no `&&`. */
+export function splitCommands(commands: string): string[] {
   return commands.split(' && ');
 }
 
-/** Windows starts only programs that end in `.exe`, and its Python has no `python3`. */
-export function languageOn(platform: NodeJS.Platform, language: Language): Language {
+/**
+ * Adapts the language's commands to a platform. Windows starts only programs that end in `.exe`,
+ * and has `python` instead of `python3`.
+ */
+export function languageForPlatform(platform: NodeJS.Platform, language: Language): Language {
   if (platform !== 'win32') return language;
   const fitted = (command: string): string =>
     command.replace(/\bbin\/\w+/, '$&.exe').replace(/^python3\b/, 'python');
-  const programOn = <Some extends Commands>(some: Some): Some => ({
+  const programOn = <Some extends AdapterCommands>(some: Some): Some => ({
     ...some,
-    // There, npm 10 takes `--prefix` for a global install of the current folder.
+    // On Windows, npm 10 treats `--prefix` as a global install of the current folder.
     ...(some.install !== undefined && {
       install: some.install.replace(
         /^npm --prefix (\S+) install$/,
@@ -323,21 +361,21 @@ export function languageOn(platform: NodeJS.Platform, language: Language): Langu
 }
 
 /**
- * The language with paths and commands for the folder above its kit. It keeps only `programs[0]`,
- * because the other programs have no commands for that folder.
+ * Returns the language with its paths and commands rewritten for a kit in the subfolder `below`.
+ * Only the first example adapter is kept, because the others' commands cannot be rewritten.
  */
-export function languageBelow(below: string, language: Language): Language {
+export function languageInSubfolder(below: string, language: Language): Language {
   if (below === '') return language;
   const [first] = language.programs;
-  const steps = stepsOf(language.commands(below));
+  const steps = buildAndStartCommands(language.commands(below));
   return {
     ...language,
     programs: [{ ...first, edit: `${below}/${first.edit}`, ...steps }],
   };
 }
 
-/** Other names that people will try. */
-export const ALIASES: Readonly<Record<string, string>> = {
+/** Other names that `init` accepts for the languages. */
+export const LANGUAGE_ALIASES: Readonly<Record<string, string>> = {
   'c++': 'c',
   cpp: 'c',
   golang: 'go',

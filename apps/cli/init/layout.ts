@@ -1,51 +1,58 @@
-// Where the kit and its example go. In a project that has code of its own, they get a subfolder, where they build as they are.
+// Decides where the kit and its example go. In a project that has code of its own, they get a
+// subfolder, in which they build unchanged.
 
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { ADAPTER_FOLDER } from '../../system/project-search.ts';
 import { isForServer, type Language, SERVER_FOLDER } from './languages.ts';
-import { ALONE, FIRST_TEST, GUIDE, kitFiles, type Layout } from './project.ts';
-import { hasText, isTaken, textAt } from './write.ts';
+import { TOP_LEVEL_LAYOUT, FIRST_TEST, GUIDE, kitFiles, type KitLayout } from './project.ts';
+import { hasText, isPathTaken, textAt } from './write.ts';
 
-/** The kit's README, where a project has its own. */
-export const OTHER_README = 'ADAPTER.md';
+/** The file name for the kit's README if the project already has a README.md. */
+export const FALLBACK_README_NAME = 'ADAPTER.md';
 
 /**
- * Without a project file, scripts name the adapter by its path, such as `adapter.py`. So then the kit
- * moves into a subfolder only if something is in its way.
+ * Chooses whether the kit goes into `folder` itself or into a subfolder. Without a project file,
+ * the user's scripts name the adapter by a path such as `adapter.py`, so the kit then goes into a
+ * subfolder only if one of its files conflicts with an existing file.
  */
-export function layoutIn(folder: string, language: Language, hasConfig: boolean): Layout {
+export function layoutIn(folder: string, language: Language, hasConfig: boolean): KitLayout {
   const has = (...path: string[]): boolean => existsSync(join(folder, ...path));
-  // Writing will say what is wrong if it is no folder.
-  if (!has('.') || !statSync(folder).isDirectory()) return ALONE;
+  // If the path is not a folder, `writeProject` reports the error later.
+  if (!has('.') || !statSync(folder).isDirectory()) return TOP_LEVEL_LAYOUT;
   const kit = kitFiles(language);
   const differing = [...kit].flatMap(([file, text]) =>
-    isTaken(join(folder, file)) && !hasText(join(folder, file), text) ? file : [],
+    isPathTaken(join(folder, file)) && !hasText(join(folder, file), text) ? file : [],
   );
-  const hasOwnReadme = has(language.kitFile) ? has(OTHER_README) : differing.includes('README.md');
-  const here = { below: '', readme: hasOwnReadme ? OTHER_README : 'README.md' };
+  const hasOwnReadme = has(language.kitFile)
+    ? has(FALLBACK_README_NAME)
+    : differing.includes('README.md');
+  const here = { below: '', readme: hasOwnReadme ? FALLBACK_README_NAME : 'README.md' };
   const inTheWay = differing.filter((file) => !['README.md', '.gitignore'].includes(file));
   if (has(language.kitFile)) return { ...here, isEdited: inTheWay.length > 0 };
   const fits = inTheWay.every((file) => file === 'package.json' && isEmptyPackage(folder));
   const clashes = !fits || language.clashes?.some((file) => has(file)) === true;
   const hasKitBelow =
-    has(ADAPTER_FOLDER, language.kitFile) && !isProject(join(folder, ADAPTER_FOLDER));
+    has(ADAPTER_FOLDER, language.kitFile) && !isSeparateProject(join(folder, ADAPTER_FOLDER));
   if (!clashes && !hasKitBelow && !(hasConfig && hasCode(folder))) return here;
 
   for (let count = 1; ; count++) {
     const below = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
-    if (!isTaken(join(folder, below))) return { below, readme: 'README.md' };
-    // A kit from `--server` lacks the other examples.
+    if (!isPathTaken(join(folder, below))) return { below, readme: 'README.md' };
+    // A kit from `--server` lacks the library examples, so a library project cannot reuse it.
     const isOnlyForServer = has(below, SERVER_FOLDER) && !has(below, language.programs[0].edit);
     if (isOnlyForServer && !isForServer(language)) continue;
-    if (has(below, language.kitFile) && !isProject(join(folder, below)))
+    if (has(below, language.kitFile) && !isSeparateProject(join(folder, below)))
       return { below, readme: 'README.md', isEdited: true };
   }
 }
 
-/** Whether a subfolder is a separate project, whose kit is not reused. Otherwise, its guide links upwards. */
-function isProject(folder: string): boolean {
+/**
+ * Whether a subfolder is a separate project, whose kit must not be reused. The sign is that its
+ * guide does not link to the first test in the parent folder.
+ */
+function isSeparateProject(folder: string): boolean {
   return textAt(join(folder, GUIDE))?.includes(`](../${FIRST_TEST})`) === false;
 }
 
@@ -60,7 +67,10 @@ function hasCode(cwd: string): boolean {
   return globSync(code, { cwd, ignore, followSymbolicLinks: false }).length > 0;
 }
 
-/** As after `npm init`. Making it a package of modules that tsc builds then breaks nothing. */
+/**
+ * Whether the npm package has no code and no build, as after `npm init`. Turning such a package
+ * into ES modules that tsc builds breaks nothing.
+ */
 function isEmptyPackage(cwd: string): boolean {
   if (/"(build|workspaces)"\s*:/.test(textAt(join(cwd, 'package.json')) ?? '"build":'))
     return false;

@@ -7,16 +7,20 @@ import { isKitPath } from './kit.ts';
 import type { Language } from './languages.ts';
 import { kitPages } from './pages.ts';
 
-/** What builds leave behind, the kits' tests and linters, the guides, and a name from 0.5.0. */
-const LEFT_OUT =
+/**
+ * Matches the names that are not copied into a project: build outputs, the kits' tests and linter
+ * settings, the code for `lab` and for the guides, and `protocol.mjs`, which only projects of
+ * release 0.5.0 import.
+ */
+const NAMES_NOT_COPIED =
   /^(\.(?!cargo$).*|target|bin|build|dist|node_modules|__pycache__|tests?|course|guides|.*_test\.go|ruff\.toml|lint-requirements\.txt|protocol\.mjs)$/;
 
-/** The kit alone, with its pages. */
+/** The kit's files and documentation pages, by path, without the examples. */
 export function packagedKit(language: Language): Map<string, string> {
   const { folder, kitFolders, shims = [] } = language;
   const root = join(packageRoot(), 'adapters', folder);
   return new Map([
-    ...kitFolders.flatMap((one) => copies(root, one)),
+    ...kitFolders.flatMap((one) => readTree(root, one)),
     ...kitPages(folder).filter(([file]) => isKitPath(language, file)),
     ...shims.map((file) => [file, readFileSync(join(root, file), 'utf8')] as const),
   ]);
@@ -28,16 +32,16 @@ export function packagedProject(
   omitted?: RegExp,
 ): [path: string, text: string][] {
   const root = join(packageRoot(), 'adapters', folder);
-  return [...kitPages(folder, omitted), ...copies(root, '', omitted)];
+  return [...kitPages(folder, omitted), ...readTree(root, '', omitted)];
 }
 
-function copies(root: string, folder: string, omitted?: RegExp): [path: string, text: string][] {
+function readTree(root: string, folder: string, omitted?: RegExp): [path: string, text: string][] {
   return readdirSync(join(root, folder), { withFileTypes: true })
-    .filter(({ name }) => !LEFT_OUT.test(name))
+    .filter(({ name }) => !NAMES_NOT_COPIED.test(name))
     .flatMap((entry) => {
       const path = posix.join(folder, entry.name);
       if (omitted?.test(path)) return [];
-      if (entry.isDirectory()) return copies(root, path, omitted);
+      if (entry.isDirectory()) return readTree(root, path, omitted);
       return [[path, readFileSync(join(root, path), 'utf8')]];
     });
 }

@@ -1,4 +1,5 @@
-// The manual's pages about the kits, which `init` also writes into a project, beside the code that they describe.
+// The manual's pages about the kits. `init` also copies them into a project, beside the code that
+// they describe.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -6,7 +7,10 @@ import { packageRoot } from '../../system/version.ts';
 
 const FOLDER = 'docs/kits';
 
-/** By the kit's folder in adapters/, and then by the page's name in `FOLDER`: its path in a project. */
+/**
+ * Where each kit's manual pages are copied to in a project, by the kit's folder and the page's file
+ * name.
+ */
 const PAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   c: { 'c.md': 'README.md' },
   go: {
@@ -21,17 +25,21 @@ const PAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   rust: { 'rust.md': 'README.md' },
 };
 
-/** A kit's pages, by their paths in a project. `omitted` matches the paths that the project lacks. */
+/** A kit's pages, by their paths in a project. `omitted` matches paths that the project lacks. */
 export function kitPages(kit: string, omitted?: RegExp): [path: string, text: string][] {
   return Object.entries(PAGES[kit]).flatMap(([name, path]) => {
     const file = join(packageRoot(), FOLDER, name);
-    // Container images often prune the docs of packages, and every command with an adapter reads its kit.
+    // A missing page is no error: container images often prune the docs of packages, and every
+    // command with an adapter may read the packaged kit.
     if (omitted?.test(path) || !existsSync(file)) return [];
     return [[path, withProjectLinks(readFileSync(file, 'utf8'), path, kit, omitted)]];
   });
 }
 
-/** A link leads to the project's copy of its target. If there is none, it becomes the target's path in the package. */
+/**
+ * Rewrites a page's links to point to the project's copies of their targets. A link without such a
+ * copy becomes plain text with the target's path in Whitewater's package.
+ */
 function withProjectLinks(page: string, path: string, kit: string, omitted?: RegExp): string {
   const links = /\[([^\]]+)\]\((\.\.\/[^)#]+|[\w-]+\.md)(#[^)]+)?\)/g;
   return page.replace(links, (_, text: string, target: string, anchor: string = '') => {

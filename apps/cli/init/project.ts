@@ -6,60 +6,62 @@ import { PROJECT_FILE, projectFileText } from '../../system/project-file.ts';
 import { packageRoot } from '../../system/version.ts';
 import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { shellQuoted } from '../../../sim/view/index.ts';
-import { stamped } from './kit.ts';
+import { withStamp } from './kit.ts';
 import {
   isForServer,
   type Language,
-  languageBelow,
-  languageOn,
-  linesOf,
-  type Program,
+  languageInSubfolder,
+  languageForPlatform,
+  splitCommands,
+  type ExampleAdapter,
   SERVER_FOLDER,
 } from './languages.ts';
 import { packagedProject } from './packaged.ts';
 import { NIGHTLY_WORKFLOW, packageFile, PUSH_WORKFLOW, workflows } from './workflows.ts';
 
-/** The example Rafts and adapters for libraries, which a server's project does not need. */
-const FOR_LIBRARIES = /^([^/]+\.(go|py|mjs)$|(raft|lab|src)(\/|$)|README\.md)/;
+/** Matches the example Rafts and adapters for libraries, which a server's project does not need. */
+const LIBRARY_EXAMPLE_PATHS = /^([^/]+\.(go|py|mjs)$|(raft|lab|src)(\/|$)|README\.md)/;
 
 export const FIRST_TEST = 'scenarios/first.raft';
 
 export const GUIDE = 'WHITEWATER.md';
 
-/** The lines of .gitignore for what commands write. */
+/** The lines of .gitignore for the folders that Whitewater's commands write. */
 export const IGNORED_OUTPUT = 'whitewater-out/\nwhitewater-pages/\n';
 
 export const SERVER_GUIDE = 'docs/connecting.md';
 
-/** Where the kit and its example are. */
-export interface Layout {
-  /** Their subfolder, or empty. */
+/** Where in a project the kit and its example adapter are. */
+export interface KitLayout {
+  /** The subfolder of the kit and its example. Empty if they are at the top of the project. */
   readonly below: string;
-  /** The name of their README there. */
+  /** The file name of the kit's README. */
   readonly readme: string;
-  /** Whether they are there from an earlier `init`, and may have been changed since. */
+  /** Whether the kit is already there from an earlier `init`, and may have been edited since. */
   readonly isEdited?: boolean;
 }
 
-export const ALONE: Layout = { below: '', readme: 'README.md' };
+export const TOP_LEVEL_LAYOUT: KitLayout = { below: '', readme: 'README.md' };
 
-/** The text of each file, by its path in the project. The workflows are for Linux on every platform. */
+/**
+ * The text of each file of a new project, by path. The workflows are for Linux on every platform.
+ */
 export function projectFiles(
   language: Language,
   platform = process.platform,
   hasConfig = false,
-  layout = ALONE,
+  layout = TOP_LEVEL_LAYOUT,
 ): Map<string, string> {
   const { below } = layout;
-  const here = languageOn(platform, language);
+  const here = languageForPlatform(platform, language);
   const { build, adapter } = here.commands(below);
   const { install } = language.commands(below);
-  const [onLinux] = languageBelow(below, language).programs;
+  const [onLinux] = languageInSubfolder(below, language).programs;
   const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
   return new Map([
-    // An existing kit keeps its files. It only gets the script that `build` names, which a kit of
-    // an earlier release may lack, and the server's example.
-    ...placed(
+    // A kit that is already installed keeps its files. It only gains the example server, and the
+    // script that the project file's `build` runs, which a kit of an earlier release may lack.
+    ...placedInLayout(
       isForServer(language) ? serverFiles(language) : kitFiles(language),
       language,
       layout,
@@ -76,20 +78,20 @@ export function projectFiles(
       ...(hasConfig && adapter === onLinux.adapter ? { build: install } : onLinux),
       ...(!hasConfig && { suiteEdition: NEWEST_EDITION }),
     }),
-    ...firstFiles(),
-    [posix.join(below, GUIDE), guide(languageBelow(below, here), hasConfig, layout)],
+    ...firstTestFiles(),
+    [posix.join(below, GUIDE), guide(languageInSubfolder(below, here), hasConfig, layout)],
     ...(hasConfig ? [[PROJECT_FILE, projectFileText(config)] as const] : []),
   ]);
 }
 
-/** The kit and its example, by their paths in their own folder. */
+/** The files of the kit and its example, by their paths relative to the kit's own folder. */
 export function kitFiles(language: Language): Map<string, string> {
   const all = packagedProject(language);
   return new Map(all.filter(([file]) => isForServer(language) || !file.startsWith(SERVER_FOLDER)));
 }
 
 function serverFiles(language: Language): Map<string, string> {
-  const all = packagedProject(language, FOR_LIBRARIES);
+  const all = packagedProject(language, LIBRARY_EXAMPLE_PATHS);
   const readme = `# Connect your Raft server
 
 \`${SERVER_FOLDER}\` has a small example server. Edit its adapter, \`${language.programs[0].edit}\`, so that it starts your server.
@@ -98,38 +100,39 @@ The steps are in \`${SERVER_GUIDE}\` in Whitewater's package, which is usually i
   return new Map([...all, ['README.md', readme]]);
 }
 
-function placed(
+function placedInLayout(
   kit: Map<string, string>,
   language: Language,
-  { below, readme }: Layout,
+  { below, readme }: KitLayout,
 ): [path: string, text: string][] {
   if (below !== '') kit.set('.gitignore', `${language.ignored.join('\n')}\n`);
   const fitted = [...kit].map(([file, text]): [string, string] => [
     file === 'README.md' ? readme : file,
     file === 'tsconfig.json' && below !== ''
-      ? reachingUp(text)
+      ? withParentSources(text)
       : text.replaceAll('](../README.md', `](../${readme}`),
   ]);
-  return stamped(language, fitted).map(([file, text]) => [posix.join(below, file), text]);
+  return withStamp(language, fitted).map(([file, text]) => [posix.join(below, file), text]);
 }
 
 /**
- * Lets the adapter import the sources in the folder above. Both package.json files are copied to `dist`, so that each
- * compiled file stays the kind of module that it was. They are not in `files`, because the one above may be missing.
+ * Edits tsconfig.json so that the adapter can import sources from the parent folder. Both
+ * package.json files are copied to `dist`, so that each compiled file keeps its module type. They
+ * are in `include`, not `files`, because the parent's may be missing.
  */
-function reachingUp(tsconfig: string): string {
+function withParentSources(tsconfig: string): string {
   return tsconfig
     .replace('"rootDir": "."', '"rootDir": ".."')
     .replace('"include": [', '$&"package.json", "../package.json", ');
 }
 
-/** What a project without an adapter has. */
-export function firstFiles(): Map<string, string> {
+/** The files that `init` writes without a language: only the first test. */
+export function firstTestFiles(): Map<string, string> {
   return new Map([[FIRST_TEST, readFileSync(join(packageRoot(), 'adapters/first.raft'), 'utf8')]]);
 }
 
-/** The words after `whitewater` that test an adapter, in the order in which to use them. */
-export function checksOf({ adapter }: Program, hasConfig = false): string[] {
+/** The arguments of the `whitewater` commands that test an adapter, in the recommended order. */
+export function adapterTestCommands({ adapter }: ExampleAdapter, hasConfig = false): string[] {
   if (hasConfig) return ['check-adapter', 'run scenarios', 'suite', 'fuzz --minutes 5'];
   const option = `--adapter ${shellQuoted(adapter)}`;
   return [
@@ -141,10 +144,11 @@ export function checksOf({ adapter }: Program, hasConfig = false): string[] {
 }
 
 /**
- * What to type before the checks of `programs[at]`. With a project file, Whitewater builds
- * `programs[0]` itself.
+ * Returns the commands that the user must type before testing the example adapter `programs[at]`.
+ * With a project file, Whitewater builds the first adapter itself, so only its install step is
+ * left.
  */
-export function stepsBefore(
+export function buildStepsBeforeTests(
   language: Language,
   at: number,
   hasConfig: boolean,
@@ -152,10 +156,10 @@ export function stepsBefore(
 ): string[] {
   const step =
     hasConfig && at === 0 ? language.commands(below).install : language.programs[at].build;
-  return step === undefined ? [] : linesOf(step);
+  return step === undefined ? [] : splitCommands(step);
 }
 
-function guide(language: Language, hasConfig: boolean, layout: Layout): string {
+function guide(language: Language, hasConfig: boolean, layout: KitLayout): string {
   const { programs } = language;
   const { readme } = layout;
   const [up, where] =
@@ -167,9 +171,9 @@ function guide(language: Language, hasConfig: boolean, layout: Layout): string {
       ]
     : ['', 'add `--known known.json --update-known`'];
   const sections = programs.map((program, at) => {
-    const checks = checksOf(program, hasConfig && at === 0);
+    const checks = adapterTestCommands(program, hasConfig && at === 0);
     const commands = [
-      stepsBefore(language, at, hasConfig, layout.below),
+      buildStepsBeforeTests(language, at, hasConfig, layout.below),
       checks.map((one) => `whitewater ${one}`),
     ];
     const lines = commands.flat().map((command) => `$ ${command}\n`);

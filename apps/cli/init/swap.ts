@@ -1,6 +1,7 @@
-// Replaces several files, all or none. The new texts are written aside first. Then the old files are
-// moved out and the new ones in, and a journal lets any later process undo that. Whole folders are not
-// swapped, because they can hold files of the user's.
+// Replaces several files, all or none. The new texts are first written to a work folder. Then the
+// old files are moved out and the new ones in. A journal file lists the files, so that any later
+// process can undo the moves. Whole folders are not swapped, because they can contain the user's
+// files.
 
 import { existsSync, lstatSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
@@ -9,26 +10,32 @@ import { statsOf } from '../../system/code/checksums.ts';
 import { systemReason, UsageError } from '../../system/exit.ts';
 import { makeFolder } from '../../system/files/make-folder.ts';
 import { writeText } from '../../system/files/write.ts';
-import { areChecksums, checksumAt, checksumsOf, isKitPath, objectAt } from './kit.ts';
+import { areChecksums, checksumAt, checksumsOf, isKitPath, readJsonObject } from './kit.ts';
 import { LANGUAGES } from './languages.ts';
-import { isTaken, textAt } from './write.ts';
+import { isPathTaken, textAt } from './write.ts';
 
-/** Exists only during an update, and so is also its lock. */
-const WORK = '.whitewater-update';
-const OWNER = `${WORK}/pid`;
-const JOURNAL = `${WORK}/journal.json`;
-const OLD = `${WORK}/old`;
-const NEW = `${WORK}/new`;
+/**
+ * The folder that holds the old and new files during a kit's update. It exists only then, so it
+ * also serves as a lock.
+ */
+const WORK_FOLDER = '.whitewater-update';
+const PID_FILE = `${WORK_FOLDER}/pid`;
+const UNDO_LIST_FILE = `${WORK_FOLDER}/journal.json`;
+const OLD_FILES_FOLDER = `${WORK_FOLDER}/old`;
+const NEW_FILES_FOLDER = `${WORK_FOLDER}/new`;
 
-export interface Changes {
+export interface KitFileChanges {
   readonly written: ReadonlyMap<string, string>;
   readonly removed: readonly string[];
 }
 
-/** Returns false if it was interrupted. Errors: a `UsageError`. In both cases, the old files are back. */
+/**
+ * Writes and removes a kit's files, and returns true. Returns false if interrupted, and throws a
+ * `UsageError` on failure; in both cases, the old files are restored.
+ */
 export async function swapFiles(
   root: string,
-  { written, removed }: Changes,
+  { written, removed }: KitFileChanges,
   interrupted: AbortSignal,
 ): Promise<boolean> {
   if (written.size + removed.length === 0) return true;
@@ -38,20 +45,22 @@ export async function swapFiles(
   };
   let isOurs = false;
   try {
-    mkdirSync(join(root, WORK));
+    mkdirSync(join(root, WORK_FOLDER));
     isOurs = true;
-    write(join(root, OWNER), String(process.pid));
-    for (const [file, text] of written) write(join(root, NEW, file), text, join(root, file));
-    write(join(root, JOURNAL), JSON.stringify(journal));
+    write(join(root, PID_FILE), String(process.pid));
+    for (const [file, text] of written)
+      write(join(root, NEW_FILES_FOLDER, file), text, join(root, file));
+    write(join(root, UNDO_LIST_FILE), JSON.stringify(journal));
     for (const file of Object.keys(journal))
-      if (existsSync(join(root, file))) move(join(root, file), join(root, OLD, file));
-    for (const file of written.keys()) move(join(root, NEW, file), join(root, file));
-    // A signal that came meanwhile is delivered within one whole turn of the event loop.
+      if (existsSync(join(root, file))) move(join(root, file), join(root, OLD_FILES_FOLDER, file));
+    for (const file of written.keys()) move(join(root, NEW_FILES_FOLDER, file), join(root, file));
+    // Yield for one whole turn of the event loop, so that a pending Ctrl-C is delivered.
     await setImmediate();
     await setImmediate();
     if (interrupted.aborted) return false;
-    // From here on, there is nothing to undo.
-    rmSync(join(root, JOURNAL));
+    // Deleting the list of files to restore commits the update: `rollBackSwap` then only removes
+    // the work folder.
+    rmSync(join(root, UNDO_LIST_FILE));
     return true;
   } catch (error) {
     throw new UsageError(
@@ -59,54 +68,63 @@ export async function swapFiles(
       'the old kit is unchanged; remove the cause, and repeat the command',
     );
   } finally {
-    if (isOurs) undo(root);
+    if (isOurs) rollBackSwap(root);
   }
 }
 
-/** Returns whether a killed update had to be undone. Errors: a `UsageError`, also if it still runs. */
+/**
+ * Undoes an update whose process was killed, and returns whether there was one. Throws a
+ * `UsageError` if the update is still running, or cannot be undone.
+ */
 export function undoKilledSwap(root: string): boolean {
-  if (!existsSync(join(root, WORK)) || linkOnPath(root, WORK) !== undefined) return false;
-  const owner = Number(textAt(join(root, OWNER)));
+  if (!existsSync(join(root, WORK_FOLDER)) || linkOnPath(root, WORK_FOLDER) !== undefined)
+    return false;
+  const owner = Number(textAt(join(root, PID_FILE)));
   if (owner > 0 && owner !== process.pid && isRunning(owner)) {
     throw new UsageError(
       `process ${owner} seems to be updating the kit in ${root}`,
-      `wait for it; if it is another program, delete the file ${join(root, OWNER)} and repeat the command`,
+      `wait for it; if it is another program, delete the file ${join(root, PID_FILE)} and repeat the command`,
     );
   }
-  return undo(root);
+  return rollBackSwap(root);
 }
 
-/** Can itself be killed and repeated. */
-function undo(root: string): boolean {
-  const journal = objectAt(join(root, JOURNAL));
+/**
+ * Rolls back a kit's update: restores the files listed in `UNDO_LIST_FILE`, and removes the work
+ * folder. Returns whether any file was listed. It is safe to repeat if it is killed.
+ */
+function rollBackSwap(root: string): boolean {
+  const journal = readJsonObject(join(root, UNDO_LIST_FILE));
   const files = areChecksums(journal) ? Object.entries(journal) : [];
   try {
     for (const [file, sum] of files) {
-      // The journal may have come with somebody else's repository.
+      // The list of files to restore is untrusted: it may have come with somebody else's
+      // repository.
       if (!Object.values(LANGUAGES).some((language) => isKitPath(language, file))) continue;
-      if ((linkOnPath(root, file) ?? linkOnPath(root, `${OLD}/${file}`)) !== undefined) continue;
-      const [path, old] = [join(root, file), join(root, OLD, file)];
-      // A file that was edited since then stays.
+      if ((linkOnPath(root, file) ?? linkOnPath(root, `${OLD_FILES_FOLDER}/${file}`)) !== undefined)
+        continue;
+      const [path, old] = [join(root, file), join(root, OLD_FILES_FOLDER, file)];
+      // Remove the new file only if nobody has edited it since the update.
       if (checksumAt(path) === sum) rmSync(path);
-      if (existsSync(old) && !isTaken(path)) move(old, path);
+      if (existsSync(old) && !isPathTaken(path)) move(old, path);
     }
-    rmSync(join(root, WORK), { recursive: true, force: true });
+    rmSync(join(root, WORK_FOLDER), { recursive: true, force: true });
   } catch (error) {
     throw new UsageError(
       `cannot clean up after the update of the kit in ${root}: ${systemReason(error, 'write')}`,
-      `keep ${WORK}, which may hold old files; remove the cause, and repeat the command`,
+      `keep ${WORK_FOLDER}, which may hold old files; remove the cause, and repeat the command`,
     );
   }
   return files.length > 0;
 }
 
-/** The file, or the one of its folders below `root`, that is a symbolic link. */
+/** The first symbolic link among `file` and its parent folders below `root`, if any. */
 export function linkOnPath(root: string, file: string): string | undefined {
   if (file === '.') return undefined;
   try {
     if (lstatSync(join(root, file)).isSymbolicLink()) return file;
   } catch {
-    // One of its folders can still be a link.
+    // The file is missing, but one of its parent folders can still be a link.
   }
   return linkOnPath(root, posix.dirname(file));
 }

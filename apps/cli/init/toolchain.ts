@@ -3,20 +3,21 @@
 import { spawnSync } from 'node:child_process';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import type { Tool } from './languages.ts';
+import type { BuildTool } from './languages.ts';
 
 export interface ToolResult {
   readonly tool: string;
   readonly needed: string;
   readonly found: string | null;
-  /** What is wrong, and what to do about it. */
+  /** What is wrong with the tool, and what to do about it. Absent if the tool is usable. */
   readonly problem?: string;
 }
 
-export function checkTool({ name, command, needed, from, download }: Tool): ToolResult {
+export function checkTool({ name, command, needed, from, download }: BuildTool): ToolResult {
   const [program, ...words] = command;
-  // Not in the user's folder, where a project's files can make a tool download another version.
-  const { stdout, stderr, status, error } = runner()(program, words, {
+  // Run outside the user's folder, where a project's files can make a tool download another
+  // version.
+  const { stdout, stderr, status, error } = platformSpawnSync()(program, words, {
     cwd: tmpdir(),
     encoding: 'utf8',
     timeout: 60_000,
@@ -24,7 +25,7 @@ export function checkTool({ name, command, needed, from, download }: Tool): Tool
   const versions = /\d+(\.\d+)+/.exec(stdout + stderr) ?? /\b\d+\b/.exec(stdout + stderr);
   const found = status === 0 ? (versions?.[0] ?? null) : null;
   const result = { tool: program, needed, found };
-  // Numbers compare as numbers, so 1.9 is older than 1.22.
+  // The parts of a version are compared as numbers, so 1.9 is older than 1.22.
   const isAtLeast = (version: string): boolean =>
     found !== null && found.localeCompare(version, 'en', { numeric: true }) >= 0;
   if (isAtLeast(needed)) return result;
@@ -37,8 +38,11 @@ export function checkTool({ name, command, needed, from, download }: Tool): Tool
   return { ...result, problem };
 }
 
-/** On Windows, Node finds and starts only .exe files, but npm and Maven are npm.cmd and mvn.cmd. */
-function runner(): typeof spawnSync {
+/**
+ * The `spawnSync` for this platform. On Windows, Node starts only .exe files, but npm and Maven are
+ * npm.cmd and mvn.cmd.
+ */
+function platformSpawnSync(): typeof spawnSync {
   if (process.platform !== 'win32') return spawnSync;
   const require = createRequire(import.meta.url);
   return (require('cross-spawn') as { readonly sync: typeof spawnSync }).sync;

@@ -7,19 +7,22 @@ import { UsageError } from '../../system/exit.ts';
 import { shownPath } from '../../system/files/port.ts';
 import { packageVersion } from '../../system/version.ts';
 import { holdsFiles, type InstalledKit } from './installed.ts';
-import { checksumAt, checksumOf, stamped, stampPath } from './kit.ts';
+import { checksumAt, checksumOf, withStamp, stampPath } from './kit.ts';
 import { languageForServer, SERVER_FOLDER } from './languages.ts';
-import { OTHER_README } from './layout.ts';
+import { FALLBACK_README_NAME } from './layout.ts';
 import { packagedKit } from './packaged.ts';
-import { ALONE, projectFiles } from './project.ts';
-import { type Changes, linkOnPath } from './swap.ts';
-import { isTaken } from './write.ts';
+import { TOP_LEVEL_LAYOUT, projectFiles } from './project.ts';
+import { type KitFileChanges, linkOnPath } from './swap.ts';
+import { isPathTaken } from './write.ts';
 
-/** Errors: a `UsageError` that names files as seen from `current`. */
-export function planUpdate(kit: InstalledKit, current: string): Changes {
+/**
+ * Lists the files to write and to remove. Throws a `UsageError` if the kit must not be updated; its
+ * paths are relative to the folder `current`.
+ */
+export function planUpdate(kit: InstalledKit, current: string): KitFileChanges {
   const { root, language, known } = kit;
   const stamp = stampPath(language);
-  const has = (file: string): boolean => isTaken(join(root, file));
+  const has = (file: string): boolean => isPathTaken(join(root, file));
   const refuse = (files: readonly string[], problem: string, ...hint: string[]): void => {
     const names = [...new Set(files)].sort().map((file) => shownPath(join(root, file), current));
     if (names.length > 0)
@@ -34,7 +37,7 @@ export function planUpdate(kit: InstalledKit, current: string): Changes {
       `install Whitewater ${kit.release} or newer`,
     );
 
-  const fresh = freshKit(kit);
+  const fresh = currentKitFiles(kit);
   const present = [...known.keys()].filter(
     (file) => has(file) && (fresh.has(file) || language.shims?.includes(file) !== true),
   );
@@ -56,9 +59,10 @@ export function planUpdate(kit: InstalledKit, current: string): Changes {
     'rename yours, and repeat the command',
   );
   refuse(
-    present.filter((file) => !isReleased(kit, file) && !isFresh(file)),
+    present.filter((file) => !matchesReleasedFile(kit, file) && !isFresh(file)),
     'the kit was edited',
-    // Without its only file, the JavaScript kit of 0.5.0 would not be found again.
+    // The JavaScript kit of 0.5.0 is a single file. Do not suggest moving that file away, because
+    // `init --update` would then find no kit.
     !has(language.kitFolders[0])
       ? 'undo the edits, and repeat the command'
       : 'undo the edits, or move those files out of the kit; then repeat the command, which writes missing files again',
@@ -69,34 +73,43 @@ export function planUpdate(kit: InstalledKit, current: string): Changes {
   };
 }
 
-/** Today's kit with its stamp, as `init` would write it into this project. */
-function freshKit(kit: InstalledKit): Map<string, string> {
+/**
+ * Returns the files of this release's kit, including the stamp file with their checksums, as `init`
+ * would write them into this project.
+ */
+function currentKitFiles(kit: InstalledKit): Map<string, string> {
   const { root, language } = kit;
   const has = (file: string): boolean => existsSync(join(root, file));
   const isForServer = has(SERVER_FOLDER) && !language.programs.every(({ edit }) => has(edit));
   const variant = (isForServer ? languageForServer(language) : undefined) ?? language;
-  const layout = has(OTHER_README) ? { ...ALONE, readme: OTHER_README } : ALONE;
+  const layout = has(FALLBACK_README_NAME)
+    ? { ...TOP_LEVEL_LAYOUT, readme: FALLBACK_README_NAME }
+    : TOP_LEVEL_LAYOUT;
   const project = projectFiles(variant, process.platform, false, layout);
-  // A shim lies among the user's files, so its name alone does not make it ours.
+  // A file that only re-exports the kit lies among the user's files, so its name alone does not
+  // show that it belongs to the kit.
   const isWanted = (file: string): boolean =>
     language.shims?.includes(file) !== true ||
-    isReleased(kit, file) ||
+    matchesReleasedFile(kit, file) ||
     kit.stamp?.files[file] !== undefined ||
     !has(language.kitFolders[0]);
   const files = [...packagedKit(language)].filter(([file]) => isWanted(file));
   return new Map(
-    stamped(
+    withStamp(
       language,
       files.map(([file, text]) => [file, project.get(file) ?? text]),
     ),
   );
 }
 
-function isReleased({ root, known }: InstalledKit, file: string): boolean {
+function matchesReleasedFile({ root, known }: InstalledKit, file: string): boolean {
   return known.get(file)?.includes(checksumAt(join(root, file))) === true;
 }
 
-/** Such as a package `sockets` in a project whose kit is older than ours of that name. */
+/**
+ * Whether a folder with the name of a kit folder holds the user's own code. An example is a package
+ * `sockets` in a project whose kit predates our `sockets`.
+ */
 function isUsersFolder(
   { root, stamp }: InstalledKit,
   folder: string,

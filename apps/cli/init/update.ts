@@ -9,15 +9,15 @@ import { PROJECT_FILE } from '../../system/project-file.ts';
 import { packageVersion } from '../../system/version.ts';
 import { type InitOptions, nameOf } from './command.ts';
 import { type InstalledKit, isBuildOutput, isWithin, kitIn, kitRoots } from './installed.ts';
-import { objectAt } from './kit.ts';
-import { ALIASES, LANGUAGES } from './languages.ts';
-import { type Changes, swapFiles, undoKilledSwap } from './swap.ts';
+import { readJsonObject } from './kit.ts';
+import { LANGUAGE_ALIASES, LANGUAGES } from './languages.ts';
+import { type KitFileChanges, swapFiles, undoKilledSwap } from './swap.ts';
 import { planUpdate } from './update-plan.ts';
 import { textAt } from './write.ts';
 
 type NamedKit = InstalledKit & { readonly name: string };
 
-/** `words` are a language and a folder, and either can be left out. */
+/** Runs `init --update`. `words` are a language and a folder, and either can be left out. */
 export async function updateCommand(
   words: readonly string[],
   { config, server, json }: InitOptions,
@@ -32,7 +32,7 @@ export async function updateCommand(
   }
   const hasLanguage =
     words.length > 1 ||
-    Object.hasOwn({ ...LANGUAGES, ...ALIASES }, words.at(0)?.toLowerCase() ?? '');
+    Object.hasOwn({ ...LANGUAGES, ...LANGUAGE_ALIASES }, words.at(0)?.toLowerCase() ?? '');
   const folder = resolve(host.folder, words.at(hasLanguage ? 1 : 0) ?? '.');
   const kits = kitsIn(folder, hasLanguage ? nameOf(words[0]) : undefined, host);
   const plans = kits.map((kit) => ({ kit, changes: planUpdate(kit, host.folder) }));
@@ -43,7 +43,7 @@ export async function updateCommand(
       );
       return EXIT.interrupted;
     }
-    if (!json) host.out.write(summary(kit, changes, host));
+    if (!json) host.out.write(updateSummary(kit, changes, host));
   }
   const updated = plans.map(({ kit, changes }) => ({
     language: kit.name,
@@ -62,7 +62,7 @@ export async function updateCommand(
 }
 
 function kitsIn(folder: string, named: string | undefined, host: Host): NamedKit[] {
-  const { adapter } = objectAt(join(folder, PROJECT_FILE));
+  const { adapter } = readJsonObject(join(folder, PROJECT_FILE));
   const roots = kitRoots(folder, typeof adapter === 'string' ? adapter : undefined).filter((root) =>
     isWithin(root, folder),
   );
@@ -87,7 +87,11 @@ function kitsIn(folder: string, named: string | undefined, host: Host): NamedKit
   );
 }
 
-function summary({ name, root }: NamedKit, { written, removed }: Changes, host: Host): string {
+function updateSummary(
+  { name, root }: NamedKit,
+  { written, removed }: KitFileChanges,
+  host: Host,
+): string {
   const kit = `kit for ${name} in ${placeOf(root, host)}`;
   const count = written.size + removed.length;
   if (count === 0) return `The ${kit} is already that of ${packageVersion()}.\n`;

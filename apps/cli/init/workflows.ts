@@ -6,14 +6,16 @@ import type { Language } from './languages.ts';
 export const PUSH_WORKFLOW = '.github/workflows/whitewater.yml';
 export const NIGHTLY_WORKFLOW = '.github/workflows/whitewater-nightly.yml';
 
-/** The inputs of the action that the project file does not stand for. */
-interface Named {
+/**
+ * The inputs that a workflow must pass to Whitewater's GitHub action if there is no project file.
+ */
+interface ActionInputs {
   readonly build?: string | undefined;
   readonly adapter?: string;
   readonly suiteEdition?: string;
 }
 
-export function workflows(language: Language, named: Named): [path: string, text: string][] {
+export function workflows(language: Language, named: ActionInputs): [path: string, text: string][] {
   const push = `# A commit always gets the same result. The nightly workflow searches for rarer bugs.
 name: Whitewater
 on: { push: {}, pull_request: {} }
@@ -29,6 +31,7 @@ ${steps(language, named, [
 ])}
 `;
   const nightly = `# Searches with a new seed. A bug or a failed build fails this workflow, which blocks no push.
+# In a public repository, GitHub disables it after 60 days without activity.
 name: Whitewater nightly
 on: { schedule: [{ cron: '0 3 * * *' }], workflow_dispatch: {} }
 jobs:
@@ -47,10 +50,13 @@ export function packageFile(): string {
   return `whitewater-${packageVersion()}.tgz`;
 }
 
-/** They use the action in the installed package, so the action and the command have the same version. */
+/**
+ * The steps of a workflow, as YAML. They use the action in the installed package, so that the
+ * action and the command have the same version.
+ */
 function steps(
   { setUp }: Language,
-  { build, adapter, suiteEdition }: Named,
+  { build, adapter, suiteEdition }: ActionInputs,
   search: string[],
 ): string {
   const inputs = [
@@ -64,13 +70,14 @@ function steps(
   ].flat();
   return [
     'uses: actions/checkout@v6',
-    'uses: actions/setup-node@v6\n  with: { node-version: 22 }',
+    // setup-node enables its cache if package.json names npm, and then fails without a lock file.
+    'uses: actions/setup-node@v6\n  with: { node-version: 22, package-manager-cache: false }',
     setUp ?? [],
     `name: Install Whitewater
   env:
     # Commit this package, or set the repository variable to its URL.
     WHITEWATER: \${{ vars.WHITEWATER || './${packageFile()}' }}
-  run: npm install --prefix .whitewater "$WHITEWATER"`,
+  run: npm install --prefix .whitewater --allow-remote=all "$WHITEWATER"`,
     ['uses: ./.whitewater/node_modules/whitewater\n  with:', ...inputs].join('\n    '),
   ]
     .flat()

@@ -8,8 +8,8 @@ import { readText } from '../../system/files/read.ts';
 import { writeText } from '../../system/files/write.ts';
 
 /**
- * Writes all files or none. Those that are already there with the same text stay.
- * Errors: a `UsageError` with `hint` if one has another text, or cannot be written.
+ * Writes all files or none. A file that already exists with the same text is left alone. Throws a
+ * `UsageError` with `hint` if a file exists with another text, or cannot be written.
  */
 export function writeProject(
   folder: { readonly path: string; readonly shown: string },
@@ -41,14 +41,17 @@ export function writeProject(
   }
 }
 
-/** Undefined if there is no file that can be read. */
+/** The text of a file, or undefined if it cannot be read. */
 export function textAt(path: string): string | undefined {
   const read = readText(path, path);
   return read.ok ? read.text : undefined;
 }
 
-/** Also if it is a link that leads nowhere, or if a file is where one of its folders belongs. */
-export function isTaken(path: string): boolean {
+/**
+ * Whether something blocks creating `path`. That includes a dangling link, and a file in the place
+ * of a parent folder.
+ */
+export function isPathTaken(path: string): boolean {
   try {
     lstatSync(path);
     return true;

@@ -1,24 +1,31 @@
-// The work for shrinking. All findings together get what one bug of a fuzz session would get after such a search. One mistake
-// of a student can cause many findings, so their number adds nothing.
+// Divides the budget for shrinking among the findings of `lab`, which are the bugs and warnings
+// that it reports. Together they get what one bug of an equally long fuzz session would get. One
+// mistake of a student can cause many findings, so more findings do not raise the budget.
 
 import { allotShrinkBudgets } from '../../../fuzz/index.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
-import type { Found } from './found.ts';
+import type { BugGroup } from './found.ts';
 
-/** What a search has run, and how many of those runs a failure has ended. */
-export type Searched = Parameters<typeof allotShrinkBudgets>[0];
+/** The size of a search, and how many of its runs ended in a failure. */
+export type SearchTotals = Parameters<typeof allotShrinkBudgets>[0];
 
-/** The part of its share that a finding keeps, however much the earlier ones need. */
-const RESERVE = 1 / 4;
+/**
+ * The fraction of its share of the shrinking budget that a reported bug is sure to get, however
+ * much the bugs before it use.
+ */
+const RESERVED_FRACTION = 1 / 4;
 
-/** Findings take turns in the order of the report, and each passes on what it does not use. */
-export class Budget {
-  /** Of the findings that have not had their turn. */
-  private readonly shares: Map<Found, number>;
+/**
+ * The work that `lab` may spend on shrinking. Bugs are shrunk in the order of the report, and each
+ * leaves its unused share to the later ones.
+ */
+export class ShrinkBudget {
+  /** The share of the budget for each bug whose shrinking has not begun. */
+  private readonly shares: Map<BugGroup, number>;
   private share = 0;
   private left: number;
 
-  constructor(searched: Searched, found: readonly Found[]) {
+  constructor(searched: SearchTotals, found: readonly BugGroup[]) {
     const runs = found.map(({ examples: [{ text, result, observation }] }) => ({
       ticks: result.ticks,
       statements: statementsIn(text),
@@ -30,8 +37,8 @@ export class Budget {
     this.left = this.laterShares;
   }
 
-  /** Begins the turn of a finding, and returns its part of what is left. */
-  begin(found: Found): number {
+  /** Starts the shrinking of the bug `found`, and returns its share of the remaining budget. */
+  begin(found: BugGroup): number {
     this.share = this.shares.get(found) ?? 0;
     this.shares.delete(found);
     if (this.share === 0) return 0;
@@ -39,14 +46,16 @@ export class Budget {
     return Math.max(part, this.reserve);
   }
 
-  /** What the current finding gets even if nothing is left. */
+  /** The shrinking work that the current bug gets even if the budget is used up. */
   get reserve(): number {
-    return Math.floor(this.share * RESERVE);
+    return Math.floor(this.share * RESERVED_FRACTION);
   }
 
-  /** What the current finding can still take, at the expense of the later ones. */
-  get most(): number {
-    return Math.max(0, Math.floor(this.left - this.laterShares * RESERVE));
+  /**
+   * The most shrinking work that the current bug can still use, leaving later bugs their reserve.
+   */
+  get availableWork(): number {
+    return Math.max(0, Math.floor(this.left - this.laterShares * RESERVED_FRACTION));
   }
 
   spend(work: number): void {

@@ -1,88 +1,111 @@
-// From a course repository to an adapter. The work is done by adapters/go/course/build.
+// Builds an adapter from a course repository, by running adapters/go/course/build.
 
 import type { AdapterReport } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { type Go, runGo } from './go.ts';
+import { type GoCommand, runGo } from './go.ts';
 import type { LabOptions, Part } from './options.ts';
 
-/** The adapter, and what was inferred about the student's code. */
-export interface Built {
+/**
+ * The adapter that `lab` built for a student's Raft, and what the build inferred about that code.
+ */
+export interface BuiltAdapter {
   readonly adapter: string;
   readonly raftFolder: string;
   readonly layout: string;
   readonly parts: readonly { part: Part; written: boolean; why?: string }[];
-  /** The last part that the adapter tests. */
+  /** The last part of the course that the adapter tests. */
   readonly part: Part;
   readonly reports: readonly AdapterReport[];
   readonly timing: {
     readonly electionMinMs: number;
     readonly electionMaxMs: number;
     readonly heartbeatMs: number;
-    /** How long the shortest election timeout of a scenario lasts. */
+    /**
+     * The milliseconds in the student's code that correspond to a scenario's shortest election
+     * timeout.
+     */
     readonly timeoutMs: number;
   };
-  /** The student's name of each kind of request. */
+  /** The name of each kind of RPC in the student's code. */
   readonly rpcs?: Readonly<Record<string, string>> | null;
   readonly inferred?: readonly { name: string; found: string; by: string }[] | null;
   readonly missing?: readonly { name: string; candidates?: string[] | null; hint: string }[] | null;
   readonly notes?: readonly string[] | null;
-  /** The variables of Figures 2 and 13 for which no field was found. */
+  /**
+   * The variables of the Raft paper's Figures 2 and 13 that match no field of the student's Raft.
+   */
   readonly unread?: readonly string[];
   readonly trialFailures?: readonly TrialFailure[];
 }
 
-/** A panic, a deadlock or an endless loop in one of the runs with which the fields are inferred. */
+/**
+ * A panic, deadlock or endless loop of the student's Raft in a trial run. The build makes such runs
+ * to infer which of the student's fields holds which variable of Raft.
+ */
 export interface TrialFailure {
   readonly kind: string;
   readonly message: string;
   readonly place?: string;
 }
 
-/** Go's own message about code that does not compile. */
+/** The student's code does not compile. The message is the Go compiler's output. */
 export class CompileError extends Error {}
 
-/** Errors: a `UsageError` or a `CompileError` for code that cannot be tested. */
+/**
+ * Builds the adapter in `out`. Throws a `CompileError` or a `UsageError` if the student's code
+ * cannot be tested.
+ */
 export async function buildAdapter(
-  go: Go,
+  go: GoCommand,
   folder: string,
   out: string,
   { part, hint = [] }: LabOptions,
   signal: AbortSignal,
-): Promise<Built> {
+): Promise<BuiltAdapter> {
   const words = [
-    // The builder runs simgo with `-trimpath` too, so Go compiles their standard library once.
+    // The build program compiles simgo, the tool that patches Go's runtime, with `-trimpath`. Using
+    // the same flag here lets Go compile the standard library once for both.
     ...['run', '-trimpath', './course/build', '-folder', folder, '-out', out],
     ...(part === undefined ? [] : ['-part', part]),
     ...hint.flatMap((one) => ['-hint', one]),
   ];
   const { stdout, problem } = await runGo(go, words, signal);
-  if (problem !== undefined) throw errorOf({ kind: 'builder', message: problem });
-  const answer = JSON.parse(stdout) as Built | { refusal: Refusal };
-  if ('refusal' in answer) throw errorOf(answer.refusal);
+  if (problem !== undefined) throw buildErrorOf({ kind: 'builder', message: problem });
+  const answer = JSON.parse(stdout) as BuiltAdapter | { refusal: BuildFailure };
+  if ('refusal' in answer) throw buildErrorOf(answer.refusal);
   return answer;
 }
 
-interface Refusal {
+interface BuildFailure {
   readonly kind: string;
   readonly message: string;
 }
 
-const SPACE =
+const DISK_SPACE_HINT =
   "free some space for the results, the temporary folder and Go's cache (go env GOCACHE)";
-const ACCESS = 'let Go write there, or name another folder with --out, TMPDIR or GOCACHE';
-const MEMORY = 'close other programs, and type the command again';
+const PERMISSION_HINT = 'let Go write there, or name another folder with --out, TMPDIR or GOCACHE';
+const MEMORY_HINT = 'close other programs, and type the command again';
 
-/** How Go's tools end a line about a fault of the machine, and what helps. */
-const MACHINE_FAULTS: readonly (readonly [RegExp, string])[] = [
-  [/(no space left on device|dis[ck] quota exceeded|not enough space on the disk\.?)$/i, SPACE],
-  [/(read-only file system|permission denied|access is denied\.?)$/i, ACCESS],
-  [/(cannot allocate memory|signal: killed|too many open files|temporarily unavailable)$/, MEMORY],
+/** Errors of Go's tools that come from the machine, such as a full disk, each with its hint. */
+const MACHINE_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
+  [
+    /(no space left on device|dis[ck] quota exceeded|not enough space on the disk\.?)$/i,
+    DISK_SPACE_HINT,
+  ],
+  [/(read-only file system|permission denied|access is denied\.?)$/i, PERMISSION_HINT],
+  [
+    /(cannot allocate memory|signal: killed|too many open files|temporarily unavailable)$/,
+    MEMORY_HINT,
+  ],
 ];
 
-/** Blames the student's code only if the compiler names a line of it. */
-export function errorOf({ kind, message }: Refusal): UsageError | CompileError {
+/**
+ * Converts a failed build into an error. It is a `CompileError` only if the compiler names a line
+ * of code.
+ */
+export function buildErrorOf({ kind, message }: BuildFailure): UsageError | CompileError {
   const lines = message.split('\n').map((line) => line.trimEnd());
-  for (const [ending, hint] of MACHINE_FAULTS) {
+  for (const [ending, hint] of MACHINE_ERROR_HINTS) {
     const line = lines.find((one) => ending.test(one));
     if (line === undefined) continue;
     return new UsageError(

@@ -1,4 +1,5 @@
-// `whitewater lab`: builds a student's Raft, repeats the saved failures, searches for others, and reports.
+// `whitewater lab`: builds a student's Raft, reruns the saved failures, searches for new ones, and
+// reports.
 
 import { join, resolve } from 'node:path';
 import { bugKeyOfSymptom, NEWEST_EDITION } from '../../../sim/index.ts';
@@ -10,28 +11,31 @@ import type { Recheck } from '../../system/failures/recheck.ts';
 import { remarksIn, type SearchRate } from '../../system/failures/remarks.ts';
 import type { Host } from '../../system/host.ts';
 import { createProgress } from '../../system/progress.ts';
-import { typedLine } from '../command-line.ts';
+import { commandLineWithOptions } from '../command-line.ts';
 import { loadFile } from '../run/load.ts';
-import { Budget } from './budget.ts';
-import { buildAdapter, type Built, CompileError } from './build.ts';
-import { type Finding, findingOf, isShrinkable } from './finding.ts';
+import { ShrinkBudget } from './budget.ts';
+import { buildAdapter, type BuiltAdapter, CompileError } from './build.ts';
+import { type LabFinding, findingOf, isShrinkable } from './finding.ts';
 import { notCheckedIn } from './not-checked.ts';
 import type { LabOptions } from './options.ts';
 import { type FindingItem, LabReport, SCENARIO_LINES_MAX } from './report.ts';
-import { Results } from './results.ts';
-import { Search, searchText, type Tools } from './search.ts';
+import { LabResultsFolder } from './results.ts';
+import { LabSearch, rateSearchLabel, type LabTools } from './search.ts';
 import { topicIn } from './observations.ts';
-import { storyOf, titleOf } from './story.ts';
+import { describeFinding, titleOf } from './story.ts';
 import { chooseGo } from './toolchain.ts';
 import { trialFindings } from './trials.ts';
 
-/** How many milestones a timeline has, and how many of the student's own log lines. */
-const MOMENTS = { usual: 5, verbose: 60 };
+/**
+ * The most events that a failure's timeline shows, and also the most lines of the student's own log
+ * output, without and with `--verbose`.
+ */
+const TIMELINE_LENGTH = { usual: 5, verbose: 60 };
 
-interface Lab extends Tools {
+interface LabContext extends LabTools {
   readonly options: LabOptions;
-  readonly built: Built;
-  readonly results: Results;
+  readonly built: BuiltAdapter;
+  readonly results: LabResultsFolder;
   readonly report: LabReport;
 }
 
@@ -41,8 +45,8 @@ export async function labCommand(
   host: Host,
 ): Promise<ExitStatus> {
   const started = host.now();
-  const results = new Results(folder, options.out, host.folder);
-  const built = await build(resolve(host.folder, folder), results, options, host);
+  const results = new LabResultsFolder(folder, options.out, host.folder);
+  const built = await buildStudentRaft(resolve(host.folder, folder), results, options, host);
   if (typeof built === 'number') return built;
   const report = new LabReport(host.out, options);
   const shown = results.shown(results.path);
@@ -55,7 +59,16 @@ export async function labCommand(
   const raft = openAdapter({ adapter: [built.adapter], sharesCore: true });
   const [engine, progress] = [await loadEngine(), await createProgress(host)];
   try {
-    const totals = await test({ engine, raft, host, progress, options, built, results, report });
+    const totals = await testStudentRaft({
+      engine,
+      raft,
+      host,
+      progress,
+      options,
+      built,
+      results,
+      report,
+    });
     const milliseconds = Math.round(host.now() - started);
     const { part, unread = [] } = built;
     const coverage = { part, notChecked: notCheckedIn(built), unread };
@@ -67,12 +80,12 @@ export async function labCommand(
   }
 }
 
-async function build(
+async function buildStudentRaft(
   folder: string,
-  results: Results,
+  results: LabResultsFolder,
   options: LabOptions,
   host: Host,
-): Promise<Built | ExitStatus> {
+): Promise<BuiltAdapter | ExitStatus> {
   const slow = setTimeout(
     () => host.err.write('Building. The first time, this can take a minute.\n'),
     8_000,
@@ -92,12 +105,12 @@ async function build(
   }
 }
 
-async function test(lab: Lab) {
+async function testStudentRaft(lab: LabContext) {
   const { host, options, progress, report, results } = lab;
-  const search = new Search(lab);
-  const saved = await repeatSaved(search, lab);
+  const search = new LabSearch(lab);
+  const saved = await rerunSavedFailures(search, lab);
   await search.runSuite(options.seed);
-  await search.runDrills(options.seed);
+  await search.runExtraScenarios(options.seed);
   await search.runRandom(options.seed, options.runs);
   progress.hide();
   const isInterrupted = (): boolean => host.interrupted.aborted;
@@ -107,24 +120,30 @@ async function test(lab: Lab) {
   const isBack = (key: string): boolean =>
     met.has(key) || inTrials.some(({ id }) => id === topicIn(key));
   const gone = [...saved].filter(([key]) => !isBack(key) && !isInterrupted());
-  // A search that stopped early may have missed the bug elsewhere.
+  // A saved bug is marked as fixed only if the search did not hang: a search that stopped early may
+  // have missed the same bug in another run.
   const fixed = gone.flatMap(([key, answer]) => (answer === 'fixed' && !search.isStuck ? key : []));
   for (const key of fixed) {
     results.markFixed(key);
     report.add({ type: 'fixed', id: key, title: titleOf(key) });
   }
-  // An edit has moved its place in the code, so it is saved under another key.
+  // The scenario still fails, but an edit has moved the failure to another place in the code. It is
+  // saved again under a new key, so remove the old file.
   for (const [key, answer] of gone) if (answer === 'still-fails') results.remove(key);
   const levels = [...inTrials, ...found.map(({ examples }) => examples[0].observation)].map(
     ({ level }) => level,
   );
   for (const item of inTrials) report.add(item);
-  const budget = new Budget(search.searched, found.filter(isShrinkable));
+  const budget = new ShrinkBudget(search.searched, found.filter(isShrinkable));
   for (const one of found) {
     const finding = await findingOf(one, { ...lab, budget });
     progress.hide();
     const { tests, runs } = search.counts;
-    const rate = { count: finding.runs, runs: tests + runs, options: searchText(lab.raft.about) };
+    const rate = {
+      count: finding.runs,
+      runs: tests + runs,
+      options: rateSearchLabel(lab.raft.about),
+    };
     report.add(saveFinding(finding, saved.has(finding.key), rate, lab));
   }
   const warnings = levels.filter((level) => level === 'warning').length;
@@ -147,15 +166,21 @@ async function test(lab: Lab) {
   };
 }
 
-/** What each saved failure does now, by its key. */
-async function repeatSaved(search: Search, { engine, host, options, report, results }: Lab) {
+/**
+ * Reruns each failure that an earlier `lab` command saved, and returns whether it still fails, by
+ * the failure's key.
+ */
+async function rerunSavedFailures(
+  search: LabSearch,
+  { engine, host, options, report, results }: LabContext,
+) {
   const states = new Map<string, Recheck<unknown>['answer']>();
   const undecided: { id: string; file: string; reason: string }[] = [];
   for (const key of results.keys()) {
     const path = results.fileOf(key);
     const read = loadFile(engine, { path, shown: results.shown(path) }, host.folder);
     const { tests = [], diagnostics = [], text = '' } = read.ok ? read.loaded.parsed : {};
-    // A file that was cut off may pass, which shows nothing.
+    // A truncated or edited file may pass, which would not show that the bug is fixed.
     const isWhole =
       tests.length === 1 &&
       diagnostics.every(({ severity, code }) => severity !== 'error' && code !== 'changed');
@@ -175,13 +200,17 @@ async function repeatSaved(search: Search, { engine, host, options, report, resu
 }
 
 function saveFinding(
-  finding: Finding,
+  finding: LabFinding,
   wasSaved: boolean,
   rate: SearchRate,
-  { built, host, options, results }: Lab,
+  { built, host, options, results }: LabContext,
 ): FindingItem {
   const { key, level, place, rule, runs, scenario, symptom, inSuite } = finding;
-  const story = storyOf(finding, built, options.verbose ? MOMENTS.verbose : MOMENTS.usual);
+  const story = describeFinding(
+    finding,
+    built,
+    options.verbose ? TIMELINE_LENGTH.verbose : TIMELINE_LENGTH.usual,
+  );
   const bug = symptom.finding && bugKeyOfSymptom(symptom);
   const remarks = { ...remarksIn(scenario?.text ?? ''), key: bug, rate };
   const problem = scenario && results.save(key, story.title, scenario.text, remarks);
@@ -190,7 +219,10 @@ function saveFinding(
     problem === undefined ? scenario && results.shown(results.savedFileOf(key)) : undefined;
   const adapter = commandFor(results.shown(built.adapter));
   const line = (command: string, what: string, more = {}): string =>
-    typedLine(`${commandName()} ${command} ${shellQuoted(what)}`, { ...more, adapter });
+    commandLineWithOptions(`${commandName()} ${command} ${shellQuoted(what)}`, {
+      ...more,
+      adapter,
+    });
   const seed = options.seed === '1' ? undefined : options.seed;
   const commands: FindingItem['commands'] =
     file !== undefined

@@ -1,4 +1,5 @@
-// One mistake as it is reported: its example is shrunk, and run once more with a trace.
+// Prepares a finding, which is a bug or warning that `lab` reports: shrinks a run that shows it,
+// and reruns the result with a trace.
 
 import * as language from '../../../dsl/index.ts';
 import { createRandomPort, Shrinker } from '../../../fuzz/index.ts';
@@ -6,79 +7,100 @@ import { bugIdOfSymptom, type Implementation } from '../../../sim/index.ts';
 import { withRemarks } from '../../system/failures/remarks.ts';
 import { shrinkText } from '../../system/failures/shrinking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
-import type { Budget } from './budget.ts';
-import { isForeign } from './course-lines.ts';
-import type { Example, Found } from './found.ts';
+import type { ShrinkBudget } from './budget.ts';
+import { isOutsideCourse } from './course-lines.ts';
+import type { ExampleRun, BugGroup } from './found.ts';
 import { withLateMessages } from './late-messages.ts';
-import type { Tools } from './search.ts';
-import { CLAIM, type Observation, observationsIn } from './observations.ts';
+import type { LabTools } from './search.ts';
+import { SUITE_ASSERTION_TOPIC, type RunProblem, problemsInRun } from './observations.ts';
 
-export interface Finding extends Observation {
-  /** How many tests and random runs have shown it. */
+export interface LabFinding extends RunProblem {
+  /** How many tests and random runs have shown this finding. */
   readonly runs: number;
-  /** A run that shows it; traced if there is a scenario or `hiddenBy`, unless the command was interrupted. */
+  /**
+   * A run that shows the finding. It has a trace if `scenario` or `hiddenBy` is set, unless the
+   * command was interrupted.
+   */
   readonly result: language.TestResult;
-  /** A scenario that fails with it. */
+  /** A scenario that fails with this finding. */
   readonly scenario?: { readonly text: string; readonly test: language.TestCase };
-  /** Whether that scenario pauses goroutines, and passes if it does not. */
+  /** Whether `scenario` pauses goroutines, and passes without those pauses. */
   readonly needsPause?: boolean;
-  /** Without a scenario: the key of the finding that ends its example first. */
+  /**
+   * The key of another finding that ends every replay of this one first. If set, `scenario` is
+   * absent.
+   */
   readonly hiddenBy?: string | undefined;
-  /** With `hiddenBy`: the test that ends with that other finding. */
+  /** The test that fails with the `hiddenBy` finding. */
   readonly hidingTest?: language.TestCase;
   readonly inSuite?: string | undefined;
 }
 
-interface Shrinking extends Tools {
-  readonly budget: Budget;
+interface ShrinkTools extends LabTools {
+  readonly budget: ShrinkBudget;
 }
 
-/** While a scenario has more lines, it takes work from the findings below it. */
-const SHORT = 15;
-/** A longer scenario can have many pauses, and is too slow to try a late message for each. */
+/** A scenario with more statements than this may use the shrinking budget of later findings. */
+const SHORT_SCENARIO_LINES = 15;
+/**
+ * The longest scenario in which pauses are replaced by late messages. A longer one can have too
+ * many pauses to try each.
+ */
 const LATE_MESSAGE_LINES_MAX = 40;
 
 /** Whether a finding gets a scenario that is shrunk. */
-export function isShrinkable({ examples: [{ observation }] }: Found): boolean {
-  return observation.level === 'bug' && observation.topic !== CLAIM;
+export function isShrinkable({ examples: [{ observation }] }: BugGroup): boolean {
+  return observation.level === 'bug' && observation.topic !== SUITE_ASSERTION_TOPIC;
 }
 
-export async function findingOf(found: Found, tools: Shrinking): Promise<Finding> {
+export async function findingOf(found: BugGroup, tools: ShrinkTools): Promise<LabFinding> {
   const { runs, examples } = found;
   const isInterrupted = (): boolean => tools.host.interrupted.aborted;
   const work = tools.budget.begin(found);
   for (const example of examples) {
     const { observation, result } = example;
-    if (observation.level === 'warning' || observation.topic === CLAIM) break;
-    const whole = endingAt(example);
-    const simpler = example.isSmall ? [] : simplerTexts(whole, tools.raft.about);
-    const text = simpler.find((one) => shows(one, example, tools)) ?? whole;
+    if (observation.level === 'warning' || observation.topic === SUITE_ASSERTION_TOPIC) break;
+    const whole = scenarioEndingAtRule(example);
+    const simpler = example.isSmall ? [] : simplerScenarioTexts(whole, tools.raft.about);
+    const text = simpler.find((one) => showsSameBug(one, example, tools)) ?? whole;
     const small =
-      isShrinkable(found) && !isInterrupted() ? await plainest(text, example, work, tools) : text;
-    const finding = traced(small, example, tools) ?? traced(text, example, tools);
+      isShrinkable(found) && !isInterrupted()
+        ? await simplestScenario(text, example, work, tools)
+        : text;
+    const finding = tracedFinding(small, example, tools) ?? tracedFinding(text, example, tools);
     if (finding !== undefined) return { ...finding, runs, needsPause: needsPause(finding, tools) };
     if (!isInterrupted()) continue;
-    // Ctrl-C has ended the adapter, so the scenario is kept without another run.
+    // Ctrl-C has killed the adapter, so keep the scenario without running it again.
     const isWhole = small === text && !example.isSmall;
     const kept = isWhole ? withRemarks(text, { unfinished: 'interrupted' }) : small;
     const [test] = language.parseFile('scenario.raft', kept).tests;
     return { ...observation, runs, result, scenario: { text: kept, test } };
   }
   const [{ observation, result, inSuite }] = examples;
-  return { ...observation, runs, result, inSuite, ...hiderOf(examples[0], tools) };
+  return { ...observation, runs, result, inSuite, ...hidingFindingOf(examples[0], tools) };
 }
 
-/** A run can go on past two rules that break in one step, but a scenario ends at the first. Both have the same timeline. */
-function hiderOf(example: Example, tools: Tools): Partial<Finding> {
+/**
+ * Finds the other finding, if any, at which a replay of this example ends. A run of the search can
+ * continue past two rules that break in one step, but a saved scenario ends at the first. Both
+ * findings then share one timeline.
+ */
+function hidingFindingOf(example: ExampleRun, tools: LabTools): Partial<LabFinding> {
   const { level, wasTolerated, key } = example.observation;
-  const ran = level === 'bug' && wasTolerated ? run(endingAt(example), true, tools) : undefined;
+  const ran =
+    level === 'bug' && wasTolerated
+      ? runScenarioText(scenarioEndingAtRule(example), true, tools)
+      : undefined;
   const hider =
-    ran && observationsIn(ran.result).find((one) => !one.wasTolerated && one.key !== key);
+    ran && problemsInRun(ran.result).find((one) => !one.wasTolerated && one.key !== key);
   return ran && hider ? { hiddenBy: hider.key, hidingTest: ran.test, result: ran.result } : {};
 }
 
-/** The scenario of an example. If its run went on past the rule, this one ends there. */
-function endingAt({ text, observation, result, isSmall }: Example): string {
+/**
+ * The example's scenario. If its run continued past the violated rule, `fail on` and `waive` lines
+ * are added, so that the scenario fails at that rule.
+ */
+function scenarioEndingAtRule({ text, observation, result, isSmall }: ExampleRun): string {
   if (!observation.wasTolerated || (isSmall && text.includes('fail on convention'))) return text;
   const { warnings = [] } = result;
   const before = warnings.slice(
@@ -93,17 +115,18 @@ function endingAt({ text, observation, result, isSmall }: Example): string {
 }
 
 /**
- * A scenario without what the course lacks, which the run has skipped anyway. At best it also ends in the final recovery,
- * which is easier to understand than that of a majority alone.
+ * Simpler variants of a scenario, simplest first. They omit the statements and settings that the
+ * course lacks, which the run skipped anyway. The preferred variants also omit the check that a
+ * majority recovers alone, because a failure in the final recovery is easier to understand.
  */
-function simplerTexts(text: string, about: Implementation): string[] {
+function simplerScenarioTexts(text: string, about: Implementation): string[] {
   const [test] = language.parseFile('scenario.raft', text).tests;
   const { cluster, statements } = language.withoutLacks(test, about);
   const options = cluster.options.filter(
     (one) => one.kind !== 'setting' || /timeout/i.test(one.name.text),
   );
   const header = text.slice(0, text.search(/^cluster of/m));
-  const texts = [statements.filter(({ action }) => !isForeign(action)), statements].flatMap(
+  const texts = [statements.filter(({ action }) => !isOutsideCourse(action)), statements].flatMap(
     (kept) => {
       const lines = language.printStatements([
         { action: { ...cluster, options }, span: test.clusterSpan },
@@ -116,26 +139,38 @@ function simplerTexts(text: string, about: Implementation): string[] {
   return [...new Set(texts)];
 }
 
-/** Shrunk, and without the pauses that only make a message late. After an interruption, the smallest so far. */
-async function plainest(
+/**
+ * Shrinks a scenario, and replaces pauses that only delay a message. After an interruption, it
+ * returns the smallest scenario so far.
+ */
+async function simplestScenario(
   text: string,
-  example: Example,
+  example: ExampleRun,
   work: number,
-  tools: Shrinking,
+  tools: ShrinkTools,
 ): Promise<string> {
   const { budget, host } = tools;
-  const small = example.isSmall ? text : await shrunk(text, work, tools);
+  const small = example.isSmall ? text : await shrinkScenario(text, work, tools);
   if (statementsIn(small) > LATE_MESSAGE_LINES_MAX) return small;
   const late = withLateMessages(small, {
-    traceOf: (one) => run(one, true, tools)?.result.trace ?? [],
-    shows: (one) => shows(one, example, tools),
+    traceOf: (one) => runScenarioText(one, true, tools)?.result.trace ?? [],
+    shows: (one) => showsSameBug(one, example, tools),
   });
   if (late === small || host.interrupted.aborted) return small;
-  // Only the shrinker finds out whether the new lines need the seed.
-  return shrunk(late, Math.max(budget.reserve, Math.min(work, budget.most)), tools);
+  // Shrink again, because only the shrinker finds out whether the scenario with delayed messages
+  // still depends on its seed.
+  return shrinkScenario(
+    late,
+    Math.max(budget.reserve, Math.min(work, budget.availableWork)),
+    tools,
+  );
 }
 
-async function shrunk(text: string, budgetWork: number, tools: Shrinking): Promise<string> {
+async function shrinkScenario(
+  text: string,
+  budgetWork: number,
+  tools: ShrinkTools,
+): Promise<string> {
   const { raft, host, progress, budget } = tools;
   let spent = 0;
   const small = await shrinkText(
@@ -153,14 +188,15 @@ async function shrunk(text: string, budgetWork: number, tools: Shrinking): Promi
   budget.spend(spent);
   if (small === undefined) return text;
   const best = withRemarks(small.text, small);
-  const isLong = small.unfinished === 'cut' && statementsIn(best) > SHORT;
-  return isLong && spent > 0 && budget.most > budget.reserve
-    ? shrunk(best, budget.most, tools)
+  const isLong = small.unfinished === 'cut' && statementsIn(best) > SHORT_SCENARIO_LINES;
+  return isLong && spent > 0 && budget.availableWork > budget.reserve
+    ? shrinkScenario(best, budget.availableWork, tools)
     : best;
 }
 
-function needsPause({ scenario }: Pick<Finding, 'scenario'>, { raft, host }: Tools): boolean {
-  // Late messages were tried only on a short scenario.
+function needsPause({ scenario }: Pick<LabFinding, 'scenario'>, { raft, host }: LabTools): boolean {
+  // A long scenario gets no such claim, because only in short ones has `lab` tried to replace the
+  // pauses with delayed messages.
   if (scenario === undefined || statementsIn(scenario.text) > LATE_MESSAGE_LINES_MAX) return false;
   const { test } = scenario;
   const statements = test.statements.filter(({ action }) => action.kind !== 'pauseGoroutines');
@@ -170,31 +206,44 @@ function needsPause({ scenario }: Pick<Finding, 'scenario'>, { raft, host }: Too
   return without.result().verdict === 'passed';
 }
 
-function shows(text: string, example: Example, tools: Tools): boolean {
-  const ran = run(text, false, tools);
-  return ran !== undefined && sameIn(ran.result, example) !== undefined;
+function showsSameBug(text: string, example: ExampleRun, tools: LabTools): boolean {
+  const ran = runScenarioText(text, false, tools);
+  return ran !== undefined && sameBugIn(ran.result, example) !== undefined;
 }
 
-/** Undefined unless the scenario shows the bug of the example. */
-function traced(text: string, example: Example, tools: Tools): Omit<Finding, 'runs'> | undefined {
-  const ran = run(text, true, tools);
-  const same = ran && sameIn(ran.result, example);
+/**
+ * Runs a scenario with a trace, and returns the finding that it shows. Returns undefined if the run
+ * does not show the example's bug.
+ */
+function tracedFinding(
+  text: string,
+  example: ExampleRun,
+  tools: LabTools,
+): Omit<LabFinding, 'runs'> | undefined {
+  const ran = runScenarioText(text, true, tools);
+  const same = ran && sameBugIn(ran.result, example);
   if (ran === undefined || same === undefined) return undefined;
   const { key, level } = example.observation;
   return { ...same, key, level, result: ran.result, scenario: { text, test: ran.test } };
 }
 
-/** The shrinker keeps the bug, which may then show at another line of the student's code. */
-function sameIn(result: language.TestResult, { observation }: Example): Observation | undefined {
-  return observationsIn(result).find(
+/**
+ * Finds the example's bug in a result. After shrinking, the same bug may show at another line of
+ * the student's code, so its bug id is compared too.
+ */
+function sameBugIn(
+  result: language.TestResult,
+  { observation }: ExampleRun,
+): RunProblem | undefined {
+  return problemsInRun(result).find(
     ({ key, symptom, wasTolerated }) =>
       !wasTolerated &&
       (key === observation.key || bugIdOfSymptom(symptom) === bugIdOfSymptom(observation.symptom)),
   );
 }
 
-/** Undefined if the text is no test, or after an interruption. */
-function run(text: string, trace: boolean, { raft, host }: Tools) {
+/** Runs a scenario to its end. Undefined if the text has no test, or after an interruption. */
+function runScenarioText(text: string, trace: boolean, { raft, host }: LabTools) {
   const test = language.parseFile('scenario.raft', text).tests.at(0);
   if (test === undefined || host.interrupted.aborted) return undefined;
   const running = new language.TestRun(test, { raft, trace, random: createRandomPort() });

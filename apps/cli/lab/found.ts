@@ -1,60 +1,76 @@
-// The bugs of a search, grouped and ranked as `fuzz` does it. The bugs of one topic make one finding, because the course has
-// fewer topics than the simulator has rules.
+// Groups and ranks the bugs of a `lab` search as `fuzz` does. Bugs of one topic, which is a rule as
+// the course words it, are reported as one finding, because several of the simulator's rules can
+// belong to one topic.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
-import { familiesOf, isCommon } from '../../system/failures/ranking.ts';
+import { familiesOf, isCommonCause } from '../../system/failures/ranking.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
-import type { Observation } from './observations.ts';
+import type { RunProblem } from './observations.ts';
 
-/** A run that shows a mistake. */
-export interface Example {
-  /** Counts the runs that showed a mistake. */
+/** A run that shows a bug or a warning. */
+export interface ExampleRun {
+  /** The position of this example in the order of discovery, from 1. */
   readonly index: number;
-  readonly observation: Observation;
+  readonly observation: RunProblem;
   readonly result: TestResult;
-  /** A scenario that does the same. */
+  /** The text of a scenario that reproduces the run. */
   readonly text: string;
-  /** Whether that is shrunk already. */
+  /** Whether `text` is already shrunk. */
   readonly isSmall?: boolean;
-  /** For a test of the suite, what `whitewater suite` takes to run it. */
+  /** If the run is a test of the suite: the argument with which `whitewater suite` runs it. */
   readonly inSuite?: string | undefined;
 }
 
-export type Bug = RunsOfOneBug<Example>;
+export type Bug = RunsOfOneBug<ExampleRun>;
 
-export interface Found {
+export interface BugGroup {
   readonly runs: number;
-  /** The best first. */
-  readonly examples: readonly Example[];
+  /** The example runs, with the cheapest to shrink first. */
+  readonly examples: readonly ExampleRun[];
 }
 
-/** A test of the suite may not fail in the same way as a plain scenario, so there are spare examples. */
+/**
+ * How many examples a finding keeps. Spares are needed, because a test of the suite may not fail in
+ * the same way when it runs as a plain scenario.
+ */
 const EXAMPLES_MAX = 3;
 
-/** `runs` is 0 for a saved failure, which is no run of the search. */
-export function withExample(bugs: readonly Bug[], example: Example, runs: number): Bug[] {
-  return mergeGroupsByName([...bugs, { runs, first: example, smallest: example }], nameOf, costOf);
+/**
+ * Returns `bugs` with the example added to the bug that it shows. `runs` is how many runs to count
+ * for it: 1, or 0 for a failure that an earlier command saved.
+ */
+export function withExample(bugs: readonly Bug[], example: ExampleRun, runs: number): Bug[] {
+  return mergeGroupsByName(
+    [...bugs, { runs, first: example, smallest: example }],
+    mergeKeyOf,
+    shrinkCostOf,
+  );
 }
 
-/** In the order of the report: what fails many of the `total` runs, the other failures with the worst first, and warnings. */
-export function foundIn(bugs: readonly Bug[], total: number): Found[] {
+/**
+ * Groups bugs into findings, in report order: those that fail many of the `total` runs, then the
+ * other failures with the worst first, then warnings.
+ */
+export function bugGroupsOf(bugs: readonly Bug[], total: number): BugGroup[] {
   const failing = bugs.filter(({ smallest }) => smallest.observation.level !== 'warning');
   const keys = new Set(failing.map(findingKeyOf));
   const [failures, warnings] = [failing, bugs.filter((bug) => !keys.has(findingKeyOf(bug)))].map(
     (some) =>
-      familiesOf(some, ({ smallest }) => smallest.observation.symptom, findingKeyOf).map(joined),
+      familiesOf(some, ({ smallest }) => smallest.observation.symptom, findingKeyOf).map(
+        mergedGroup,
+      ),
   );
   const common = failures
-    .filter(({ runs }) => isCommon(runs, total, 'library'))
+    .filter(({ runs }) => isCommonCause(runs, total, 'library'))
     .sort((one, other) => other.runs - one.runs);
   return [...new Set([...common, ...failures, ...warnings])];
 }
 
-function joined(bugs: readonly Bug[]): Found {
+function mergedGroup(bugs: readonly Bug[]): BugGroup {
   const examples = bugs
     .map(({ smallest }) => smallest)
-    .sort((one, other) => costOf(one) - costOf(other))
+    .sort((one, other) => shrinkCostOf(one) - shrinkCostOf(other))
     .slice(0, EXAMPLES_MAX);
   return { runs: bugs.reduce((sum, bug) => sum + bug.runs, 0), examples };
 }
@@ -63,8 +79,11 @@ function findingKeyOf({ smallest }: Bug): string {
   return smallest.observation.key;
 }
 
-/** The suite's examples of a bug are kept apart from the others, so that there is a spare one. */
-function nameOf({ first: { observation, inSuite } }: Bug): string {
+/**
+ * Returns a key that is equal for examples of the same bug. Examples from the suite get a key of
+ * their own, so that a bug also keeps an example from outside the suite.
+ */
+function mergeKeyOf({ first: { observation, inSuite } }: Bug): string {
   return JSON.stringify([
     bugIdOfSymptom(observation.symptom),
     observation.level,
@@ -72,7 +91,7 @@ function nameOf({ first: { observation, inSuite } }: Bug): string {
   ]);
 }
 
-/** Roughly how long it takes to shrink. */
-function costOf({ text, result, isSmall }: Example): number {
+/** Estimates the cost of shrinking an example. */
+function shrinkCostOf({ text, result, isSmall }: ExampleRun): number {
   return isSmall ? 0 : statementsIn(text) * (result.ticks + 20);
 }

@@ -4,24 +4,27 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { packageRoot } from '../../system/version.ts';
 
-export interface Go {
+export interface GoCommand {
   readonly program: string;
-  /** Environment variables. */
+  /** Environment variables to set for the go command. */
   readonly settings?: Readonly<Record<string, string>>;
 }
 
 export const NO_GO = 'there is no `go` on the PATH';
 
-/** The user's settings for other projects must not reach this build, and no go.mod may start a download. */
-const SETTINGS = { GOTOOLCHAIN: 'local', GOWORK: 'off', GOFLAGS: '', GO111MODULE: 'on' };
+/**
+ * Environment variables that shield the build from the user's Go settings, and that keep a go.mod
+ * from starting a toolchain download.
+ */
+const GO_ENVIRONMENT = { GOTOOLCHAIN: 'local', GOWORK: 'off', GOFLAGS: '', GO111MODULE: 'on' };
 
 export function runGo(
-  { program, settings }: Go,
+  { program, settings }: GoCommand,
   words: readonly string[],
   signal: AbortSignal,
 ): Promise<{ readonly stdout: string; readonly problem?: string }> {
   const cwd = join(packageRoot(), 'adapters', 'go');
-  const env = { ...process.env, ...SETTINGS, ...settings };
+  const env = { ...process.env, ...GO_ENVIRONMENT, ...settings };
   return new Promise((resolve) => {
     execFile(program, words, { cwd, signal, env, maxBuffer: 64 << 20 }, (error, stdout, stderr) => {
       if (error === null) return resolve({ stdout });

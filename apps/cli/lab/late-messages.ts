@@ -1,39 +1,49 @@
-// A goroutine that waits right after it has got a message, or right before it sends one, only makes that message late. That is
-// no locking bug, so a scenario loses each pause for which a late message shows the same bug.
+// Replaces goroutine pauses with delayed messages where possible. A pause right after a receive, or
+// right before a send, only delays that message and shows no locking bug. So a pause is replaced
+// whenever a delayed message shows the same bug.
 
 import { isClient, type Packet, type TraceEvent } from '../../../sim/index.ts';
-import { beginningOfCall } from './pauses.ts';
+import { beginningOfAdapterCall } from './pauses.ts';
 
-export interface Runner {
-  /** The trace of a scenario. */
+export interface ScenarioRunner {
+  /** Runs a scenario, and returns its trace events. */
   traceOf(text: string): readonly TraceEvent[];
   shows(text: string): boolean;
 }
 
-/** A pause as the shrinker writes it. */
+/** Matches a pause statement as the shrinker writes it. It captures the place and the duration. */
 const PAUSE = /pause (?:next goroutine|goroutines) at "([^"]+)" on .*?( for .*)?$/;
-/** Of the messages that a pause has kept back, so many are tried. */
-const UNSENT_MAX = 3;
+/** The most messages that are tried as a delayed message in place of one goroutine pause. */
+const HELD_MESSAGES_MAX = 3;
 
 /** A message that a pause has delayed, and the tick in which it was sent or would have been. */
-interface Late {
+interface DelayedMessage {
   readonly message: Packet;
   readonly tick: number;
 }
 
-/** Returns the same text if the bug needs all of its pauses. */
-export function withLateMessages(text: string, runner: Runner): string {
+/** Replaces each pause that the bug does not need. Returns the same text if it needs them all. */
+export function withLateMessages(text: string, runner: ScenarioRunner): string {
   let lines = text.split('\n');
-  // A replacement moves no later line.
+  // A replacement keeps the array's length, so the offsets of later lines stay valid.
   for (const [at, line] of [...lines.entries()]) {
     if (line.startsWith('#') || !PAUSE.test(line)) continue;
-    lines = replacements(lines, at, runner).find((one) => runner.shows(one.join('\n'))) ?? lines;
+    lines =
+      scenariosReplacingPause(lines, at, runner).find((one) => runner.shows(one.join('\n'))) ??
+      lines;
   }
   return lines.join('\n');
 }
 
-/** The scenario with something else for the pause at an offset, the plainest first. */
-function replacements(lines: readonly string[], at: number, runner: Runner): string[][] {
+/**
+ * Returns copies of the scenario, simplest first, in which the goroutine pause in `lines[at]` is
+ * replaced by a delayed message.
+ */
+function scenariosReplacingPause(
+  lines: readonly string[],
+  at: number,
+  runner: ScenarioRunner,
+): string[][] {
   const [pause, place, duration = ''] = PAUSE.exec(lines[at]) ?? [''];
   const without = lines.with(at, '');
   const events = runner.traceOf(lines.join('\n'));
@@ -49,52 +59,59 @@ function replacements(lines: readonly string[], at: number, runner: Runner): str
   const planned = (all: readonly string[], tick: number, line: string): string[] =>
     all.with(cluster, `${all[cluster]}\nat tick ${Math.max(0, tick)}: ${line}`);
   const lates = [
-    ...receivedBefore(first, events),
-    ...unsentAt(first, events, runner.traceOf(without.join('\n'))),
+    ...messageHandledAtPause(first, events),
+    ...messagesHeldByPause(first, events, runner.traceOf(without.join('\n'))),
   ];
   return lates.flatMap(({ message, tick }) => {
-    const filter = filterOf(message);
+    const filter = messageFilterOf(message);
     const delay = `delay next ${filter} by ${ticks}`;
     return [
       instead(delay),
       instead(`hold ${filter}${duration}`),
-      instead(`hold ${filterOf(message, first.node)}${duration}`),
-      // The message may have been on its way when the pause was ordered.
+      instead(`hold ${messageFilterOf(message, first.node)}${duration}`),
+      // Also start the delay one tick earlier, because the message may already have been in flight
+      // when the pause statement ran.
       planned(without, tick - 1, delay),
-      // Its link may be cut meanwhile, which stops every message but one that `deliver` hands over.
+      // The link may be cut in the meantime. Only `deliver` gets a message across a cut link.
       planned(instead(`hold ${filter}`), first.tick + ticks, `deliver next ${filter}`),
     ];
   });
 }
 
 /** The message that the server was handling when its goroutine began to wait. */
-function receivedBefore(first: TraceEvent, events: readonly TraceEvent[]): Late[] {
-  const { kind, message, cause, tick } = beginningOfCall(first, events) ?? first;
+function messageHandledAtPause(first: TraceEvent, events: readonly TraceEvent[]): DelayedMessage[] {
+  const { kind, message, cause, tick } = beginningOfAdapterCall(first, events) ?? first;
   if (kind !== 'deliver' || message === null) return [];
   return [{ message, tick: events.find(({ i }) => i === cause)?.tick ?? tick }];
 }
 
-/** What the server sends in that tick only if its goroutine does not wait. */
-function unsentAt(
+/**
+ * Returns the messages that a goroutine pause held back: those that the server sends in the pause's
+ * first tick in the `unpaused` run, but not in the `paused` run.
+ */
+function messagesHeldByPause(
   { node, tick }: TraceEvent,
   paused: readonly TraceEvent[],
   unpaused: readonly TraceEvent[],
-): Late[] {
+): DelayedMessage[] {
   const [sent, usual] = [paused, unpaused].map((events) =>
     events.flatMap((one) =>
       one.kind === 'send' && one.node === node && one.tick === tick ? (one.message ?? []) : [],
     ),
   );
   const countIn = (messages: readonly Packet[], like: Packet): number =>
-    messages.filter((one) => filterOf(one) === filterOf(like)).length;
+    messages.filter((one) => messageFilterOf(one) === messageFilterOf(like)).length;
   return usual
     .filter((message) => countIn(usual, message) > countIn(sent, message))
-    .slice(0, UNSENT_MAX)
+    .slice(0, HELD_MESSAGES_MAX)
     .map((message) => ({ message, tick }));
 }
 
-/** With `server`, the other end can be any. */
-function filterOf({ kind, from, to }: Packet, server?: number): string {
+/**
+ * A message filter for a packet, such as `vote-request from 0 to 1`. With `server`, only that end
+ * is named.
+ */
+function messageFilterOf({ kind, from, to }: Packet, server?: number): string {
   const isNamed = (end: number): boolean => !isClient(end) && end === (server ?? end);
   return [kind !== 'other' && kind, isNamed(from) && `from ${from}`, isNamed(to) && `to ${to}`]
     .filter(Boolean)

@@ -1,14 +1,17 @@
-// What a result of `lab` says nothing about, because the student's fields or RPCs could not be read.
+// Lists what `lab` could not check, because the student's fields or RPCs could not be read.
 
-import type { Built } from './build.ts';
+import type { BuiltAdapter } from './build.ts';
 
 export interface NotChecked {
-  /** A report that the adapter lacks, or the one variable that it can do without. */
+  /**
+   * What could not be read from the student's Raft: one of the three kinds of data that an adapter
+   * reports, or `commitIndex`, the only variable that a node's status may lack.
+   */
   readonly code: 'status' | 'writes' | 'messages' | 'commitIndex';
   readonly what: string;
 }
 
-export function notCheckedIn({ part, reports, unread = [] }: Built): NotChecked[] {
+export function notCheckedIn({ part, reports, unread = [] }: BuiltAdapter): NotChecked[] {
   const stored = {
     A: 'votes',
     B: 'votes and the log',
@@ -26,7 +29,7 @@ export function notCheckedIn({ part, reports, unread = [] }: Built): NotChecked[
   );
 }
 
-/** Undefined if everything was checked. */
+/** The summary's "Not checked" sentence. Undefined if everything was checked. */
 export function notCheckedLine(
   notChecked: readonly NotChecked[],
   unread: readonly string[],

@@ -1,4 +1,5 @@
-// What one run has shown: its failure, and the rules that it went on past.
+// Extracts the problems that one run of `lab` shows: its failure, and the rule violations that did
+// not end the run.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
 import {
@@ -11,66 +12,80 @@ import {
   labTopicOf,
 } from '../../../sim/index.ts';
 
-export interface Observation {
-  /** The same for all observations of one mistake: the topic, and after `_` its place in the student's code. */
+export interface RunProblem {
+  /**
+   * Identifies the student's mistake: the problem's topic, followed by `_` and its place in the
+   * student's code if that is known.
+   */
   readonly key: string;
-  /** What it is grouped and ranked by. */
+  /** The problem's level, evidence and signature, by which problems are grouped and ranked. */
   readonly symptom: Symptom;
-  /** Of `TOPICS`, or else the code of the rule. */
+  /**
+   * The broken rule as the course words it: a key of `TOPICS`, or else the simulator's rule code.
+   */
   readonly topic: string;
-  /** A `warning` cannot lose data, and does not fail the command. An `error` is Whitewater's own. */
+  /**
+   * A `warning` cannot lose data, and does not fail the command. An `error` means that Whitewater
+   * could not complete the run.
+   */
   readonly level: 'bug' | 'warning' | 'error';
-  /** The simulator's rule, if one broke. */
+  /** The code of the simulator's rule that was violated, if any. */
   readonly rule: string | undefined;
   readonly message: string;
-  /** Such as `raft.go:123`. */
+  /** The place in the student's code, such as `raft.go:123`. */
   readonly place?: string | undefined;
-  /** Whether the run went on. */
+  /** Whether the run continued after the violation. */
   readonly wasTolerated: boolean;
 }
 
 /** The topic of a run in which the adapter did not answer in time. */
-export const SILENT = 'no-answer';
-/** The topic of a line of the suite that says what must be true, and is not. */
-export const CLAIM = 'suite-test';
+export const NO_ANSWER_TOPIC = 'no-answer';
+/** The topic of a failed assertion in a test of the suite. */
+export const SUITE_ASSERTION_TOPIC = 'suite-test';
 
-export function observationsIn(result: TestResult): Observation[] {
+export function problemsInRun(result: TestResult): RunProblem[] {
   const { failure, warnings = [] } = result;
   const all = [
-    ...(failure === undefined ? [] : ofFailure(result, failure)),
-    ...warnings.flatMap(ofWarning),
+    ...(failure === undefined ? [] : problemsOfFailure(result, failure)),
+    ...warnings.flatMap(problemsOfWarning),
   ];
   return all.filter(({ key }, at) => all.findIndex((other) => other.key === key) === at);
 }
 
-/** A line of the suite that says what must never be, and has failed. */
-export function failedClaim(result: TestResult, { message }: Failure): Observation {
+/** Describes a failed assertion in a test of the suite as a problem for `lab` to report. */
+export function failedSuiteAssertion(result: TestResult, { message }: Failure): RunProblem {
   const plain = { symptom: symptomOf(result), rule: undefined, message, wasTolerated: false };
-  return { ...plain, key: CLAIM, topic: CLAIM, level: 'bug' };
+  return { ...plain, key: SUITE_ASSERTION_TOPIC, topic: SUITE_ASSERTION_TOPIC, level: 'bug' };
 }
 
-/** `settle` lets no time pass, so it never ends if a leader retries at once while its follower waits for a timer. */
+/**
+ * The rule that fails if the statement `settle` never ends. `settle` delivers messages without
+ * letting time pass, so it loops if a leader retries at once while its follower waits for a timer.
+ */
 export const NEVER_SETTLES = 'endless-exchange';
 
-/** A fact of the rules about leaders: the server only sends what a leader does. */
-const NOT_LEADING = 'sender-does-not-lead';
+/** The fact of a failure in which a server sends a leader's messages, but is not the leader. */
+const SENDER_NOT_LEADER_FACT = 'sender-does-not-lead';
 
-function ofFailure(result: TestResult, failure: Failure): Observation[] {
+function problemsOfFailure(result: TestResult, failure: Failure): RunProblem[] {
   const { verdict } = result;
-  // Such a line says how to get into a state, which need not be possible. For the suite, see `failedClaim`.
+  // A failed statement is not reported as a bug: it usually only sets up a state, which this Raft
+  // may never reach. `LabSearch.countTest` handles the failed assertions of the suite.
   if (verdict === 'failed') return [];
   const { finding, message, property, panic } = failure;
   const plain = { symptom: symptomOf(result), rule: undefined, message, wasTolerated: false };
   if (property === undefined || finding === undefined) {
-    const topic = verdict === 'stalled' ? SILENT : 'not-run';
+    const topic = verdict === 'stalled' ? NO_ANSWER_TOPIC : 'not-run';
     return [{ ...plain, key: topic, topic, level: 'error' }];
   }
   const { rule, facts } = finding;
   const { kind = rule, place } = panic ?? {};
   const said = panic?.kind === undefined ? message : panic.message;
   const topic =
-    labTopicOf([...(verdict === 'stalled' || facts.includes(NOT_LEADING) ? facts : []), kind]) ??
-    rule;
+    labTopicOf([
+      ...(verdict === 'stalled' || facts.includes(SENDER_NOT_LEADER_FACT) ? facts : []),
+      kind,
+    ]) ?? rule;
   const key = place === undefined ? topic : `${topic}_${slug(place.replace('.go', ''))}`;
   const isMild =
     rule === NEVER_SETTLES || (failure.evidence === 'convention' && !guardsSafety(rule));
@@ -78,8 +93,12 @@ function ofFailure(result: TestResult, failure: Failure): Observation[] {
   return [{ ...plain, key, topic, level, rule, message: said, place }];
 }
 
-/** A mild rule without a topic is about what the course does not ask for, such as prompt answers to clients. */
-function ofWarning(warning: RuleWarning): Observation[] {
+/**
+ * Converts a rule's warning into a problem for `lab` to report. A rule that does not guard safety
+ * is ignored if it has no topic, or if its evidence is `outcome`: the course does not require such
+ * things as prompt answers to clients.
+ */
+function problemsOfWarning(warning: RuleWarning): RunProblem[] {
   const { rule, message, guardsSafety } = warning;
   const topic = labTopicOf([rule]) ?? (guardsSafety ? rule : undefined);
   if (topic === undefined || (!guardsSafety && findRule(rule)?.evidence === 'outcome')) return [];
@@ -88,7 +107,10 @@ function ofWarning(warning: RuleWarning): Observation[] {
   return [{ key: topic, symptom, topic, level, rule, message, wasTolerated: true }];
 }
 
-/** As if the rule had ended the run. A warning has no facts. */
+/**
+ * Describes a rule's warning as if it had failed the run, so that it can be grouped and ranked with
+ * failures. The list of facts is empty, because a warning has none.
+ */
 function symptomOfWarning({ property, rule, evidence, message }: RuleWarning): Symptom {
   return {
     verdict: 'violated',
@@ -108,7 +130,9 @@ function slug(text: string): string {
   return (text.toLowerCase().match(/[a-z\d]+/g) ?? []).join('-').slice(0, 80);
 }
 
-/** The topic in a key. */
+/**
+ * Returns the topic with which a `RunProblem.key` begins, without the place in the student's code.
+ */
 export function topicIn(key: string): string {
   return key.split('_')[0];
 }

@@ -1,41 +1,48 @@
-// What a pause has done in a failed run: where a goroutine waited, what changed meanwhile, and what its server did next.
+// Describes the goroutine pauses of a failed run: where a goroutine waited, what changed meanwhile,
+// and what its server did next.
 
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
-import type { Wording } from './wording.ts';
+import type { StudentWording } from './wording.ts';
 
 /** The goroutines of one server that wait at one place together. */
-interface Pause {
+interface GoroutinePause {
   readonly first: TraceEvent;
   readonly place: string;
   readonly where: string;
   count: number;
-  /** Absent if they still wait at the end. */
+  /** The event that ends the pause. Absent if the goroutines still wait when the run ends. */
   end?: TraceEvent;
-  /** Whether the server crashed instead. */
+  /** Whether the server crashed during the pause. */
   isCut?: boolean;
 }
 
 const PAUSES_MAX = 2;
 
-/** Of changes, in the order in which one usually leads to the next. */
-const SORTS = ['term', 'vote', 'truncate', 'append', 'commit', 'apply', 'snapshot'] as const;
-type Sort = (typeof SORTS)[number];
+/** The kinds of change to a server's state, in the order in which one usually leads to the next. */
+const CHANGE_KINDS = ['term', 'vote', 'truncate', 'append', 'commit', 'apply', 'snapshot'] as const;
+type ChangeKind = (typeof CHANGE_KINDS)[number];
 
 export const LOCKING_RULE =
   'Without the pause, this scenario passes. A real machine can pause a goroutine there too: state can change whenever ' +
   'the lock is free, and goroutines can overtake each other. That is no data race, so `go test -race` cannot report it.';
 
-/** One paragraph for each of the last pauses. */
-export function pauseStories(events: readonly TraceEvent[], wording: Wording): string[] {
-  return lastPauses(events).map((pause) => storyOf(pause, events, wording));
+/** Describes each of a run's last `PAUSES_MAX` goroutine pauses in one paragraph. */
+export function pauseDescriptions(
+  events: readonly TraceEvent[],
+  wording: StudentWording,
+): string[] {
+  return lastPauses(events).map((pause) => describePause(pause, events, wording));
 }
 
-/** The events with which those begin and end. */
+/** The events that begin and end the pauses that `pauseDescriptions` describes. */
 export function pauseEvents(events: readonly TraceEvent[]): TraceEvent[] {
   return lastPauses(events).flatMap(({ first, end }) => (end ? [first, end] : [first]));
 }
 
-/** What such an event says after the name of its server. Undefined for any other event. */
+/**
+ * The timeline text for the start or end of a pause, after the server's name. Undefined for any
+ * other event.
+ */
 export function pauseText({ change }: TraceEvent): string | undefined {
   if (change?.kind === 'goroutine' && change.waits) return `pauses a goroutine at ${change.where}`;
   const isEnd =
@@ -44,16 +51,16 @@ export function pauseText({ change }: TraceEvent): string | undefined {
   return isEnd ? 'ends the pause' : undefined;
 }
 
-function lastPauses(events: readonly TraceEvent[]): Pause[] {
+function lastPauses(events: readonly TraceEvent[]): GoroutinePause[] {
   const all = pausesIn(events).filter(({ isCut }) => isCut !== true);
-  const telling = all.filter((pause) => changesDuring(pause, events).length > 0);
+  const telling = all.filter((pause) => changesDuringPause(pause, events).length > 0);
   return (telling.length > 0 ? telling : all)
     .sort((one, other) => (one.end?.i ?? events.length) - (other.end?.i ?? events.length))
     .slice(-PAUSES_MAX);
 }
 
-function pausesIn(events: readonly TraceEvent[]): Pause[] {
-  const pauses: Pause[] = [];
+function pausesIn(events: readonly TraceEvent[]): GoroutinePause[] {
+  const pauses: GoroutinePause[] = [];
   for (const event of events) {
     const { change, node } = event;
     if (change?.kind !== 'goroutine' && change?.kind !== 'fault') continue;
@@ -67,7 +74,8 @@ function pausesIn(events: readonly TraceEvent[]): Pause[] {
       else if (same !== undefined) same.end = event;
     } else if (change.code === 'crash') for (const pause of open) pause.isCut = true;
     else {
-      // If the goroutine then panics, its answer is lost, and this is the only event.
+      // A `goroutines none` fault event also ends a pause. It is the only record of the end if the
+      // goroutine then panics, because the adapter's answer is lost.
       const same = open.find(({ place }) => change.code === `goroutines none ${place}`);
       if (same !== undefined) same.end = event;
     }
@@ -75,7 +83,11 @@ function pausesIn(events: readonly TraceEvent[]): Pause[] {
   return pauses;
 }
 
-function storyOf(pause: Pause, events: readonly TraceEvent[], wording: Wording): string {
+function describePause(
+  pause: GoroutinePause,
+  events: readonly TraceEvent[],
+  wording: StudentWording,
+): string {
   const { first, end, where, count } = pause;
   const server = endpointName(first.node);
   const [who, it] = count === 1 ? ['A goroutine', 'it'] : [`${count} goroutines`, 'they'];
@@ -83,8 +95,8 @@ function storyOf(pause: Pause, events: readonly TraceEvent[], wording: Wording):
     end && end.tick > first.tick
       ? `, for ${count === 1 ? '' : 'up to '}${wording.ms(end.tick - first.tick)}`
       : '';
-  const changes = changesDuring(pause, events);
-  const deeds = end === undefined ? [] : deedsAfter(end, events, wording);
+  const changes = changesDuringPause(pause, events);
+  const deeds = end === undefined ? [] : actionsAfterPause(end, events, wording);
   return [
     `${who} of ${server} waited at ${where}${time}.`,
     changes.length > 0 && `Meanwhile ${server} ${listed(changes)}.`,
@@ -96,34 +108,47 @@ function storyOf(pause: Pause, events: readonly TraceEvent[], wording: Wording):
     .join(' ');
 }
 
-/** What the trace has in the call in which the pause began may have come before it. */
-function changesDuring({ first, end }: Pause, events: readonly TraceEvent[]): string[] {
-  const from = endOfCall(first, events);
+/**
+ * Describes how a server's state changed while one of its goroutines was paused. Events of the
+ * adapter call in which the pause began are left out, because they may have happened before it.
+ */
+function changesDuringPause(
+  { first, end }: GoroutinePause,
+  events: readonly TraceEvent[],
+): string[] {
+  const from = endOfAdapterCall(first, events);
   return changesIn(events, first.node, ({ i }) => i >= from && i < (end?.i ?? Infinity));
 }
 
-/** The number of the server's next message, timer or fault. */
-function endOfCall(event: TraceEvent, events: readonly TraceEvent[]): number {
-  const next = events.find((one) => one.i > event.i && isOtherCall(one, event));
+/** The index of the first event of the server's next adapter call: a message, timer or fault. */
+function endOfAdapterCall(event: TraceEvent, events: readonly TraceEvent[]): number {
+  const next = events.find((one) => one.i > event.i && beginsNextAdapterCall(one, event));
   return next?.i ?? Infinity;
 }
 
-/** The message, timer or fault that the server was handling. */
-export function beginningOfCall(
+/** The message, timer or fault that the server was handling when `event` happened. */
+export function beginningOfAdapterCall(
   event: TraceEvent,
   events: readonly TraceEvent[],
 ): TraceEvent | undefined {
-  const last = events.findLast((one) => one.i < event.i && isOtherCall(one, event));
+  const last = events.findLast((one) => one.i < event.i && beginsNextAdapterCall(one, event));
   return last?.tick === event.tick ? last : undefined;
 }
 
-function isOtherCall({ node, kind, change, tick }: TraceEvent, event: TraceEvent): boolean {
+function beginsNextAdapterCall(
+  { node, kind, change, tick }: TraceEvent,
+  event: TraceEvent,
+): boolean {
   const isInput = kind === 'deliver' || kind === 'timer' || change?.kind === 'fault';
   return node === event.node && (isInput || tick !== event.tick);
 }
 
-function deedsAfter(end: TraceEvent, events: readonly TraceEvent[], wording: Wording): string[] {
-  const to = endOfCall(end, events);
+function actionsAfterPause(
+  end: TraceEvent,
+  events: readonly TraceEvent[],
+  wording: StudentWording,
+): string[] {
+  const to = endOfAdapterCall(end, events);
   const isInside = ({ i }: TraceEvent): boolean => i > end.i && i < to;
   const sent = events
     .filter((event) => isInside(event) && event.node === end.node && event.kind === 'send')
@@ -135,13 +160,13 @@ function deedsAfter(end: TraceEvent, events: readonly TraceEvent[], wording: Wor
   return [...changesIn(events, end.node, isInside), ...sent.slice(0, 1)];
 }
 
-/** The last change of each sort at a server. */
+/** Describes a server's last change of each kind, among the events that `isInside` accepts. */
 function changesIn(
   events: readonly TraceEvent[],
   server: number,
   isInside: (event: TraceEvent) => boolean,
 ): string[] {
-  const last = new Map<Sort, string>();
+  const last = new Map<ChangeKind, string>();
   let role = 'follower';
   for (const event of events) {
     if (event.node !== server) continue;
@@ -151,10 +176,10 @@ function changesIn(
     const told = isInside(event) ? changeOf(event, role) : undefined;
     if (told !== undefined) last.set(...told);
   }
-  return SORTS.flatMap((sort) => last.get(sort) ?? []);
+  return CHANGE_KINDS.flatMap((sort) => last.get(sort) ?? []);
 }
 
-function changeOf({ change }: TraceEvent, role: string): readonly [Sort, string] | undefined {
+function changeOf({ change }: TraceEvent, role: string): readonly [ChangeKind, string] | undefined {
   switch (change?.kind) {
     case 'term':
       return [

@@ -1,4 +1,4 @@
-// What `whitewater lab` prints. The lines of `--json` are the same objects that the text is made from.
+// The report of `whitewater lab`. The text is rendered from the same objects that `--json` prints.
 
 import { type Output, sentenceWidth, writeJson } from '../../system/host.ts';
 import {
@@ -10,34 +10,37 @@ import {
   type Style,
   wrapped,
 } from '../../../sim/view/index.ts';
-import { paintFor } from '../paint.ts';
-import type { Built } from './build.ts';
+import { textStylesFor } from '../paint.ts';
+import type { BuiltAdapter } from './build.ts';
 import { type NotChecked, notCheckedLine } from './not-checked.ts';
 import { type LabOptions, type Part, PARTS } from './options.ts';
-import type { Observation } from './observations.ts';
-import type { Story } from './story.ts';
+import type { RunProblem } from './observations.ts';
+import type { FindingDescription } from './story.ts';
 
-export type Item =
-  | ({ readonly type: 'build'; readonly results: string } & Built)
+export type LabReportItem =
+  | ({ readonly type: 'build'; readonly results: string } & BuiltAdapter)
   | {
       readonly type: 'saved';
       readonly fails: number;
       readonly passes: number;
       readonly unknown: number;
-      /** Why each of those cannot be checked. */
+      /**
+       * The saved failures that cannot be rechecked now, each with the reason. `unknown` is their
+       * number.
+       */
       readonly undecided: readonly Readonly<Record<'id' | 'file' | 'reason', string>>[];
     }
   | { readonly type: 'fixed'; readonly id: string; readonly title: string }
   | FindingItem
   | Summary;
 
-export interface FindingItem extends Story, Pick<Observation, 'level' | 'place'> {
+export interface FindingItem extends FindingDescription, Pick<RunProblem, 'level' | 'place'> {
   readonly type: 'finding';
   readonly id: string;
-  /** The simulator's rule. */
+  /** The code of the simulator's rule that was violated. */
   readonly code: string | undefined;
   readonly runs: number;
-  /** Whether an earlier command has saved it. */
+  /** Whether an earlier run of `lab` saved this finding. */
   readonly wasSaved: boolean;
   readonly file: string | undefined;
   readonly commands: Readonly<Record<string, string>>;
@@ -46,9 +49,11 @@ export interface FindingItem extends Story, Pick<Observation, 'level' | 'place'>
 export interface Summary {
   readonly type: 'summary';
   readonly part: Part;
-  /** Empty if all rules of those parts were checked. */
+  /** What could not be checked. Empty if all rules of the tested parts were checked. */
   readonly notChecked: readonly NotChecked[];
-  /** The variables of Figures 2 and 13 for which no field was found. */
+  /**
+   * The variables of the Raft paper's Figures 2 and 13 that match no field of the student's Raft.
+   */
   readonly unread: readonly string[];
   readonly tests: number;
   readonly runs: number;
@@ -64,11 +69,11 @@ export interface Summary {
 }
 
 const PART_NAMES = { A: 'elections', B: 'log', C: 'persistence', D: 'snapshots' };
-/** Without `--verbose`, later bugs get their title and their command. */
-const STORIES_MAX = 3;
+/** How many bugs are reported in full. Without `--verbose`, the rest get a title and a command. */
+const FULL_REPORTS_MAX = 3;
 export const SCENARIO_LINES_MAX = 20;
-/** Letters of a line that the student's code has printed. */
-const PRINTED_MAX = 160;
+/** The longest line of the student's own log output that is shown, in characters. */
+const LOG_LINE_LENGTH_MAX = 160;
 
 export class LabReport {
   private readonly out: Output;
@@ -79,21 +84,21 @@ export class LabReport {
   constructor(out: Output, options: LabOptions) {
     this.out = out;
     this.options = options;
-    this.style = paintFor(out);
+    this.style = textStylesFor(out);
   }
 
-  add(item: Item): void {
+  add(item: LabReportItem): void {
     if (this.options.json) writeJson(this.out, item);
     else this.out.write(`${this.linesOf(item).join('\n')}\n`);
   }
 
-  private linesOf(item: Item): string[] {
+  private linesOf(item: LabReportItem): string[] {
     switch (item.type) {
       case 'build':
         return this.buildLines(item);
       case 'saved':
         return [
-          savedLine(item),
+          savedFailuresLine(item),
           ...item.undecided.flatMap(({ file, reason }) =>
             indented(this.wrap(`${file}: ${reason}. To give it up, delete the file.`, 2)),
           ),
@@ -107,7 +112,7 @@ export class LabReport {
     }
   }
 
-  private buildLines(built: Built): string[] {
+  private buildLines(built: BuiltAdapter): string[] {
     const { raftFolder, part, parts, missing, notes, reports } = built;
     const unwritten =
       this.options.part === undefined ? parts.filter(({ written }) => !written) : [];
@@ -129,7 +134,7 @@ export class LabReport {
         `  To name it, add: --hint ${shellQuoted(hint)}`,
       ]),
       ...(reports.length === 0 ? ['Only what your Raft sends on applyCh is checked.'] : []),
-      ...(this.options.verbose ? indented(inferredLines(built)) : []),
+      ...(this.options.verbose ? indented(inferredFieldLines(built)) : []),
     ];
   }
 
@@ -143,7 +148,8 @@ export class LabReport {
     const mark = isMild ? style.remark(`! Warning: ${title}`) : style.bad(`✗ ${printable(title)}`);
     const hasStory = !isMild && item.scenario.length + item.timeline.length > 0;
     if (hasStory) this.stories += 1;
-    const isShort = !this.options.verbose && (isMild || (hasStory && this.stories > STORIES_MAX));
+    const isShort =
+      !this.options.verbose && (isMild || (hasStory && this.stories > FULL_REPORTS_MAX));
     const next = Object.entries(commands).map(([name, command]) => `${name.padEnd(6)} ${command}`);
     const said = [...happened.map(sentenceOf), ...(rule === undefined ? [] : [rule])];
     const stacks = (item.stacks ?? []).flatMap((stack) => [stack.title, ...indented(stack.frames)]);
@@ -158,7 +164,7 @@ export class LabReport {
     ];
   }
 
-  private scenarioLines({ scenario }: Story): string[] {
+  private scenarioLines({ scenario }: FindingDescription): string[] {
     const shown = this.options.verbose ? scenario : scenario.slice(0, SCENARIO_LINES_MAX);
     const width = Math.min(44, Math.max(0, ...shown.map(({ line }) => line.length)));
     const more = scenario.length - shown.length;
@@ -170,11 +176,11 @@ export class LabReport {
     ];
   }
 
-  private timelineLines({ timeline }: Story): string[] {
+  private timelineLines({ timeline }: FindingDescription): string[] {
     const width = Math.max(0, ...timeline.map(({ time }) => time.length));
     return timeline.flatMap(({ time, text, isPrinted }) =>
       this.wrap(
-        isPrinted && !this.options.verbose ? shortened(text, PRINTED_MAX) : text,
+        isPrinted && !this.options.verbose ? shortened(text, LOG_LINE_LENGTH_MAX) : text,
         width + 6,
       ).map((line, at) => {
         const said = isPrinted ? this.style.faint(line) : line;
@@ -204,7 +210,7 @@ export class LabReport {
           );
     const next =
       bugs > 0 && stopped !== 'interrupted' ? ' After a fix, type the same command again.' : '';
-    const isAbridged = !this.options.verbose && this.stories > STORIES_MAX;
+    const isAbridged = !this.options.verbose && this.stories > FULL_REPORTS_MAX;
     return [
       ...(bugs + warnings > 0 || status !== 0 ? [''] : []),
       ...(stopped === 'interrupted' ? ['Interrupted.'] : []),
@@ -223,7 +229,11 @@ export class LabReport {
   }
 }
 
-function savedLine({ fails, passes, unknown }: Extract<Item, { type: 'saved' }>): string {
+function savedFailuresLine({
+  fails,
+  passes,
+  unknown,
+}: Extract<LabReportItem, { type: 'saved' }>): string {
   const counts = [
     fails > 0 && `${fails} still ${fails === 1 ? 'fails' : 'fail'}`,
     passes > 0 && `${passes} now ${passes === 1 ? 'passes' : 'pass'}`,
@@ -232,7 +242,7 @@ function savedLine({ fails, passes, unknown }: Extract<Item, { type: 'saved' }>)
   return `Repeated ${counted(fails + passes + unknown, 'saved failure')}: ${counts.filter(Boolean).join(', ')}.`;
 }
 
-function inferredLines({ layout, timing, rpcs, inferred }: Built): string[] {
+function inferredFieldLines({ layout, timing, rpcs, inferred }: BuiltAdapter): string[] {
   const rows = [
     ['layout', layout],
     ['election timeout', `${timing.electionMinMs} to ${timing.electionMaxMs} ms`],
@@ -248,7 +258,9 @@ function partsText(last: Part): string {
   return last === 'A' ? 'part A' : `parts A ${PARTS.indexOf(last) === 1 ? 'and' : 'to'} ${last}`;
 }
 
-/** Names such as n0 and applyCh keep their case. */
+/**
+ * Capitalizes a text, and ends it with a full stop. Names such as n0 and applyCh keep their case.
+ */
 function sentenceOf(text: string): string {
   return `${text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase()).replace(/\.$/, '')}.`;
 }

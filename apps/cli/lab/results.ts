@@ -1,4 +1,5 @@
-// The results folder: the adapter, in `failures` a scenario for each bug, and in `fixed` those of bugs that are gone.
+// The results folder of `lab`. It holds the adapter, a scenario for each bug in `failures`, and the
+// scenarios of fixed bugs in `fixed`.
 
 import { existsSync, renameSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -9,13 +10,13 @@ import { FailureFolder, stemOf } from '../../system/failures/folder.ts';
 import { type Remarks, withRemarks } from '../../system/failures/remarks.ts';
 import { withSlashes } from '../../system/files/port.ts';
 
-export class Results {
+export class LabResultsFolder {
   readonly path: string;
   private readonly current: string;
   private readonly isNew: boolean;
   private readonly failures: FailureFolder;
 
-  /** `folder` is the one to test. Errors: a `UsageError` if it is no folder. */
+  /** `folder` is the student's folder. Throws a `UsageError` if it is not a folder. */
   constructor(folder: string, out: string | undefined, current: string) {
     this.current = current;
     const tested = resolve(current, folder);
@@ -24,18 +25,23 @@ export class Results {
       throw new UsageError(`${folder} is not a folder`, hint);
     }
     this.path =
-      out === undefined ? join(rootOf(tested), 'whitewater-out', 'lab') : resolve(current, out);
+      out === undefined
+        ? join(courseRootOf(tested), 'whitewater-out', 'lab')
+        : resolve(current, out);
     this.isNew = !existsSync(this.path);
     this.failures = this.folder('failures');
   }
 
-  /** A path as reports write it. */
+  /** A path for reports: relative to the current folder, if that is shorter. */
   shown(path: string): string {
     const short = relative(this.current, path) || '.';
     return withSlashes(short.length < path.length ? short : path);
   }
 
-  /** Keeps the folder out of the student's commits, unless it was there before, and so may hold their files. */
+  /**
+   * Writes a .gitignore into the results folder, unless the folder existed before this command: it
+   * may then hold the student's own files.
+   */
   hideFromGit(): void {
     if (this.isNew && existsSync(this.path)) this.folder('.').write('.gitignore', '*\n');
   }
@@ -49,7 +55,10 @@ export class Results {
     return join(this.failures.path, `${key}.raft`);
   }
 
-  /** The simulator's title and comments make way for the course's title. Returns why not, if it was not saved. */
+  /**
+   * Saves a scenario under the course's title, without the simulator's title and comments. Returns
+   * the reason if it could not be saved.
+   */
   save(key: string, title: string, text: string, remarks: Remarks): string | undefined {
     const lines = text
       .replace(/^(#(?! Failed on | It (may )?needs? this seed)|test ").*\n/gm, '')
@@ -74,7 +83,10 @@ export class Results {
     this.failures.remove(`${key}.raft`);
   }
 
-  /** A name in `failures` is a key, so a scenario whose name is taken goes elsewhere. */
+  /**
+   * Chooses the folder and file name for a failure's scenario. Names in the folder `failures` must
+   * equal the failures' keys, so if that name is taken, the scenario goes into the folder `latest`.
+   */
   private placeFor(key: string): { folder: FailureFolder; name: string } {
     const wanted = `${key}.raft`;
     const folder = this.failures.isFree(wanted) ? this.failures : this.folder('latest');
@@ -87,8 +99,11 @@ export class Results {
   }
 }
 
-/** The folder above `src`, so that results are the same from everywhere, and are not handed in with `src`. */
-function rootOf(tested: string): string {
+/**
+ * The root of the course repository, above `src`. Results go there, so that they are in the same
+ * place from every folder, and are not handed in with `src`.
+ */
+function courseRootOf(tested: string): string {
   for (let folder = tested; folder !== dirname(folder); folder = dirname(folder)) {
     if (isFolder(join(folder, 'src', 'labrpc'))) return folder;
     if (isFolder(join(folder, 'labrpc')) && !folder.endsWith('src')) return folder;

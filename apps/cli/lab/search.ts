@@ -1,4 +1,5 @@
-// Runs saved failures, the suite and random runs, and keeps for each mistake the shortest scenarios that show it.
+// The search of `lab`. It runs the saved failures, the suite and random runs, and keeps the
+// shortest scenarios that show each bug.
 
 import { join } from 'node:path';
 import {
@@ -23,23 +24,28 @@ import {
 } from '../../../sim/index.ts';
 import { type Engine, loadEngine, type RunningTest } from '../../system/engine-loader.ts';
 import { runToEnd } from '../../system/execute.ts';
-import { withMove } from '../../system/failures/places.ts';
+import { withPauseMoved } from '../../system/failures/places.ts';
 import { type RuleId, whyOff } from '../../system/failures/recheck-run.ts';
 import { type Recheck, recheck } from '../../system/failures/recheck.ts';
 import { needsSeed, remarksIn, ruleIn } from '../../system/failures/remarks.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import { collectFiles } from '../../system/files/collect.ts';
-import { breathe, type Host } from '../../system/host.ts';
+import { yieldToEventLoop, type Host } from '../../system/host.ts';
 import type { Progress } from '../../system/progress.ts';
 import { packageRoot } from '../../system/version.ts';
 import { loadFile } from '../run/load.ts';
 import { isInSuite, placeOf } from '../suite/score.ts';
-import { DRILLS } from './drills.ts';
-import { type Bug, type Example, type Found, foundIn, withExample } from './found.ts';
+import { EXTRA_SCENARIOS } from './drills.ts';
+import { type Bug, type ExampleRun, type BugGroup, bugGroupsOf, withExample } from './found.ts';
 import { SCENARIO_LINES_MAX } from './report.ts';
-import { failedClaim, NEVER_SETTLES, observationsIn, SILENT } from './observations.ts';
+import {
+  failedSuiteAssertion,
+  NEVER_SETTLES,
+  problemsInRun,
+  NO_ANSWER_TOPIC,
+} from './observations.ts';
 
-export interface Tools {
+export interface LabTools {
   readonly engine: Engine;
   readonly raft: RaftFactory;
   readonly host: Host;
@@ -48,35 +54,38 @@ export interface Tools {
 
 interface RecordedRun {
   readonly run: RunningTest;
-  /** A scenario that does the same, once the run has ended. */
+  /** Returns a scenario that reproduces the run. Call it after the run has ended. */
   readonly text: () => string;
 }
 
-/** Lines that change nothing, and that only the suite treats mildly. */
-const CHECKS = ['check', 'always', 'never', 'show'];
+/**
+ * The kinds of statement that only assert, and are dropped when a run is saved as a scenario. They
+ * do not affect the run, and outside the suite their failure would end it early.
+ */
+const CHECK_STATEMENTS = ['check', 'always', 'never', 'show'];
 
-export class Search {
-  /** How many tests of the suite and random runs were made, and how many of all these showed a bug. */
+export class LabSearch {
+  /** The numbers of tests and of random runs so far, and how many of both showed a bug. */
   readonly counts = { tests: 0, runs: 0, failed: 0 };
-  /** All that has run, which decides the budget for shrinking. */
+  /** Totals over all runs, from which the budget for shrinking is computed. */
   readonly searched = { runs: 0, failed: 0, ticks: 0 };
-  private readonly tools: Tools;
+  private readonly tools: LabTools;
   private bugs: Bug[] = [];
   private examples = 0;
 
-  constructor(tools: Tools) {
+  constructor(tools: LabTools) {
     this.tools = tools;
   }
 
-  /** In the order of the report. */
-  get found(): Found[] {
-    return foundIn(this.bugs, this.counts.tests + this.counts.runs);
+  /** The findings so far, in report order. */
+  get found(): BugGroup[] {
+    return bugGroupsOf(this.bugs, this.counts.tests + this.counts.runs);
   }
 
-  /** Every further run would wait as long. */
+  /** Whether a run has hung. The search then stops, because every further run could hang too. */
   get isStuck(): boolean {
     return this.bugs.some(({ first }) =>
-      [SILENT, 'endless-loop'].includes(first.observation.topic),
+      [NO_ANSWER_TOPIC, 'endless-loop'].includes(first.observation.topic),
     );
   }
 
@@ -84,7 +93,10 @@ export class Search {
     return this.tools.host.interrupted.aborted || this.isStuck;
   }
 
-  /** Whether a saved scenario still shows a topic. `runs`: the random runs that will follow. */
+  /**
+   * Reruns a saved scenario, to see whether it still breaks the course's rule `topic`. `runs` is
+   * the number of random runs that will follow.
+   */
   async repeat(
     saved: TestCase,
     text: string,
@@ -93,18 +105,17 @@ export class Search {
   ): Promise<Recheck<TestCase>> {
     const { raft, host } = this.tools;
     const { key, rate } = remarksIn(text);
-    const sameIn = (result: TestResult) =>
-      observationsIn(result).find((one) => one.topic === topic);
+    const sameIn = (result: TestResult) => problemsInRun(result).find((one) => one.topic === topic);
     let scenario = { text, isSmall: isShrunk(text) };
     const answer = await recheck({
       rule: key === undefined ? ruleOfTopic(topic, raft.about) : ruleIn(key),
-      // A rule that only warns is reported, too.
+      // `lab` also reports rules that only warn, so all rules count here.
       checks: { implementation: raft.about, failOn: 'convention', waive: saved.waive },
       scenarios: [saved],
       needsSeed: () => needsSeed(text),
       textOf: () => text,
       run: async (_, seed, move) => {
-        const own = move ? parseFile(saved.file, withMove(text, move)).tests[0] : saved;
+        const own = move ? parseFile(saved.file, withPauseMoved(text, move)).tests[0] : saved;
         if (!this.canRun({ ...own, plan: false })) return 'it needs a part that is not tested';
         const test = seed === undefined ? own : { ...own, seed: null };
         const run = this.start(test, seed ?? '1', true);
@@ -114,7 +125,7 @@ export class Search {
       },
       shows: (result) => sameIn(result) !== undefined,
       isMetElsewhere: false,
-      search: { runs, rate: rate?.options === searchText(raft.about) ? rate : undefined },
+      search: { runs, rate: rate?.options === rateSearchLabel(raft.about) ? rate : undefined },
       signal: host.interrupted,
     });
     const result = answer.answer === 'still-fails' ? answer.shown?.result : undefined;
@@ -144,8 +155,9 @@ export class Search {
   }
 
   /**
-   * The suite's time limits are tighter than the course's, and some of its lines fit only one design. So a test with a failed line
-   * is run to its end without that line, where the cluster must recover.
+   * Counts a test of the suite. The suite's time limits are tighter than the course's, and some
+   * statements fit only one design. So a test with a failed statement is rerun without that
+   * statement, and the cluster must then recover.
    */
   private async countTest(test: TestCase, run: TestRun, result: TestResult): Promise<void> {
     const inSuite = `${placeOf(test, this.tools.host.folder).scenario}:${test.line}`;
@@ -161,7 +173,7 @@ export class Search {
     if (this.counts.failed > before || isForOneDesign || failure.statement.startsWith('eventually'))
       return;
     this.counts.failed += 1;
-    this.keep({ observation: failedClaim(result, failure), result, text, inSuite }, 1);
+    this.keep({ observation: failedSuiteAssertion(result, failure), result, text, inSuite }, 1);
   }
 
   private async countPlan(text: string, inSuite?: string): Promise<void> {
@@ -169,8 +181,8 @@ export class Search {
     if (result !== undefined) await this.count(result, () => text, inSuite);
   }
 
-  async runDrills(seed: string): Promise<void> {
-    const tests = DRILLS.flatMap((text) => parseFile('drill.raft', text).tests);
+  async runExtraScenarios(seed: string): Promise<void> {
+    const tests = EXTRA_SCENARIOS.flatMap((text) => parseFile('drill.raft', text).tests);
     for (const test of tests.filter((one) => this.canRun(one))) {
       if (this.hasStopped) return;
       const run = this.start(test, seed, true);
@@ -181,7 +193,10 @@ export class Search {
     }
   }
 
-  /** Every second one is a short scenario with paused goroutines. The others are those of `whitewater fuzz`. */
+  /**
+   * Makes the random runs. If the adapter can pause goroutines, every second run is a short
+   * scenario with pauses. The others are the runs of `whitewater fuzz`.
+   */
   async runRandom(seed: string, runs: number): Promise<void> {
     const { raft, progress } = this.tools;
     const kinds = (raft.about.places ?? []).length > 0 ? 2 : 1;
@@ -213,7 +228,7 @@ export class Search {
     return { run, text: () => planOf(test, run) };
   }
 
-  /** Whether the text of a test stays within the course's world and the tested parts. */
+  /** Whether a test needs only the course's fault model and the parts that are tested. */
   private canRun(test: TestCase): boolean {
     const { about } = this.tools.raft;
     const hasLogs = test.cluster.options.some(({ kind }) => kind === 'logs');
@@ -233,20 +248,20 @@ export class Search {
     return new TestRun(test, { ...options, failOn: 'act', random: createRandomPort() });
   }
 
-  /** Undefined if the user has interrupted it, which also ends the adapter. */
+  /** Runs a test to its end. Undefined if the user interrupted it, which also ends the adapter. */
   private async finish(run: RunningTest): Promise<TestResult | undefined> {
     const { interrupted } = this.tools.host;
     const result = await runToEnd(run, interrupted, {});
     this.searched.runs += 1;
     this.searched.failed += Number(result?.failure !== undefined);
     this.searched.ticks += result?.ticks ?? 0;
-    await breathe();
-    await breathe();
+    await yieldToEventLoop();
+    await yieldToEventLoop();
     return interrupted.aborted ? undefined : result;
   }
 
   private async count(result: TestResult, textOf: () => string, inSuite?: string): Promise<void> {
-    const observations = observationsIn(result);
+    const observations = problemsInRun(result);
     if (observations.length === 0) return;
     const text = textOf();
     for (const observation of observations) this.keep({ observation, result, text, inSuite }, 1);
@@ -255,13 +270,17 @@ export class Search {
       await this.countPlan(text.replace(/^settle\b.*/gm, 'tick 4'), inSuite);
   }
 
-  private keep(given: Omit<Example, 'index'>, runs: number): void {
+  private keep(given: Omit<ExampleRun, 'index'>, runs: number): void {
     this.bugs = withExample(this.bugs, { ...given, index: (this.examples += 1) }, runs);
   }
 }
 
-/** The parts that are tested decide how often a bug occurs. */
-export function searchText({ version }: Implementation): string {
+/**
+ * Returns the label that is saved with a bug's rate, to say in which search it was measured. It
+ * includes the adapter's version, which names the tested parts of the course, because the rate
+ * depends on them.
+ */
+export function rateSearchLabel({ version }: Implementation): string {
   return `lab, ${version}, edition ${NEWEST_EDITION}`;
 }
 
@@ -274,7 +293,11 @@ export function isShrunk(text: string): boolean {
   return unfinished === 'cut' ? statementsIn(text) <= SCENARIO_LINES_MAX : unfinished === undefined;
 }
 
-/** Before 0.8.0, a file has only its topic. If the adapter reports less than all, every rule of that must be on. */
+/**
+ * Chooses the rule to recheck for a failure that was saved before 0.8.0, whose file records only
+ * the topic. If one of the topic's rules cannot be checked, because the adapter reports too little,
+ * it returns that rule, so that a pass is not taken for a fix.
+ */
 function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
   const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];
   const rules = codes
@@ -289,7 +312,7 @@ function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
 
 function planOf(test: TestCase, { recording }: TestRun, withoutLine?: number): string {
   const statements = recording.statements.filter(
-    ({ action, span }) => !CHECKS.includes(action.kind) && span.line !== withoutLine,
+    ({ action, span }) => !CHECK_STATEMENTS.includes(action.kind) && span.line !== withoutLine,
   );
   return recordingText(test, { ...recording, statements });
 }

@@ -1,31 +1,35 @@
-// A finding as data for a student: what happened, which rule that breaks, the scenario, and a timeline with their log.
+// Describes a finding for a student: what happened, which rule that breaks, the scenario, and a
+// timeline with the student's own log lines.
 
 import { printStatements, type TestCase } from '../../../dsl/index.ts';
 import { findRule, labTopicOf } from '../../../sim/index.ts';
 import { stacksOf } from '../../../sim/view/index.ts';
-import type { Built } from './build.ts';
-import type { Finding } from './finding.ts';
-import { LOCKING_RULE, pauseStories } from './pauses.ts';
-import { CLAIM, SILENT, topicIn } from './observations.ts';
-import { type Moment, timelineOf } from './timeline.ts';
+import type { BuiltAdapter } from './build.ts';
+import type { LabFinding } from './finding.ts';
+import { LOCKING_RULE, pauseDescriptions } from './pauses.ts';
+import { SUITE_ASSERTION_TOPIC, NO_ANSWER_TOPIC, topicIn } from './observations.ts';
+import { type TimelineEntry, timelineOf } from './timeline.ts';
 import { TOPICS } from './topics.ts';
-import { Wording } from './wording.ts';
+import { StudentWording } from './wording.ts';
 
-export interface Story {
+export interface FindingDescription {
   readonly title: string;
   readonly happened: readonly string[];
-  /** What must be true, and who says so. */
+  /** The broken rule in words, with its source in the paper or the course. */
   readonly rule: string | undefined;
   readonly scenario: readonly { readonly line: string; readonly remark: string }[];
-  readonly timeline: readonly Moment[];
-  /** Where the student's code was as it broke the rule. Absent if that is unknown, or if `happened` says it. */
+  readonly timeline: readonly TimelineEntry[];
+  /**
+   * Stack traces of the student's code at the violation. Absent if they are unknown, or if
+   * `happened` includes them.
+   */
   readonly stacks?: readonly { readonly title: string; readonly frames: readonly string[] }[];
 }
 
 const OTHER_TITLES: Readonly<Record<string, string>> = {
-  [SILENT]: 'The adapter did not answer in time',
+  [NO_ANSWER_TOPIC]: 'The adapter did not answer in time',
   'not-run': 'Whitewater could not run a scenario',
-  [CLAIM]: 'A test of the suite fails',
+  [SUITE_ASSERTION_TOPIC]: 'A test of the suite fails',
 };
 
 export function titleOf(key: string): string {
@@ -34,15 +38,23 @@ export function titleOf(key: string): string {
   return OTHER_TITLES[topic] ?? `The rule ${topic} is broken`;
 }
 
-/** `most`: see `timelineOf`. */
-export function storyOf(finding: Finding, built: Built, most: number): Story {
+/**
+ * Describes a bug or warning for the student. `most` is roughly the most events, and the most log
+ * lines, in its timeline.
+ */
+export function describeFinding(
+  finding: LabFinding,
+  built: BuiltAdapter,
+  most: number,
+): FindingDescription {
   const { key, topic, place, scenario, result, hiddenBy } = finding;
-  const wording = new Wording(built, scenario?.test ?? finding.hidingTest);
+  const wording = new StudentWording(built, scenario?.test ?? finding.hidingTest);
   const general = findRule(topic);
   const stacks = stacksOf({ stacks: finding.wasTolerated ? [] : result.failure?.stacks }).map(
     ({ title, tick = 0, frames }) => ({
       title: `${title} at ${wording.ms(tick)}`,
-      // The builder has given the student's package this name.
+      // The build renamed the student's Go package to `course`, so hide that prefix in stack
+      // frames.
       frames: frames.map((frame) => frame.replace(/^at course\./, 'at ')),
     }),
   );
@@ -50,7 +62,7 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
     title: `${titleOf(key)}${place === undefined ? '' : ` (${place})`}`,
     happened: [
       ...whatHappened(finding, wording),
-      ...pauseStories(result.failure?.events ?? [], wording),
+      ...pauseDescriptions(result.failure?.events ?? [], wording),
       ...(finding.needsPause === true ? [LOCKING_RULE] : []),
       ...(hiddenBy === undefined
         ? []
@@ -67,29 +79,30 @@ export function storyOf(finding: Finding, built: Built, most: number): Story {
 }
 
 function whatHappened(
-  { message, result, rule, topic, wasTolerated }: Finding,
-  wording: Wording,
+  { message, result, rule, topic, wasTolerated }: LabFinding,
+  wording: StudentWording,
 ): string[] {
   const { failure, verdict, test } = result;
-  // The adapter's sentences quote the student's code.
+  // A panic's message quotes the student's code, so it must not be reworded.
   if (rule === 'crash') return [message];
   if (failure === undefined || wasTolerated) return [wording.sentence(message)];
   const { observed, why, statement } = failure;
-  if (topic === CLAIM)
+  if (topic === SUITE_ASSERTION_TOPIC)
     return [`In “${test}”, \`${statement}\` is not true: ${wording.sentence(observed)}`];
   if (verdict !== 'stalled') return [wording.sentence(message)];
-  // The other topics of a stall say themselves who does what.
+  // Add the first reason only if the failure has its rule's general topic. The more specific topics
+  // of a stall already say which server does what.
   const details = labTopicOf([rule ?? '']) === topic ? why.slice(0, 1) : [];
   return [`${message}: ${observed}`, ...details].map((text) => wording.sentence(text));
 }
 
-const LOGS = 'the terms of the entries that each server has saved';
-const ROUNDS = 'the bug needs luck, so this tries again until it shows';
+const LOGS_REMARK = 'the terms of the entries that each server has saved';
+const REPEAT_REMARK = 'the bug needs luck, so this tries again until it shows';
 
 function linesOf(
   { cluster, clusterSpan, statements }: TestCase,
-  wording: Wording,
-): Story['scenario'] {
+  wording: StudentWording,
+): FindingDescription['scenario'] {
   const hasLogs = cluster.options.some(({ kind }) => kind === 'logs');
   return [{ action: cluster, span: clusterSpan }, ...statements].flatMap((statement) => {
     const lines = printStatements([statement]);
@@ -97,12 +110,12 @@ function linesOf(
     if (action !== cluster && lines.length > 1)
       return lines.map((line, at) => ({
         line,
-        remark: at === 0 && action.kind === 'repeat' ? ROUNDS : '',
+        remark: at === 0 && action.kind === 'repeat' ? REPEAT_REMARK : '',
       }));
     const line = lines.join('; ');
     return {
       line,
-      remark: action === cluster ? (hasLogs ? LOGS : '') : wording.remarkOn(action, line),
+      remark: action === cluster ? (hasLogs ? LOGS_REMARK : '') : wording.remarkOn(action, line),
     };
   });
 }

@@ -1,5 +1,5 @@
-// The way to a failure as a student knows it: elections, entries, crashes and snapshots, the RPC at which it went wrong,
-// and what their own code has printed.
+// Builds the timeline of a failure in the course's terms: elections, entries, crashes and
+// snapshots, the RPC at which it went wrong, and what the student's code printed.
 
 import type { Failure, TestResult } from '../../../dsl/index.ts';
 import {
@@ -11,41 +11,45 @@ import {
   WORLD,
 } from '../../../sim/index.ts';
 import { pauseEvents, pauseText } from './pauses.ts';
-import type { Wording } from './wording.ts';
+import type { StudentWording } from './wording.ts';
 
-export interface Moment {
+export interface TimelineEntry {
   readonly time: string;
   readonly text: string;
-  /** Whether the student's code has printed it. */
+  /** Whether the text is a line that the student's code printed. */
   readonly isPrinted: boolean;
 }
 
 const RECOVERY = '— faults end, and the final recovery begins —';
 
-/** `most`: how many milestones to show, and how many printed lines. */
+/**
+ * Builds the timeline of a failed run. It has about `most` key events, such as elections and
+ * crashes, and as many lines that the student's code printed.
+ */
 export function timelineOf(
   { failure, verdict, ticks }: TestResult,
-  wording: Wording,
+  wording: StudentWording,
   most: number,
-): Moment[] {
+): TimelineEntry[] {
   if (failure === undefined || failure.events.length === 0) return [];
   const { events } = failure;
   const isStall = verdict === 'stalled';
   const end = Math.max(ticks, events.at(-1)?.tick ?? 0);
-  const milestones = firstOfEach(events, (event) => {
+  const milestones = firstEventPerKey(events, (event) => {
     const { change } = event;
-    // Followers repeat each commit of their leader.
+    // Followers repeat each commit of their leader, so only the first commit of an index is kept.
     return change?.kind === 'commit' ? `commit ${change.to}` : milestoneText(event) && `${event.i}`;
   });
-  // A stalled cluster prints the same lines again and again, and its clients keep trying.
-  const printed = firstOfEach(
+  // Drop repeated lines, because a stalled cluster prints the same ones again and again while its
+  // clients keep trying.
+  const printed = firstEventPerKey(
     events,
     ({ said, node, text, i }) => said === 'log' && (isStall ? `${node} ${text}` : `${i}`),
   );
-  const rpcs = isStall ? repeatedExchange(events) : lastExchange(events, end);
+  const rpcs = isStall ? repeatedRpcExchange(events) : lastRpcExchange(events, end);
   const shown = [
     ...withoutRetries(milestones).slice(-most),
-    ...lastOfEach(printed, serversOf(failure, rpcs), most),
+    ...lastLogLinesPerServer(printed, serversOf(failure, rpcs), most),
     ...rpcs,
     ...events.filter(({ kind }) => kind === 'phase').slice(-1),
     ...pauseEvents(events),
@@ -58,7 +62,7 @@ export function timelineOf(
       const isPrinted = event.said === 'log';
       const deed = isPrinted
         ? printedText(event)
-        : isFrozen(event, events)
+        : isRecoverAloneCrash(event, events)
           ? 'is cut off for good'
           : (pauseText(event) ?? milestoneText(event) ?? rpcText(event, wording));
       const again = isStall && event === rpcs.at(-1) ? ' (as before, again and again)' : '';
@@ -90,8 +94,8 @@ function serversOf({ panic, about, events }: Failure, rpcs: readonly TraceEvent[
   return [...new Set(named.length > 0 ? named : exchanging)];
 }
 
-/** About `most` lines in all, of which each of these servers gets its share. */
-function lastOfEach(
+/** The last printed lines: about `most` in all, divided evenly among `servers`. */
+function lastLogLinesPerServer(
   printed: readonly TraceEvent[],
   servers: readonly number[],
   most: number,
@@ -101,8 +105,8 @@ function lastOfEach(
   return servers.flatMap((server) => printed.filter(({ node }) => node === server).slice(-share));
 }
 
-/** The first event with each key, of those that have one. */
-function firstOfEach(
+/** The first event for each key. Events without a key are dropped. */
+function firstEventPerKey(
   events: readonly TraceEvent[],
   keyOf: (event: TraceEvent) => string | false | undefined,
 ): TraceEvent[] {
@@ -114,7 +118,7 @@ function firstOfEach(
   return [...firsts.values()];
 }
 
-/** Of several calls of Start in a row, the first. */
+/** Keeps only the first of consecutive appends, which come from repeated calls of Start(). */
 function withoutRetries(milestones: readonly TraceEvent[]): TraceEvent[] {
   return milestones.filter(
     ({ kind }, at) => kind !== 'append' || milestones[at - 1]?.kind !== 'append',
@@ -149,8 +153,14 @@ function milestoneText({ change, tick }: TraceEvent): string | undefined {
   }
 }
 
-/** The line that lets a majority recover alone crashes the other servers. */
-function isFrozen({ change, line, tick }: TraceEvent, events: readonly TraceEvent[]): boolean {
+/**
+ * Whether a crash event comes from the check that a majority recovers alone. That check crashes the
+ * other servers, but the timeline shows them as cut off.
+ */
+function isRecoverAloneCrash(
+  { change, line, tick }: TraceEvent,
+  events: readonly TraceEvent[],
+): boolean {
   const isAlone = (one: TraceEvent): boolean =>
     one.change?.kind === 'fault' && one.change.code.startsWith('alone ');
   const isCrash = change?.kind === 'fault' && change.code === 'crash';
@@ -163,8 +173,8 @@ function isRpc({ kind, message }: TraceEvent): boolean {
   );
 }
 
-/** What the failing server was handling, and the first thing that it sent then. */
-function lastExchange(events: readonly TraceEvent[], lastTick: number): TraceEvent[] {
+/** The RPC that the failing server was handling, and the first RPC that it then sent. */
+function lastRpcExchange(events: readonly TraceEvent[], lastTick: number): TraceEvent[] {
   const end = events.findIndex(({ kind }) => kind === 'violation');
   const before = end < 0 ? events : events.slice(0, end);
   const from = before.findLastIndex(({ kind }) => ['deliver', 'timer', 'fault'].includes(kind));
@@ -172,34 +182,38 @@ function lastExchange(events: readonly TraceEvent[], lastTick: number): TraceEve
   return last.filter(isRpc).slice(0, 2);
 }
 
-/** The last request that was rejected, or else the last snapshot, if that was not its first time. */
-function repeatedExchange(events: readonly TraceEvent[]): TraceEvent[] {
+/**
+ * For a stall: the last rejected RPC or snapshot, with its reply. Empty unless such replies recur
+ * in the second half of the run.
+ */
+function repeatedRpcExchange(events: readonly TraceEvent[]): TraceEvent[] {
   const late = events.slice(events.length >> 1);
   const replies = late.filter(
-    ({ kind, message }) => kind === 'send' && message !== null && isSetback(message),
+    ({ kind, message }) =>
+      kind === 'send' && message !== null && isRejectionOrSnapshotReply(message),
   );
   const reply = replies.at(-1);
   const request = late.find(({ i }) => i === reply?.cause);
   return reply && request && isRpc(request) && replies.length > 2 ? [request, reply] : [];
 }
 
-function isSetback(packet: Packet): boolean {
+function isRejectionOrSnapshotReply(packet: Packet): boolean {
   if (packet.kind === 'append-response') return !packet.success;
   return packet.kind === 'vote-response' ? !packet.granted : packet.kind === 'snapshot-response';
 }
 
-function rpcText({ kind, message }: TraceEvent, wording: Wording): string {
+function rpcText({ kind, message }: TraceEvent, wording: StudentWording): string {
   if (message === null || !('term' in message)) return '';
   const what = wording.sentence(message.kind);
   const how =
     kind === 'send'
       ? `sends ${what} to ${endpointName(message.to)}`
       : `gets ${what} from ${endpointName(message.from)}`;
-  return `${how}: ${[`term ${message.term}`, ...fieldsOf(message)].join(', ')}`;
+  return `${how}: ${[`term ${message.term}`, ...rpcFieldsOf(message)].join(', ')}`;
 }
 
-/** By their names in Figures 2 and 13. */
-function fieldsOf(packet: Packet): string[] {
+/** The fields of an RPC, with their names from Figures 2 and 13. */
+function rpcFieldsOf(packet: Packet): string[] {
   switch (packet.kind) {
     case 'vote-request':
       return [`lastLogIndex ${packet.lastLogIndex}`, `lastLogTerm ${packet.lastLogTerm}`];

@@ -1,5 +1,5 @@
-// What can be wrong with a course's Raft, in the words of the paper's Figures 2 and 13. Each topic of
-// `LAB_TOPIC_CODES` has its words here. A topic explains what must be true, and never how to write it.
+// The topics under which `lab` reports bugs. A topic is a rule of Raft in the words of the paper's
+// Figures 2 and 13, with a title. It explains what must be true, and never how to implement it.
 
 export interface Topic {
   readonly title: string;
@@ -7,7 +7,7 @@ export interface Topic {
   readonly rule: string;
 }
 
-const STALLS = 'After all faults have ended';
+const AFTER_FAULTS = 'After all faults have ended';
 
 export const TOPICS: Readonly<Record<string, Topic>> = {
   'different-commands': {
@@ -72,15 +72,15 @@ export const TOPICS: Readonly<Record<string, Topic>> = {
   },
   'no-leader': {
     title: 'No leader is elected, or none lasts',
-    rule: `Figure 2, Followers and Candidates: a server that hears no leader for its random election timeout starts an election. ${STALLS}, one must win and stay leader.`,
+    rule: `Figure 2, Followers and Candidates: a server that hears no leader for its random election timeout starts an election. ${AFTER_FAULTS}, one must win and stay leader.`,
   },
   'no-commit': {
     title: 'A new command is never committed',
-    rule: `Figure 2, Leaders: an entry of the current term is committed once a majority has it. ${STALLS}, that must happen to a new command.`,
+    rule: `Figure 2, Leaders: an entry of the current term is committed once a majority has it. ${AFTER_FAULTS}, that must happen to a new command.`,
   },
   'follower-behind': {
     title: 'A follower never catches up',
-    rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${STALLS}, every server must apply what is committed, and then a new command.`,
+    rule: `Figure 2, Leaders: a follower is sent all entries from its nextIndex on. AppendEntries, step 5: it learns the commitIndex. ${AFTER_FAULTS}, every server must apply what is committed, and then a new command.`,
   },
   'logs-differ': {
     title: 'Logs differ before an entry that they share',

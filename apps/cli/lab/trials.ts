@@ -1,17 +1,20 @@
-// Panics, deadlocks and endless loops in the trial runs with which the adapter learns a student's fields. Only those
-// runs call GetState, PersistBytes and Kill.
+// Reports panics, deadlocks and endless loops from the trial runs, which the build makes to infer
+// the meaning of a student's fields. Only those runs call GetState, PersistBytes and Kill.
 
 import { labTopicOf } from '../../../sim/index.ts';
-import type { Built, TrialFailure } from './build.ts';
+import type { BuiltAdapter, TrialFailure } from './build.ts';
 import type { FindingItem } from './report.ts';
 import { TOPICS } from './topics.ts';
 
 const NO_SCENARIO =
   'This happened in a trial run, before the tests, so there is no scenario. The same command repeats it';
 
-/** One finding for each topic, except for those that a scenario shows already. */
+/**
+ * Returns one finding for each kind of failure in the build's trial runs, except for the kinds in
+ * `shownTopics`, which a scenario already shows.
+ */
 export function trialFindings(
-  { trialFailures = [] }: Pick<Built, 'trialFailures'>,
+  { trialFailures = [] }: Pick<BuiltAdapter, 'trialFailures'>,
   shownTopics: readonly string[],
 ): FindingItem[] {
   return trialFailures

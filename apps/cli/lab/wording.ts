@@ -1,10 +1,11 @@
-// The simulator's sentences and scenarios in a student's words: the names of their RPCs, persist(), and milliseconds.
+// Translates the simulator's sentences and scenarios into a student's terms: the names of their
+// RPCs, persist(), and milliseconds.
 
 import { type Action, clusterSetup, type TestCase } from '../../../dsl/index.ts';
 import { DEFAULT_OPTIONS } from '../../../core/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import type { Built } from './build.ts';
-import { isForeign, settingOf } from './course-lines.ts';
+import type { BuiltAdapter } from './build.ts';
+import { isOutsideCourse, settingOf } from './course-lines.ts';
 
 const RPCS = { vote: 'RequestVote', append: 'AppendEntries', snapshot: 'InstallSnapshot' };
 
@@ -27,12 +28,15 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/ after the last statement\b/g, ' after all faults had ended'],
 ];
 
-export class Wording {
-  private readonly rpcs: NonNullable<Built['rpcs']>;
+export class StudentWording {
+  private readonly rpcs: NonNullable<BuiltAdapter['rpcs']>;
   private readonly tickMs: number;
 
-  /** A tick is a share of the election timeout, and the scenario says which. */
-  constructor({ rpcs, timing }: Built, test?: TestCase) {
+  /**
+   * The length of a tick in milliseconds follows from the election timeout in ticks, which `test`
+   * may set.
+   */
+  constructor({ rpcs, timing }: BuiltAdapter, test?: TestCase) {
     const { electionTimeoutTicksMin } = {
       ...DEFAULT_OPTIONS,
       ...(test && clusterSetup(test).options),
@@ -56,10 +60,10 @@ export class Wording {
     return WORDS.reduce((said, [ours, theirs]) => said.replace(ours, theirs), timed);
   }
 
-  /** What a line of a scenario means for the student's code. Empty if the line says it. */
+  /** A comment on what a scenario line means for the student's code. Empty if none is needed. */
   remarkOn(action: Action, line: string): string {
     if ('statement' in action) return this.remarkOn(action.statement.action, line);
-    if (isForeign(action)) return 'does nothing in the course, but shifts random choices';
+    if (isOutsideCourse(action)) return 'does nothing in the course, but shifts random choices';
     if (action.kind === 'set') return this.remarkOnSetting(settingOf(action), line);
     const times =
       /\b(?:tick(?: to)?|(?<!aim |entries )for|after|delay|every|within) (\d+)(?:\.\.(\d+))?(?! time)\b/.exec(

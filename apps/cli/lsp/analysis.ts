@@ -1,4 +1,5 @@
-// What happens to a text after an edit: it is read, its tests run, and the causes of their failures are searched.
+// Analyses a document after an edit: parses it, runs its tests, and searches for the causes of
+// their failures.
 
 import { dirname, resolve } from 'node:path';
 import {
@@ -15,23 +16,35 @@ import {
 import { createRandomPort } from '../../../fuzz/index.ts';
 import type { EditionName } from '../../../sim/index.ts';
 import { UsageError } from '../../system/exit.ts';
-import { portFor } from '../../system/files/port.ts';
+import { fileReaderFor } from '../../system/files/port.ts';
 import { brokenSeal } from '../../system/files/seal.ts';
 import { editionFor, nearProject } from '../../system/project-search.ts';
-import type { Job, Reading } from './messages.ts';
+import type { AnalysisJob, ParsedDocument } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
 
-/** Steps for one test, and for all tests of a file. See `runLive`. */
+/**
+ * The most simulation steps that the editor runs for one test, and for all tests of a file. See
+ * `runLive`.
+ */
 const TEST_STEPS = 100_000;
 const FILE_STEPS = 1_000_000;
-/** The most failures of a file whose cause is searched. */
+/** The most failures in one file for which a cause is searched. */
 const CAUSES_MAX = 5;
 
-/** A pause, in which the job can be dropped. At `show`, the diagnostics are worth showing. */
-type Step = Reading | 'show' | undefined;
+/**
+ * What `analyse` yields: the parsed document, `show` if the diagnostics should be sent to the
+ * editor now, or undefined. The analysis can be cancelled at each yield.
+ */
+type AnalysisStep = ParsedDocument | 'show' | undefined;
 
-/** Fills in the diagnostics. Runs use the core and nothing else, so no text can start a program. */
-export function* analyse(job: Job, diagnostics: FileDiagnostics): Generator<Step, void, void> {
+/**
+ * Fills in the diagnostics. Tests run only on the built-in Raft, so no document can start a
+ * program.
+ */
+export function* analyse(
+  job: AnalysisJob,
+  diagnostics: FileDiagnostics,
+): Generator<AnalysisStep, void, void> {
   const { text } = job;
   const { path } = diagnostics;
   const files = filesFor(job);
@@ -76,8 +89,8 @@ export function* analyse(job: Job, diagnostics: FileDiagnostics): Generator<Step
   }
 }
 
-/** The edition that the project around a file gives it, or why that is not known. */
-function editionOf({ path, text }: Job): {
+/** The edition that the enclosing project gives a file, or a diagnostic if that cannot be read. */
+function editionOf({ path, text }: AnalysisJob): {
   readonly edition?: EditionName | undefined;
   readonly problem?: Omit<Diagnostic, 'file'>;
 } {
@@ -95,15 +108,19 @@ function editionOf({ path, text }: Job): {
 
 interface Files extends FilePort {
   readonly asked: ReadonlySet<string>;
-  /** Why files that exist were not read. */
+  /**
+   * For each file that exists but that a `use` line may not read: the reason, by the file's path.
+   */
   readonly refusals: ReadonlyMap<string, string>;
 }
 
-/** What `run` may read from the same folder, but with the changes that are not saved yet. */
-function filesFor({ path, folder, open }: Job): Files {
+/**
+ * File access for `use`, with the same limits as in `run`, but with the editor's unsaved changes.
+ */
+function filesFor({ path, folder, open }: AnalysisJob): Files {
   const refusals = new Map<string, string>();
   if (path === undefined) return { asked: new Set(), refusals, read: () => undefined };
-  const disk = portFor({ path }, folder);
+  const disk = fileReaderFor({ path }, folder);
   const texts = new Map<string, string | undefined>();
   const read = (file: string): string | undefined => {
     if (texts.has(file)) return texts.get(file);

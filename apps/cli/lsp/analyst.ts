@@ -1,32 +1,41 @@
-// The thread as the server sees it: one job at a time, which can be dropped, and is bounded in time and memory.
+// The server's handle on the analysis thread. It runs one job at a time, which can be cancelled and
+// is limited in time and memory.
 
 import { Worker } from 'node:worker_threads';
-import type { Job, Report, ThreadData } from './messages.ts';
+import type { AnalysisJob, AnalysisMessage, ThreadData } from './messages.ts';
 
 const MEGABYTES_MAX = 512;
-/** Runs have a budget in steps. This is for what no step bounds, such as one tick of a thousand nodes. */
+/**
+ * The time limit for analysing one document. Runs have a limit on steps, but one step can be slow,
+ * such as a tick of a thousand nodes.
+ */
 const JOB_SECONDS_MAX = 30;
-/** A thread that does not drop its job within this time is replaced. */
+/** A thread that does not stop within this time after a cancellation is replaced. */
 const CANCEL_MS = 500;
 
-/** Hears about a job. It ends with a report that `isDone`, or with `onBreak`. */
-export interface Listener {
-  onReport(report: Report): void;
-  /** `reason` completes "because …". */
+/**
+ * The callbacks for the analysis of one document. It ends with a message that has `isDone`, or with
+ * `onBreak`.
+ */
+export interface AnalysisListener {
+  onReport(report: AnalysisMessage): void;
+  /** Called if the thread died or was replaced. `reason` completes the phrase "because …". */
   onBreak(reason: string): void;
 }
 
-export class Analyst {
+export class AnalysisThread {
   private worker: Worker | undefined;
   private cancelled: Int32Array = new Int32Array(1);
-  private listener: Listener | undefined;
+  private listener: AnalysisListener | undefined;
   private timer: NodeJS.Timeout | undefined;
 
   get isBusy(): boolean {
     return this.listener !== undefined;
   }
 
-  /** Starts the thread before it is needed. */
+  /**
+   * Returns the analysis thread, and starts it if needed. Call it early to hide the start-up time.
+   */
   prepare(): Worker {
     if (this.worker !== undefined) return this.worker;
     this.cancelled = new Int32Array(new SharedArrayBuffer(4));
@@ -34,13 +43,13 @@ export class Analyst {
       argv: ['lsp'],
       workerData: { cancelled: this.cancelled } satisfies ThreadData,
       resourceLimits: { maxOldGenerationSizeMb: MEGABYTES_MAX },
-      // Standard output belongs to the protocol.
+      // Keep the thread's output away from the process's stdout, which carries the LSP messages.
       stdout: true,
     });
     const fail = (reason: string): void => {
       if (this.worker === worker) this.replace(reason);
     };
-    worker.on('message', (report: Report) => {
+    worker.on('message', (report: AnalysisMessage) => {
       if (this.worker === worker)
         (report.isDone ? this.release() : this.listener)?.onReport(report);
     });
@@ -56,22 +65,22 @@ export class Analyst {
     return worker;
   }
 
-  /** Only while it is not busy. */
-  start(job: Job, listener: Listener): void {
+  /** Starts a job. Call it only while `isBusy` is false. */
+  start(job: AnalysisJob, listener: AnalysisListener): void {
     const worker = this.prepare();
     Atomics.store(this.cancelled, 0, 0);
     this.listener = listener;
-    this.allow(JOB_SECONDS_MAX * 1_000, `it takes more than ${JOB_SECONDS_MAX} seconds`);
+    this.setDeadline(JOB_SECONDS_MAX * 1_000, `it takes more than ${JOB_SECONDS_MAX} seconds`);
     worker.postMessage(job);
   }
 
-  /** Ends the job soon. */
+  /** Asks the thread to stop its job, and replaces the thread if it does not within `CANCEL_MS`. */
   cancel(): void {
     if (this.isBusy && Atomics.exchange(this.cancelled, 0, 1) === 0)
-      this.allow(CANCEL_MS, 'it was cancelled');
+      this.setDeadline(CANCEL_MS, 'it was cancelled');
   }
 
-  private allow(milliseconds: number, reason: string): void {
+  private setDeadline(milliseconds: number, reason: string): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.replace(reason), milliseconds);
   }
@@ -82,7 +91,7 @@ export class Analyst {
     this.release()?.onBreak(reason);
   }
 
-  private release(): Listener | undefined {
+  private release(): AnalysisListener | undefined {
     const { listener } = this;
     clearTimeout(this.timer);
     this.listener = undefined;

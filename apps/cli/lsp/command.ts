@@ -1,4 +1,4 @@
-// `whitewater lsp`: the language server, its thread, or the grammar.
+// `whitewater lsp`: starts the language server or its analysis thread, or prints the grammar.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
@@ -10,11 +10,12 @@ export async function lspCommand(
   { stdio, grammar }: { readonly stdio?: true | undefined; readonly grammar?: true | undefined },
   host: Host,
 ): Promise<ExitStatus> {
-  // The thread is this command once more, so the package needs no second copy of the simulator.
+  // The analysis thread runs this same command, so the package needs no second bundle of the
+  // simulator.
   const cancelled = (workerData as Partial<ThreadData> | null)?.cancelled;
   if (parentPort !== null && cancelled !== undefined) {
-    const { takeJobs } = await import('./thread.ts');
-    takeJobs(parentPort, cancelled);
+    const { serveAnalysisJobs } = await import('./thread.ts');
+    serveAnalysisJobs(parentPort, cancelled);
   } else if (grammar) {
     const { textMateGrammar } = await import('./grammar.ts');
     host.out.write(`${JSON.stringify(textMateGrammar(), null, 2)}\n`);

@@ -1,4 +1,4 @@
-// Mistakes and results of one text, as the marks and hints that an editor shows.
+// Converts the parse errors and test results of one document into LSP diagnostics and inlay hints.
 
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -17,36 +17,39 @@ import {
 import { shownPath } from '../../system/files/port.ts';
 import { commandName, shellQuoted } from '../../../sim/view/index.ts';
 import {
-  endingOf,
-  type Findings,
-  type Job,
+  lineEndingOf,
+  type DiagnosticsAndHints,
+  type AnalysisJob,
   linesIn,
-  type Mark,
+  type DiagnosticWithFixes,
   type QuickFix,
   rangeOf,
 } from './messages.ts';
-import { failureText, stateText, type Tally, verdictText, withHint } from './words.ts';
+import { failureText, stateText, type TestRunCounts, verdictText, withHint } from './words.ts';
 
-/** The numbers of the protocol. Its library is not loaded in this thread. */
+/** LSP's `DiagnosticSeverity` values. The LSP library is not loaded in this thread. */
 const SEVERITY = { error: 1, warning: 2, note: 3 } as const;
 
-/** A test with all combinations of its `for` values. */
-interface Entry extends Tally {
-  /** The run that is shown: the first that failed, or else the first that was stopped, or else the first. */
+/** The results of one test, over all combinations of its `for` values. */
+interface TestRunResults extends TestRunCounts {
+  /**
+   * The run that is shown: the first that failed, or else the first that exceeded its step budget,
+   * or else the first.
+   */
   shown?: { readonly test: TestCase; readonly run: LiveRun };
 }
 
 export class FileDiagnostics {
-  /** The file as reports name it. */
+  /** The document's path, as reports show it. */
   readonly path: string;
-  private readonly job: Job;
+  private readonly job: AnalysisJob;
   private readonly lines: readonly string[];
-  private mistakes: readonly Mark[] = [];
-  /** By the first line of the test. */
-  private readonly entries = new Map<number, Entry>();
+  private mistakes: readonly DiagnosticWithFixes[] = [];
+  /** The results of each test, by the test's first line. */
+  private readonly entries = new Map<number, TestRunResults>();
   private isClosed = false;
 
-  constructor(job: Job) {
+  constructor(job: AnalysisJob) {
     this.job = job;
     this.path = job.path === undefined ? 'untitled.raft' : shownPath(job.path, job.folder);
     this.lines = linesIn(job.text);
@@ -56,14 +59,17 @@ export class FileDiagnostics {
     return file === this.path ? this.job.uri : pathToFileURL(resolve(this.job.folder, file)).href;
   }
 
-  /** A mistake in another file is marked at the `use` that brings it. `refusals` say why a file was not read. */
+  /**
+   * Adds a document's parse errors and warnings. One that is in an imported file is shown at the
+   * `use` line that imports the file. `refusals` say why a file was not read.
+   */
   addMistakes(
     mistakes: readonly Diagnostic[],
     refusals: readonly (readonly [path: string, reason: string])[],
     references: readonly Reference[],
   ): void {
     const uses = references.filter(({ kind }) => kind === 'use');
-    this.mistakes = mistakes.map((mistake): Mark => {
+    this.mistakes = mistakes.map((mistake): DiagnosticWithFixes => {
       const { file, span, code, message, hint } = mistake;
       const severity = SEVERITY[mistake.severity];
       if (file !== this.path) {
@@ -78,7 +84,7 @@ export class FileDiagnostics {
     });
   }
 
-  /** Names the tests that are about to run. */
+  /** Registers the tests that are about to run. */
   expect(tests: readonly TestCase[]): void {
     for (const { line } of tests) {
       const all = (this.entries.get(line)?.all ?? 0) + 1;
@@ -96,18 +102,18 @@ export class FileDiagnostics {
       entry.shown = { test, run };
   }
 
-  /** No more tests will run. */
+  /** Records that no more tests will run. */
   close(): void {
     this.isClosed = true;
   }
 
-  /** Replaces the result of the first run of a test that failed. */
+  /** Replaces the result of a test's first failed run with one that includes its cause. */
   addCause(test: TestCase, result: TestResult): void {
     const entry = this.entries.get(test.line);
     if (entry?.shown !== undefined) entry.shown = { test, run: { ...entry.shown.run, result } };
   }
 
-  findings(): Findings {
+  findings(): DiagnosticsAndHints {
     const marks = [...this.mistakes];
     const labels = new Map<number, string>();
     const label = (line: number, text: string): void => {
@@ -137,7 +143,7 @@ export class FileDiagnostics {
     return { marks, hints };
   }
 
-  private stopped(line: number): Mark {
+  private stopped(line: number): DiagnosticWithFixes {
     const message = 'the test is too long to run while you type, so it was stopped here';
     const text = withHint(
       message,
@@ -146,8 +152,11 @@ export class FileDiagnostics {
     return this.mark(this.spanOfLine(line), SEVERITY.note, 'stopped', text);
   }
 
-  /** `line` stands for places in other files. */
-  private marksOf(test: TestCase, result: TestResult, line: number): Mark[] {
+  /**
+   * Returns the diagnostics for a test's result. A failure in another file is shown at `line` of
+   * this file.
+   */
+  private marksOf(test: TestCase, result: TestResult, line: number): DiagnosticWithFixes[] {
     const { failure, doubts = [] } = result;
     if (failure === undefined) {
       return doubts
@@ -188,7 +197,8 @@ export class FileDiagnostics {
       }));
     const later = cause?.later?.line;
     const waits = later === undefined ? [] : this.fixes({ span, fixes: [{ span, text: later }] });
-    // Both change what the test demands, so no editor should apply them unasked.
+    // Accepting new output and waiting longer both change what the test requires, so no editor
+    // should apply these fixes automatically.
     return [...updates, ...waits.map((fix) => ({ ...fix, isPreferred: false }))];
   }
 
@@ -197,7 +207,7 @@ export class FileDiagnostics {
     return fixesOf(mistake, this.lines[line - 1] ?? '').map(
       ({ title, span, text, isExample }, at) => ({
         title,
-        edit: { range: rangeOf(span), newText: text.replaceAll('\n', endingOf(this.job.text)) },
+        edit: { range: rangeOf(span), newText: text.replaceAll('\n', lineEndingOf(this.job.text)) },
         isPreferred: at === 0 && !isExample,
       }),
     );
@@ -205,7 +215,7 @@ export class FileDiagnostics {
 
   private replacing(from: number, to: number, lines: readonly string[]): Lsp.TextEdit {
     const span = { line: from, column: 1, endLine: to, endColumn: this.lines[to - 1].length + 1 };
-    return { range: rangeOf(span), newText: lines.join(endingOf(this.job.text)) };
+    return { range: rangeOf(span), newText: lines.join(lineEndingOf(this.job.text)) };
   }
 
   private mark(
@@ -215,9 +225,9 @@ export class FileDiagnostics {
     message: string,
     fixes: readonly QuickFix[] = [],
     relatedInformation: Lsp.DiagnosticRelatedInformation[] = [],
-  ): Mark {
+  ): DiagnosticWithFixes {
     const range = rangeOf(span);
-    // What is missing at the end of a line is marked at its last character.
+    // A span beyond the end of the line, for something missing there, marks the last character.
     const { length } = this.lines[span.line - 1] ?? '';
     if (span.line === span.endLine && range.end.character > length) {
       range.end.character = length;

@@ -1,4 +1,4 @@
-// Completion, hover and quick fixes, in the shapes of the protocol.
+// Completion, hover and quick fixes, as LSP responses.
 
 import {
   type ClientCapabilities,
@@ -23,16 +23,19 @@ import {
   propertyAt,
 } from '../../../dsl/index.ts';
 import { definitionTextAt } from './navigation.ts';
-import { TEXT_MAX, type Version } from './workspace.ts';
+import { TEXT_MAX, type DocumentVersion } from './workspace.ts';
 
-/** No one types a longer line. */
+/** Longer lines get no completion or hover, and are highlighted only up to this many characters. */
 export const LINE_MAX = 2_000;
-/** The most nodes that are proposed, and how many if the test does not say. */
+/**
+ * The most node ids that completion offers, and how many it offers if the test names no cluster
+ * size.
+ */
 const NODES_MAX = 20;
-const NODES_USUAL = 3;
+const DEFAULT_NODE_COUNT = 3;
 
 export function completionsAt(
-  { document, lastReading }: Version,
+  { document, lastReading }: DocumentVersion,
   position: Position,
 ): CompletionList {
   const before = lineOf(document, position.line).slice(0, position.character);
@@ -42,7 +45,7 @@ export function completionsAt(
   );
   const { names, keys } = completionNamesIn(document.getText().slice(0, TEXT_MAX));
   const defined = [...names, ...(lastReading?.names ?? [])];
-  const length = Math.min(test?.nodes ?? NODES_USUAL, NODES_MAX);
+  const length = Math.min(test?.nodes ?? DEFAULT_NODE_COUNT, NODES_MAX);
   const nodes = Array.from({ length }, (_, id) => id);
   const { word, candidates } = complete(before, { nodes, names: defined, keys });
   const start = { line: position.line, character: before.length - word.length };
@@ -67,11 +70,11 @@ export function completionsAt(
       ...(property && { documentation: property.help }),
     };
   });
-  // Another letter, such as a dot, can bring other words.
+  // The list is incomplete, because another character, such as a dot, can bring new candidates.
   return { isIncomplete: true, items };
 }
 
-export function hoverAt({ document, reading }: Version, position: Position): Hover | null {
+export function hoverAt({ document, reading }: DocumentVersion, position: Position): Hover | null {
   const line = lineOf(document, position.line);
   const definition = definitionTextAt(reading, position);
   if (definition !== undefined) return { contents: markdown(fenced(definition)) };
@@ -97,9 +100,9 @@ function helpOf({ usage, help, options, example, forms }: CommandHelp): MarkupCo
   );
 }
 
-/** The fixes of all marks in some lines. */
+/** The quick fixes of all diagnostics that overlap the lines of a range. */
 export function quickFixesIn(
-  { document: { uri, version }, findings }: Version,
+  { document: { uri, version }, findings }: DocumentVersion,
   { start, end }: Range,
   client: ClientCapabilities,
 ): CodeAction[] {
@@ -121,7 +124,7 @@ export function quickFixesIn(
     );
 }
 
-/** A line without its ending; a comment in the place of one that is too long. */
+/** A line without its line ending. A line that is too long is replaced by an empty comment. */
 function lineOf(document: TextDocument, line: number): string {
   const text = document.getText({
     start: { line, character: 0 },
@@ -134,7 +137,7 @@ function markdown(...paragraphs: readonly string[]): MarkupContent {
   return { kind: 'markdown', value: paragraphs.filter((text) => text !== '').join('\n\n') };
 }
 
-/** No text of the user's can close this fence. */
+/** Wraps code in a Markdown fence that is longer than any run of backticks in the code. */
 function fenced(code: string): string {
   const fence = '`'.repeat(
     Math.max(2, ...(code.match(/`+/g) ?? []).map(({ length }) => length)) + 1,

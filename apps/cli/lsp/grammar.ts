@@ -1,4 +1,5 @@
-// The TextMate grammar. It is made from the declarations of the statements, so it is never out of date.
+// The TextMate grammar. It is generated from the statement declarations, so it is never out of
+// date.
 
 import { type Highlight, highlights } from '../../../dsl/index.ts';
 

@@ -1,20 +1,21 @@
-// What the language server and its thread tell each other. Lines and columns are those of the protocol, from 0.
+// The messages between the language server and its analysis thread. Lines and columns count from 0,
+// as in LSP.
 
 import type { Diagnostic, InlayHint, Range, TextEdit } from 'vscode-languageserver';
 import type { Span, FileOutline } from '../../../dsl/index.ts';
 
 export interface ThreadData {
-  /** Its one number is not 0 if the thread should drop its job. */
+  /** A flag in shared memory: its only element is nonzero if the thread should cancel its job. */
   readonly cancelled: Int32Array;
 }
 
-/** A text to check and run. */
-export interface Job {
+/** A document for the analysis thread to parse and run. */
+export interface AnalysisJob {
   readonly uri: string;
   readonly text: string;
-  /** The absolute path of its file; undefined if it has none. */
+  /** The document's absolute path; undefined if it is not a file. */
   readonly path: string | undefined;
-  /** `use` reads only below this folder. */
+  /** The folder outside which the document's `use` lines may not read files. */
   readonly folder: string;
   /** The texts of other open files, by their absolute paths. */
   readonly open: ReadonlyMap<string, string>;
@@ -22,16 +23,18 @@ export interface Job {
   readonly editedLine: number;
 }
 
-/** What is known before anything runs. */
-export interface Reading extends FileOutline {
+/** What parsing a document yields, before any test runs. */
+export interface ParsedDocument extends FileOutline {
   /** The absolute paths that `use` has asked for, whether they exist or not. */
   readonly uses: ReadonlySet<string>;
-  /** The address and text of each file that a reference leads to, by its name there. */
+  /**
+   * The URI and text of each file that the document's calls and `use` lines refer to, by file name.
+   */
   readonly files: ReadonlyMap<string, { readonly uri: string; readonly text: string }>;
 }
 
-/** A diagnostic, and the ways to mend it. */
-export interface Mark {
+/** An LSP diagnostic with its quick fixes. */
+export interface DiagnosticWithFixes {
   readonly diagnostic: Diagnostic;
   readonly fixes: readonly QuickFix[];
 }
@@ -42,16 +45,19 @@ export interface QuickFix {
   readonly isPreferred: boolean;
 }
 
-/** Everything to show so far. */
-export interface Findings {
-  readonly marks: readonly Mark[];
+/** All diagnostics and inlay hints of a document so far. */
+export interface DiagnosticsAndHints {
+  readonly marks: readonly DiagnosticWithFixes[];
   readonly hints: readonly InlayHint[];
 }
 
-/** A job gets a reading, then findings that replace each other, and last of all `isDone`. */
-export interface Report {
-  readonly reading?: Reading;
-  readonly findings?: Findings;
+/**
+ * A message from the analysis thread. For each document, it first sends the parse result in
+ * `reading`, then `findings` any number of times, each replacing the last, and finally `isDone`.
+ */
+export interface AnalysisMessage {
+  readonly reading?: ParsedDocument;
+  readonly findings?: DiagnosticsAndHints;
   readonly isDone?: true;
 }
 
@@ -67,6 +73,6 @@ export function linesIn(text: string): string[] {
 }
 
 /** The line ending of a text. */
-export function endingOf(text: string): string {
+export function lineEndingOf(text: string): string {
   return /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
 }

@@ -1,4 +1,4 @@
-// The outline, and the way from a call or a `use` to what it names.
+// The document outline, and go-to-definition for calls and `use` lines.
 
 import {
   type DocumentSymbol,
@@ -7,13 +7,13 @@ import {
   SymbolKind,
 } from 'vscode-languageserver/node';
 import type { Reference } from '../../../dsl/index.ts';
-import { linesIn, rangeOf, type Reading } from './messages.ts';
-import type { Version } from './workspace.ts';
+import { linesIn, rangeOf, type ParsedDocument } from './messages.ts';
+import type { DocumentVersion } from './workspace.ts';
 
 /** The most lines of a definition, and of the comment above it, that hovering shows. */
-const SHOWN_MAX = 20;
+const HOVER_LINES_MAX = 20;
 
-export function outlineOf({ document, reading }: Version): DocumentSymbol[] {
+export function outlineOf({ document, reading }: DocumentVersion): DocumentSymbol[] {
   const endOf = (line: number): Position =>
     document.positionAt(document.offsetAt({ line: line - 1, character: Number.MAX_SAFE_INTEGER }));
   return (reading?.sections ?? []).map(({ kind, name, detail, line, endLine }) => {
@@ -28,31 +28,34 @@ export function outlineOf({ document, reading }: Version): DocumentSymbol[] {
   });
 }
 
-export function definitionAt(reading: Reading | undefined, position: Position): Location | null {
+export function definitionAt(
+  reading: ParsedDocument | undefined,
+  position: Position,
+): Location | null {
   const target = referenceAt(reading, position)?.target;
   const file = target && reading?.files.get(target.file);
   return target && file ? { uri: file.uri, range: rangeOf(target.span) } : null;
 }
 
-/** The definition that is called at a place, with the comment above it. */
+/** The source of the definition that is called at a position, with the comment above it. */
 export function definitionTextAt(
-  reading: Reading | undefined,
+  reading: ParsedDocument | undefined,
   position: Position,
 ): string | undefined {
   const reference = referenceAt(reading, position);
   if (reference?.kind !== 'call') return undefined;
   const { file, span } = reference.target;
   const lines = linesIn(reading?.files.get(file)?.text ?? '');
-  const above = lines.slice(Math.max(0, span.line - 1 - SHOWN_MAX), span.line - 1);
+  const above = lines.slice(Math.max(0, span.line - 1 - HOVER_LINES_MAX), span.line - 1);
   const comment = above.slice(above.findLastIndex((line) => !/^\s*#/.test(line)) + 1);
-  const below = lines.slice(span.line - 1, span.line - 1 + SHOWN_MAX);
+  const below = lines.slice(span.line - 1, span.line - 1 + HOVER_LINES_MAX);
   const end = below.findIndex((line) => /^end\b/i.test(line));
   return [...comment, ...(end < 0 ? [...below, '…'] : below.slice(0, end + 1))].join('\n');
 }
 
-/** The whole line of a `use` counts. */
+/** The call or `use` at a position. Any position on a `use` line matches. */
 function referenceAt(
-  reading: Reading | undefined,
+  reading: ParsedDocument | undefined,
   { line, character }: Position,
 ): Reference | undefined {
   return reading?.references.find(

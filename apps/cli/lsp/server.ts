@@ -1,4 +1,5 @@
-// The language server: connects the requests of the protocol with the workspace. Nothing here runs a test, so it always answers.
+// The language server: connects LSP requests to the workspace. Tests run in another thread, so the
+// server stays responsive.
 
 import {
   createConnection,
@@ -17,7 +18,7 @@ import { LEGEND, semanticTokensOf } from './colours.ts';
 import { completionsAt, hoverAt, quickFixesIn } from './editing.ts';
 import { formattingOf } from './formatting.ts';
 import { definitionAt, outlineOf } from './navigation.ts';
-import { type Version, Workspace } from './workspace.ts';
+import { type DocumentVersion, Workspace } from './workspace.ts';
 
 const CAPABILITIES: ServerCapabilities = {
   textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
@@ -34,10 +35,10 @@ const CAPABILITIES: ServerCapabilities = {
   workspace: { workspaceFolders: { supported: true, changeNotifications: true } },
 };
 
-const isRead = ({ reading }: Version): boolean => reading !== undefined;
-const hasFindings = ({ findings }: Version): boolean => findings !== undefined;
+const isParsed = ({ reading }: DocumentVersion): boolean => reading !== undefined;
+const hasFindings = ({ findings }: DocumentVersion): boolean => findings !== undefined;
 
-/** Serves one editor on standard input and output. The process ends when the editor says so, or goes away. */
+/** Serves one editor on stdin and stdout. The process ends when the editor asks, or disconnects. */
 export function serve(): void {
   const connection = createConnection(process.stdin, process.stdout);
   let client: ClientCapabilities = {};
@@ -51,17 +52,21 @@ export function serve(): void {
     if (canRefresh()) connection.languages.inlayHint.refresh().catch(ignore);
   });
 
-  /** A handler that waits until something is known. If the text changes meanwhile, it refuses, and the editor asks again. */
+  /**
+   * Wraps `answer` in a request handler that waits until `isKnown` is true or the analysis ends. If
+   * the text changes meanwhile, the request fails, and the editor sends it again.
+   */
   const answering =
     <Params extends { textDocument: TextDocumentIdentifier }, Result>(
-      answer: (version: Version, params: Params) => Result,
-      isKnown: (version: Version) => boolean = () => true,
+      answer: (version: DocumentVersion, params: Params) => Result,
+      isKnown: (version: DocumentVersion) => boolean = () => true,
     ) =>
     async (params: Params): Promise<Result | null> => {
       const { uri } = params.textDocument;
       let version = workspace.versionOf(uri);
       const asked = version?.document.version;
-      // A change of another file also outdates a version, but not the question.
+      // A change to an imported file also replaces this document's `DocumentVersion`. The request
+      // is still valid then, so retry it with the new one.
       for (; version !== undefined; version = workspace.versionOf(uri)) {
         if (version.document.version !== asked)
           throw new ResponseError(LSPErrorCodes.ContentModified, 'the text has changed');
@@ -117,11 +122,11 @@ export function serve(): void {
       ({ lastReading }) => lastReading !== undefined,
     ),
   );
-  connection.onHover(answering((version, { position }) => hoverAt(version, position), isRead));
+  connection.onHover(answering((version, { position }) => hoverAt(version, position), isParsed));
   connection.onDefinition(
-    answering(({ reading }, { position }) => definitionAt(reading, position), isRead),
+    answering(({ reading }, { position }) => definitionAt(reading, position), isParsed),
   );
-  connection.onDocumentSymbol(answering(outlineOf, isRead));
+  connection.onDocumentSymbol(answering(outlineOf, isParsed));
   connection.onDocumentFormatting(answering(({ document }) => formattingOf(document)));
   connection.onDocumentRangeFormatting(
     answering(({ document }, { range }) => formattingOf(document, range)),
@@ -134,7 +139,7 @@ export function serve(): void {
     answering(
       ({ findings }, { range: { start, end } }) =>
         findings?.hints.filter(({ position: { line } }) => start.line <= line && line <= end.line),
-      // An editor that cannot be told about later results waits for the last.
+      // An editor that cannot be asked to refresh its hints must wait for the final results.
       (version) => canRefresh() && hasFindings(version),
     ),
   );

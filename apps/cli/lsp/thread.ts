@@ -1,17 +1,20 @@
-// The thread that checks and runs texts, one at a time.
+// The analysis thread, which parses and runs documents, one at a time.
 
 import type { MessagePort } from 'node:worker_threads';
 import { analyse } from './analysis.ts';
-import type { Job, Report } from './messages.ts';
+import type { AnalysisJob, AnalysisMessage } from './messages.ts';
 import { FileDiagnostics } from './diagnostics.ts';
 
-/** A long job shows what it has after so many milliseconds, and then again and again. */
+/**
+ * A long analysis sends its diagnostics so far after `FIRST_REPORT_MS`, then every
+ * `NEXT_REPORT_MS`.
+ */
 const FIRST_REPORT_MS = 80;
 const NEXT_REPORT_MS = 1_000;
 
-export function takeJobs(port: MessagePort, cancelled: Int32Array): void {
-  const send = (report: Report): void => port.postMessage(report);
-  port.on('message', (job: Job) => {
+export function serveAnalysisJobs(port: MessagePort, cancelled: Int32Array): void {
+  const send = (report: AnalysisMessage): void => port.postMessage(report);
+  port.on('message', (job: AnalysisJob) => {
     const diagnostics = new FileDiagnostics(job);
     let due = performance.now() + FIRST_REPORT_MS;
     for (const step of analyse(job, diagnostics)) {

@@ -4,7 +4,7 @@ import type { Failure, ClusterStateAfterLine, LiveRun, TestCase } from '../../..
 import { counted, reportFactsOf, grouped, printable } from '../../../sim/view/index.ts';
 
 /** The runs of one test, one for each combination of its `for` values. */
-export interface Tally {
+export interface TestRunCounts {
   readonly all: number;
   ran: number;
   passed: number;
@@ -13,12 +13,18 @@ export interface Tally {
 
 export function stateText({ tick, leader, term, commitIndex }: ClusterStateAfterLine): string {
   const leads = leader === null ? 'no leader' : `n${leader} leads`;
-  // Without the arrow, it would read like more of the statement.
+  // Begin with an arrow, or the inlay hint would look like part of the statement.
   return `→ tick ${grouped(tick)} · ${leads} · term ${term} · commit ${commitIndex}`;
 }
 
-/** What stands beside the first line of a test; undefined if the test is incomplete. */
-export function verdictText({ all, passed, failed }: Tally, shown: LiveRun): string | undefined {
+/**
+ * Returns the verdict that the editor shows beside a test's first line, such as "✗ fails". Returns
+ * undefined while the test has no verdict yet.
+ */
+export function verdictText(
+  { all, passed, failed }: TestRunCounts,
+  shown: LiveRun,
+): string | undefined {
   const { result, isOverBudget } = shown;
   if (failed > 0) return all === 1 ? '✗ fails' : `✗ ${failed} of ${all} fail`;
   if (isOverBudget) return 'stopped';
@@ -28,10 +34,10 @@ export function verdictText({ all, passed, failed }: Tally, shown: LiveRun): str
   return passed === all ? `✓ all ${all} pass` : `${passed} of ${all} pass so far`;
 }
 
-/** The headline and the facts of a report. */
+/** The diagnostic message of a failure: the headline and the facts of its report. */
 export function failureText(failure: Failure, test: TestCase): string {
   const { cause, symptom, message, difference, property } = failure;
-  // Without a property, the first fact is the line that is marked.
+  // If no property was violated, the first fact only quotes the marked line, so skip it.
   const facts = reportFactsOf(failure).slice(property === undefined ? 1 : 0);
   const lines = [
     cause?.sentence ?? symptom ?? message,

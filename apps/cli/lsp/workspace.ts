@@ -1,47 +1,56 @@
-// The open texts, what is known about the newest version of each, and which of them the thread gets next.
+// Tracks the open documents and the analysis results of their newest versions, and chooses which
+// document the analysis thread gets next.
 
 import { basename, dirname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { commandName } from '../../../sim/view/index.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
-import { Analyst } from './analyst.ts';
-import type { Findings, Job, Mark, Reading, Report } from './messages.ts';
+import { AnalysisThread } from './analyst.ts';
+import type {
+  DiagnosticsAndHints,
+  AnalysisJob,
+  DiagnosticWithFixes,
+  ParsedDocument,
+  AnalysisMessage,
+} from './messages.ts';
 import { withHint } from './words.ts';
 
-/** Characters up to which a text is checked as it is typed. */
+/** The largest document that is analysed while it is edited, in characters. */
 export const TEXT_MAX = 1_000_000;
-/** If new findings take longer, the old ones are taken away. Doing that at once would flicker. */
+/** How long the old diagnostics stay visible after an edit. Clearing them at once would flicker. */
 const STALE_MS = 150;
 
-const NOTHING: Findings = { marks: [], hints: [] };
+const NO_FINDINGS: DiagnosticsAndHints = { marks: [], hints: [] };
 
-/** What is known about one version of a text. An edit replaces it. */
-export class Version {
+/** The analysis results for one version of a document. Each edit creates a new instance. */
+export class DocumentVersion {
   readonly document: TextDocument;
   readonly editedLine: number;
-  /** The newest reading of any version. Good enough to propose names, and to know which files matter. */
-  lastReading: Reading | undefined;
-  reading: Reading | undefined;
-  findings: Findings | undefined;
+  /**
+   * The newest parse result of this or an earlier version. Completion can use it while it is stale.
+   */
+  lastReading: ParsedDocument | undefined;
+  reading: ParsedDocument | undefined;
+  findings: DiagnosticsAndHints | undefined;
   isDone = false;
   isOutdated = false;
   timer: NodeJS.Timeout | undefined;
   private waiting: (() => void)[] = [];
 
-  constructor(document: TextDocument, editedLine: number, lastReading: Reading | undefined) {
+  constructor(document: TextDocument, editedLine: number, lastReading: ParsedDocument | undefined) {
     this.document = document;
     this.editedLine = editedLine;
     this.lastReading = lastReading;
   }
 
-  /** Waits until something is known, nothing more will be, or the version is outdated. */
-  async until(isKnown: (version: Version) => boolean): Promise<void> {
+  /** Waits until `isKnown` is true, the analysis has ended, or the version is outdated. */
+  async until(isKnown: (version: DocumentVersion) => boolean): Promise<void> {
     while (!isKnown(this) && !this.isDone && !this.isOutdated)
       await new Promise<void>((wake) => this.waiting.push(wake));
   }
 
-  take({ reading, findings, isDone }: Report): void {
+  take({ reading, findings, isDone }: AnalysisMessage): void {
     this.reading ??= reading;
     this.lastReading = reading ?? this.lastReading;
     this.findings = findings ?? this.findings;
@@ -59,24 +68,27 @@ export class Version {
 export class Workspace {
   /** The absolute paths of the editor's folders. */
   private folders: readonly string[] = [];
-  private readonly analyst = new Analyst();
-  /** By address, in the order of their last changes. */
-  private readonly versions = new Map<string, Version>();
-  /** What the thread works on, until that is cancelled. */
-  private running: Version | undefined;
-  private readonly show: (document: TextDocument, findings: Findings) => void;
+  private readonly analyst = new AnalysisThread();
+  /** The newest version of each document by URI, with the most recently changed last. */
+  private readonly versions = new Map<string, DocumentVersion>();
+  /** The version that the thread is analysing. Undefined once that job is cancelled. */
+  private running: DocumentVersion | undefined;
+  private readonly show: (document: TextDocument, findings: DiagnosticsAndHints) => void;
 
-  /** `show` gets only findings about the text that the document has at that moment. */
+  /**
+   * `show` sends diagnostics and inlay hints to the editor. It is never called for an outdated
+   * text.
+   */
   constructor(show: Workspace['show']) {
     this.show = show;
     this.analyst.prepare();
   }
 
-  versionOf(uri: string): Version | undefined {
+  versionOf(uri: string): DocumentVersion | undefined {
     return this.versions.get(uri);
   }
 
-  /** A text was opened or edited. */
+  /** Call this when a document was opened or edited. */
   change(document: TextDocument, editedLine: number): void {
     this.renewUsersOf(document.uri);
     this.renew(document, editedLine);
@@ -86,11 +98,11 @@ export class Workspace {
   close(document: TextDocument): void {
     this.versions.get(document.uri)?.outdate();
     this.versions.delete(document.uri);
-    this.show(document, NOTHING);
+    this.show(document, NO_FINDINGS);
     this.touch(document.uri);
   }
 
-  /** A file has changed outside the editor. */
+  /** Call this when a file has changed outside the editor. */
   touch(uri: string): void {
     this.renewUsersOf(uri);
     this.schedule();
@@ -108,7 +120,8 @@ export class Workspace {
     const isProject = basename(path ?? '') === PROJECT_FILE;
     for (const version of path === undefined ? [] : [...this.versions.values()]) {
       const { document, editedLine, reading } = version;
-      // Until the thread has read a text, it may use any file.
+      // The imports of the document that is being parsed are not known yet, so assume that it
+      // imports the changed file.
       const isUser = reading?.uses.has(path ?? '') ?? version === this.running;
       if ((isUser || isProject) && document.uri !== uri) this.renew(document, editedLine);
     }
@@ -116,19 +129,22 @@ export class Workspace {
 
   private renew(document: TextDocument, editedLine: number): void {
     const old = this.versions.get(document.uri);
-    const version = new Version(document, editedLine, old?.lastReading);
+    const version = new DocumentVersion(document, editedLine, old?.lastReading);
     old?.outdate();
     this.versions.delete(document.uri);
     this.versions.set(document.uri, version);
     if (document.getText().length > TEXT_MAX)
       return this.giveUp(version, 'it has more than a million characters');
     if (old === undefined) return;
-    // Steady typing must not keep putting this off.
+    // If the old version had no diagnostics yet, clear the editor's at once. Otherwise steady
+    // typing would restart the delay for ever.
     const delay = old.findings === undefined ? 0 : STALE_MS;
-    version.timer = setTimeout(() => this.take(version, { findings: NOTHING }), delay);
+    version.timer = setTimeout(() => this.take(version, { findings: NO_FINDINGS }), delay);
   }
 
-  /** The text that changed last goes first. */
+  /**
+   * Gives the thread the most recently changed document that is not done, cancelling any other job.
+   */
   private schedule(): void {
     const next = [...this.versions.values()].findLast(({ isDone }) => !isDone);
     if (this.analyst.isBusy) {
@@ -150,27 +166,30 @@ export class Workspace {
     });
   }
 
-  private take(version: Version, report: Report): void {
+  private take(version: DocumentVersion, report: AnalysisMessage): void {
     version.take(report);
     if (report.findings !== undefined) this.show(version.document, report.findings);
   }
 
-  /** Keeps what was found, and says why there is no more. */
-  private giveUp(version: Version, reason: string): void {
-    const { marks, hints } = version.findings ?? NOTHING;
+  /**
+   * Ends the analysis of a document version early. Keeps its diagnostics, and adds one that gives
+   * the reason.
+   */
+  private giveUp(version: DocumentVersion, reason: string): void {
+    const { marks, hints } = version.findings ?? NO_FINDINGS;
     const message = withHint(
       `this file is not checked and run completely while you type, because ${reason}`,
       `\`${commandName()} run\` checks and runs it`,
     );
     const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 1 } };
-    const note: Mark = {
+    const note: DiagnosticWithFixes = {
       diagnostic: { range, severity: 3, code: 'stopped', source: 'whitewater', message },
       fixes: [],
     };
     this.take(version, { findings: { marks: [note, ...marks], hints }, isDone: true });
   }
 
-  private jobOf({ document, editedLine }: Version): Job {
+  private jobOf({ document, editedLine }: DocumentVersion): AnalysisJob {
     const [{ uri }, text] = [document, document.getText()];
     const path = pathOf(uri);
     const around = this.folders.filter((folder) => path?.startsWith(folder + sep));
@@ -185,7 +204,9 @@ export class Workspace {
   }
 }
 
-/** The absolute path, without a separator at its end; undefined for what is not a file on this machine. */
+/**
+ * The absolute path of a URI, without a trailing separator; undefined if it is not a local file.
+ */
 function pathOf(uri: string): string | undefined {
   try {
     return resolve(fileURLToPath(uri));

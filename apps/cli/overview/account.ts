@@ -1,13 +1,14 @@
-// What a pass does not say: warnings, known bugs, the status of each rule, and what was not checked.
+// The sections of the HTML overview that say how much a pass means: warnings, known bugs, the
+// status of each rule, and what was not checked.
 
 import { findRule, type RuleCoverage } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
-import { type Account, accountLines, GAP_LABELS, nextStepLine } from '../report/account.ts';
-import { riseBlocks, staleIn } from '../report/known-lines.ts';
-import { command, type Markup, markup, type Part, prose, type Section } from './markup.ts';
+import { type ResultCaveats, caveatLines, GAP_LABELS, nextStepLine } from '../report/account.ts';
+import { tooFrequentBugBlocks, staleCasesIn } from '../report/known-lines.ts';
+import { command, type Markup, markup, type MarkupPart, prose, type Section } from './markup.ts';
 import type { Overview } from './model.ts';
 
-/** Warnings about lines that are listed. */
+/** The most warnings about scenario lines that are listed. */
 const WARNINGS_MAX = 200;
 
 const RULE_GROUPS = {
@@ -35,13 +36,13 @@ export function warningSection({ account: { ruleWarnings = [] }, warnings }: Ove
   return { title: 'Warnings', count: ruleWarnings.length + warnings.length, body: card(rows) };
 }
 
-export function knownSection({ knownFindings: known }: Account): Section {
+export function knownSection({ knownFindings: known }: ResultCaveats): Section {
   const seen = known?.seen.toSorted((one, other) => other.runs - one.runs) ?? [];
-  const stale = known ? staleIn(known) : [];
-  const others = accountLines({ gaps: [], knownFindings: known && { ...known, seen: [] } });
+  const stale = known ? staleCasesIn(known) : [];
+  const others = caveatLines({ gaps: [], knownFindings: known && { ...known, seen: [] } });
   const rows = [
     ...seen.map(({ runs, reason }) => pair(tag(counted(runs, 'run'), 'known'), prose(reason))),
-    ...riseBlocks(known).map((lines) => markup`<li><pre>${lines.join('\n')}</pre></li>`),
+    ...tooFrequentBugBlocks(known).map((lines) => markup`<li><pre>${lines.join('\n')}</pre></li>`),
     ...others.map((text) => markup`<li><p>${prose(text)}</p></li>`),
   ];
   return {
@@ -52,7 +53,7 @@ export function knownSection({ knownFindings: known }: Account): Section {
   };
 }
 
-export function gapSection({ gaps, nextStep }: Account): Section {
+export function gapSection({ gaps, nextStep }: ResultCaveats): Section {
   const rows = gaps.map(({ kind, runs, text }) =>
     pair(markup`<small>${GAP_LABELS[kind]} in ${counted(runs, 'run')}</small>`, prose(text)),
   );
@@ -100,11 +101,11 @@ function ruleRow(
   return pair(name, [markup`<p>${prose(findRule(rule)?.says ?? '')}</p>`, off, reasons]);
 }
 
-function card(rows: Part, look = ''): Markup {
+function card(rows: MarkupPart, look = ''): Markup {
   return markup`<ul class="card pairs ${look}">${rows}</ul>`;
 }
 
-function pair(name: Part, text: Part): Markup {
+function pair(name: MarkupPart, text: MarkupPart): Markup {
   return markup`<li><div class="tags">${name}</div><div>${text}</div></li>`;
 }
 

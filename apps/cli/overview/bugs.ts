@@ -1,26 +1,33 @@
-// The card of each bug: what happened, its scenario, and what to type next.
+// Renders the HTML overview's card for each bug: what happened, its scenario, and what to type
+// next.
 
 import { counted } from '../../../sim/view/index.ts';
 import { type CommonCause, headlineOf, remediesOf } from '../report/common-cause.ts';
-import { addressOf, command, type Markup, markup, type Part, prose } from './markup.ts';
-import type { Bug, Labelled, Line } from './model.ts';
+import { relativeUrlOf, command, type Markup, markup, type MarkupPart, prose } from './markup.ts';
+import type { Bug, Labelled, ScenarioLine } from './model.ts';
 import { isComment } from './outcome.ts';
 
-/** Of more cards, only the first is open, so that their headlines read as a list. */
-const OPEN_MAX = 3;
-/** Of a longer scenario, only the first lines and those with a mark are shown. */
+/**
+ * With more cards than this, only the first is expanded, so that their headlines read as a list.
+ */
+const EXPANDED_CARDS_MAX = 3;
+/**
+ * The number of lines of a scenario that a bug's card shows. Later lines are shown only if they are
+ * marked, such as the line that failed.
+ */
 const LINES_MAX = 60;
 
-/** The id of a bug's card, by its place in the list. */
+/** The HTML id of a bug's card, from the bug's offset in the list. */
 export function bugId(place: number): string {
   return `bug-${place + 1}`;
 }
 
-export function bugCards(bugs: readonly Bug[]): Part {
+export function bugCards(bugs: readonly Bug[]): MarkupPart {
   return bugs.map((bug, place) => {
     const { title, subtitle, count, tags, story, steps, facts, commands, page } = bug;
-    const viewer = page && markup`<a class="open" href="${addressOf(page)}">Open in the viewer</a>`;
-    const isOpen = place === 0 || bugs.length <= OPEN_MAX;
+    const viewer =
+      page && markup`<a class="open" href="${relativeUrlOf(page)}">Open in the viewer</a>`;
+    const isOpen = place === 0 || bugs.length <= EXPANDED_CARDS_MAX;
     const more = markup`<details><summary>More</summary>${labelled(facts)}</details>`;
     return markup`
       <details class="card bug" id="${bugId(place)}"${isOpen && ' open'}>
@@ -45,7 +52,7 @@ export function bugCards(bugs: readonly Bug[]): Part {
   });
 }
 
-/** One cause behind many failures, and what to do about it. */
+/** The card for a common cause of many failures, with its remedies. */
 export function causeCard(cause: CommonCause): Markup {
   const seen = cause.declarations?.map(({ name, seen: text }) => markup`<p>${name}: ${text}</p>`);
   const remedies = remediesOf(cause).map(([advice, line]) => [
@@ -59,7 +66,7 @@ export function causeCard(cause: CommonCause): Markup {
     </details>`;
 }
 
-function labelled(pairs: readonly Labelled[]): Part {
+function labelled(pairs: readonly Labelled[]): MarkupPart {
   const rows = pairs.map(([label, text]) => {
     const lines = text.split('\n').map((line) => markup`<div>${line.replaceAll('\t', '  ')}</div>`);
     return markup`<dt>${label}</dt><dd>${lines}</dd>`;
@@ -77,7 +84,7 @@ function scenario({ caption, scenario: all }: Pick<Bug, 'caption' | 'scenario'>)
     </figure>`;
 }
 
-function scenarioLine(line: Line): Markup {
+function scenarioLine(line: ScenarioLine): Markup {
   const { number, text, mark, isFailing = false } = line;
   const note = mark ?? (isFailing ? 'fails here' : undefined);
   return markup`

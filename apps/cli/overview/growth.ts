@@ -1,23 +1,24 @@
-// Distinct bugs and coverage points over the runs of a fuzz session. A curve that still rises says that more runs would pay.
+// Plots the distinct bugs and coverage points over the runs of a fuzz session. A curve that is
+// still rising shows that more runs may find more.
 
 import { counted, grouped, shortCount } from '../../../sim/view/index.ts';
 import { bugId } from './bugs.ts';
-import { type Markup, markup, type Part, prose } from './markup.ts';
-import type { Bug, Growth } from './model.ts';
+import { type Markup, markup, type MarkupPart, prose } from './markup.ts';
+import type { Bug, DiscoveryProgress } from './model.ts';
 
-/** More bugs than this get no numbers on their curve. */
+/** With more bugs than this, the curve gets no numbered markers. */
 const MARKERS_MAX = 12;
 
-interface Curve {
+interface DiscoveryCurve {
   readonly title: string;
   readonly noun: string;
-  /** For each thing that was found: how many runs that took. */
+  /** For each bug or coverage point that was found: the number of runs that it took. */
   readonly finds: readonly number[];
-  /** How many there are to find, if that is known. */
+  /** How many there are to find in all. Known for coverage points, but not for bugs. */
   readonly possible?: number;
 }
 
-export function growthPlots(growth: Growth, bugs: readonly Bug[]): Markup {
+export function discoveryPlots(growth: DiscoveryProgress, bugs: readonly Bug[]): Markup {
   const { from, runs, points, firstReached } = growth;
   const took = (run: number | undefined): number[] => (run === undefined ? [] : [run - from + 1]);
   const finds = bugs.flatMap(({ firstRun }) => took(firstRun));
@@ -48,8 +49,11 @@ export function growthPlots(growth: Growth, bugs: readonly Bug[]): Markup {
   return markup`<div class="plots">${found}${plot(reached, runs)}</div>${missing.length > 0 && list}`;
 }
 
-/** The labels are HTML beside a stretched picture, so that they keep their size on a phone. */
-function plot(curve: Curve, runs: number, isOfBugs = false): Markup {
+/**
+ * Draws a curve. Its labels are HTML outside the stretched SVG, so that they keep their size on a
+ * phone.
+ */
+function plot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
   const { title, finds, possible } = curve;
   const top = possible ?? Math.max(1, finds.length);
   const x = (run: number): string => ((100 * run) / runs).toFixed(2);
@@ -84,15 +88,15 @@ function plot(curve: Curve, runs: number, isOfBugs = false): Markup {
 }
 
 /** Labels at 0, at the end, and at up to three round numbers between them. */
-function axis(end: number, label: (value: number) => Markup): Part {
+function axis(end: number, label: (value: number) => Markup): MarkupPart {
   const power = 10 ** Math.max(0, Math.floor(Math.log10(end / 4)));
   const step = power * ([1, 2, 5].find((factor) => factor * power * 4 >= end) ?? 10);
   const between = [1, 2, 3].map((count) => count * step).filter((value) => value <= end * 0.8);
   return [0, ...between, end].map(label);
 }
 
-/** What the curve says, in words. */
-function trendOf({ noun, finds, possible }: Curve, runs: number): Part {
+/** The caption of a curve: whether it is complete, flat or still rising. */
+function trendOf({ noun, finds, possible }: DiscoveryCurve, runs: number): MarkupPart {
   if (finds.length === 0) return `No ${noun} in ${counted(runs, 'run')}.`;
   const last = Math.max(...finds);
   if (finds.length === possible)

@@ -1,7 +1,8 @@
-// What an overview shows, as plain data. No text in it is escaped yet.
+// The content of the HTML overview of a command's results, as plain data. No text in it is escaped
+// yet.
 
 import type { Situation } from '../../../sim/index.ts';
-import type { Account } from '../report/account.ts';
+import type { ResultCaveats } from '../report/account.ts';
 
 export interface Overview {
   readonly kind: 'run' | 'suite' | 'fuzz';
@@ -12,16 +13,16 @@ export interface Overview {
   /** What was tested, and how. */
   readonly facts: readonly string[];
   readonly command: string;
-  /** How the tests or runs ended. */
-  readonly counts: readonly Count[];
+  /** The number of tests or runs with each status. */
+  readonly counts: readonly StatusCount[];
   /** What went wrong besides the bugs, such as a file with errors. */
   readonly problems: readonly string[];
   readonly bugs: readonly Bug[];
-  readonly tests: readonly Test[];
-  /** Warnings about lines of scenarios. Those about rules are in the account. */
+  readonly tests: readonly TestRow[];
+  /** Warnings about scenario lines. Warnings about rules are in `account`. */
   readonly warnings: readonly string[];
-  readonly account: Account;
-  readonly growth?: Growth;
+  readonly account: ResultCaveats;
+  readonly growth?: DiscoveryProgress;
 }
 
 export const STATUSES = [
@@ -34,7 +35,7 @@ export const STATUSES = [
 ] as const;
 export type Status = (typeof STATUSES)[number];
 
-export interface Count {
+export interface StatusCount {
   readonly status: Status;
   readonly count: number;
   readonly label: string;
@@ -42,61 +43,64 @@ export interface Count {
 
 export type Labelled = readonly [label: string, text: string];
 
-/** One way to fail, which several runs or tests may share. */
+/** A distinct failure, which several runs or tests may share. */
 export interface Bug {
   readonly title: string;
-  /** The name of its test. */
+  /** The name of the failed test. */
   readonly subtitle?: string;
-  /** Such as `3 runs`. */
+  /** How often the bug occurred, such as `3 runs`. */
   readonly count: string;
   readonly tags: readonly string[];
-  /** What happened, in sentences. */
+  /** The sentences that say what happened. */
   readonly story: readonly string[];
-  /** Where the scenario is, and whether it was shrunk. */
+  /** The scenario's caption: its location, and whether it was shrunk. */
   readonly caption: string;
-  readonly scenario: readonly Line[];
-  /** With `--seeds`: the shrunk test. Everything else is about the original. */
+  readonly scenario: readonly ScenarioLine[];
+  /** With `--seeds`: the shrunk test. The other fields describe the test before shrinking. */
   readonly shrunk?: Pick<Bug, 'caption' | 'scenario'>;
   readonly steps: readonly Labelled[];
-  /** What only a closer look needs. */
+  /** Details that are collapsed under "More". */
   readonly facts: readonly Labelled[];
   readonly commands: readonly Labelled[];
-  /** The file of its viewer. */
+  /** The HTML file of the bug's viewer. */
   readonly page?: string | undefined;
-  /** The rule that it violates. */
+  /** The code of the violated rule. */
   readonly rule?: string | undefined;
-  /** The first run of a fuzz session that showed it, from 0. */
+  /** The number of the first run of the fuzz session that showed the bug, from 0. */
   readonly firstRun?: number;
 }
 
 /** A line of a scenario. */
-export interface Line {
+export interface ScenarioLine {
   readonly number: number;
   readonly text: string;
   readonly mark?: string | undefined;
   readonly isFailing?: boolean;
 }
 
-export interface Test {
+export interface TestRow {
   readonly topic: string;
   readonly name: string;
-  /** Its file and line. */
+  /** The test's location, as `FILE:LINE`. */
   readonly place: string;
   readonly status: Status;
-  /** Why it did not simply pass. */
+  /** Why the test failed, was skipped, or passed with warnings or known bugs. */
   readonly note?: string | undefined;
-  /** The place of its bug in `Overview.bugs`. */
+  /** The offset of the test's bug in `Overview.bugs`. */
   readonly bug?: number | undefined;
   readonly page?: string | undefined;
 }
 
-/** What the runs of a fuzz session found, and when. */
-export interface Growth {
+/** The data for the plots: what the runs of a fuzz session found, and when. */
+export interface DiscoveryProgress {
   /** The number of the first run, which is 0 except in a shard. */
   readonly from: number;
   readonly runs: number;
   /** The coverage points that the implementation can reach. */
   readonly points: readonly Situation[];
-  /** By coverage point: the first run that reached it. Undefined unless all runs recorded that. */
+  /**
+   * The number of the first run that reached each coverage point. Undefined if some runs did not
+   * record their coverage points.
+   */
   readonly firstReached: Readonly<Partial<Record<string, number>>> | undefined;
 }

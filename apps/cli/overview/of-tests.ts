@@ -1,4 +1,4 @@
-// The overview of `run` and `suite`: a reporter that writes it at the end.
+// A reporter that writes the HTML overview of `run` or `suite` after the last test.
 
 import { dirname } from 'node:path';
 import { counted, grouped, shellQuoted, testedName } from '../../../sim/view/index.ts';
@@ -8,24 +8,25 @@ import type { Host } from '../../system/host.ts';
 import { bySize } from '../report/by-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
 import {
-  type Diagnosed,
+  type FileWithDiagnostics,
   isFailure,
   type Reporter,
   type RunSummary,
   type TestOutcome,
 } from '../report/reporter.ts';
 import type { RunOptions } from '../run/options.ts';
-import type { Bug, Count, Labelled, Line, Overview, Test } from './model.ts';
+import { capitalized, PHRASES } from '../report/phrases.ts';
+import type { Bug, StatusCount, Labelled, ScenarioLine, Overview, TestRow } from './model.ts';
 import { bugOf, isComment, linesOf, rowOf, shrunkCaption, statementsOf } from './outcome.ts';
 import { writeOverview } from './page.ts';
 import { countsOf, groupedBy } from './tests.ts';
 
-/** Further failures have only their row among the tests. */
+/** The most failures that get a card. The others appear only as rows in the list of tests. */
 const CARDS_MAX = 300;
-/** Tests that a card names besides its own. */
-const OTHERS_MAX = 5;
+/** The most other tests with the same failure that a card names. */
+const SIMILAR_TESTS_NAMED_MAX = 5;
 
-interface Tools {
+interface OverviewTools {
   readonly options: RunOptions;
   readonly engine: Engine;
   readonly host: Host;
@@ -35,16 +36,19 @@ interface Tools {
 
 export class OverviewReporter implements Reporter {
   private readonly pages: string;
-  private readonly tools: Tools;
-  /** Only a failure keeps its outcome, whose group may change until the end. */
-  private readonly rows: { row: Test; file: string; failed?: TestOutcome }[] = [];
+  private readonly tools: OverviewTools;
+  /**
+   * One row per test. A failed test also keeps its outcome, because it is grouped with similar
+   * failures only after the last test.
+   */
+  private readonly rows: { row: TestRow; file: string; failed?: TestOutcome }[] = [];
   private readonly problems: string[] = [];
   private readonly warnings = new Set<string>();
-  /** By file: its lines, and those at which its tests start. */
-  private readonly files = new Map<string, { lines: Line[]; starts: number[] }>();
+  /** A cache by file: its lines, and the line numbers at which its tests start. */
+  private readonly files = new Map<string, { lines: ScenarioLine[]; starts: number[] }>();
 
-  /** `pages`: the folder of `--html`. */
-  constructor(pages: string, tools: Tools) {
+  /** `pages` is the folder given with `--html`. */
+  constructor(pages: string, tools: OverviewTools) {
     this.pages = pages;
     this.tools = tools;
   }
@@ -56,7 +60,7 @@ export class OverviewReporter implements Reporter {
     this.problems.push(problem);
   }
 
-  diagnosed({ diagnostics }: Diagnosed): void {
+  diagnosed({ diagnostics }: FileWithDiagnostics): void {
     for (const { file, span, severity, message, hint } of diagnostics) {
       const text = `${file}:${span.line}: ${message}${hint === undefined ? '' : `; ${hint}`}`;
       if (severity === 'error') this.problems.push(text);
@@ -69,7 +73,7 @@ export class OverviewReporter implements Reporter {
     const row = rowOf(outcome, outcome.suite?.topic ?? dirname(file));
     const isFailed = isFailure(outcome) && verdict !== 'interrupted';
     this.rows.push({ row, file, ...(isFailed && { failed: outcome }) });
-    // The lines of the suite are not the user's to change.
+    // Skip warnings about the suite's lines, because the user cannot change them.
     if (outcome.suite !== undefined) return;
     for (const { file: its, span, statement, message, hint } of doubts)
       this.warnings.add(`${its}:${span.line}: \`${statement}\` ${message}; ${hint}`);
@@ -89,7 +93,7 @@ export class OverviewReporter implements Reporter {
     const all = [...groupedBy(failed, (outcome) => outcome.group ?? outcome).values()];
     const groups = all.sort((one, other) => other.length - one.length).slice(0, CARDS_MAX);
     const cards = new Map(groups.flatMap((group, at) => group.map((outcome) => [outcome, at])));
-    // In a single folder, each file is a topic.
+    // Topics are folders. If all tests are in one folder, each file is a topic instead.
     const isByFile = !options.isSuite && new Set(this.rows.map(({ row }) => row.topic)).size === 1;
     const tests = this.rows.map(({ row, file, failed: outcome }) => ({
       ...row,
@@ -106,7 +110,7 @@ export class OverviewReporter implements Reporter {
         testedName(options, engine.implementation) ?? 'the built-in Raft',
         ...(summary.stage ? [`stage ${summary.stage}`] : []),
         counted(summary.files, 'file'),
-        seeds ? `seeds ${seeds.first}..${seeds.last}` : `default seed ${options.seed}`,
+        seeds ? `seeds ${seeds.first}..${seeds.last}` : `${PHRASES.defaultSeed} ${options.seed}`,
         ...(failOn === 'convention' ? [] : [`--fail-on ${failOn}`]),
         `${(summary.milliseconds / 1000).toFixed(1)} s`,
       ],
@@ -115,7 +119,7 @@ export class OverviewReporter implements Reporter {
       problems: [
         tooManyInconclusive(summary.suite),
         notRun > 0 && `${counted(notRun, 'test')} not run`,
-        filesNotReached > 0 && `${counted(filesNotReached, 'file')} not reached`,
+        filesNotReached > 0 && `${counted(filesNotReached, 'file')} ${PHRASES.notReached}`,
         all.length > CARDS_MAX &&
           `Failures shows ${CARDS_MAX} of ${grouped(all.length)}; Tests lists every test`,
         ...this.problems,
@@ -127,11 +131,13 @@ export class OverviewReporter implements Reporter {
     };
   }
 
-  /** The first test of a group stands for all. */
+  /**
+   * The card for a group of tests that fail alike. It shows the first test, and names the others.
+   */
   private cardOf([first, ...others]: readonly TestOutcome[]): Bug {
     const { result, shrunk, seeds } = first;
     const bug = bugOf(first, this.linesOfTest(first));
-    const names = others.slice(0, OTHERS_MAX).map((other) => other.result.test);
+    const names = others.slice(0, SIMILAR_TESTS_NAMED_MAX).map((other) => other.result.test);
     const rest = others.length - names.length;
     const also = [...names, ...(rest > 0 ? [`… and ${grouped(rest)} more`] : [])].join('\n');
     const card = {
@@ -143,7 +149,9 @@ export class OverviewReporter implements Reporter {
       facts: [...bug.facts, ...(also === '' ? [] : [['also fails', also] as const])],
     };
     if (shrunk === undefined) return card;
-    const run: Labelled[] = shrunk.command ? [['Run the shrunk test', shrunk.command]] : [];
+    const run: Labelled[] = shrunk.command
+      ? [[capitalized(PHRASES.runShrunkTest), shrunk.command]]
+      : [];
     return {
       ...card,
       shrunk: { caption: shrunkCaption(shrunk.text), scenario: statementsOf(shrunk.text) },
@@ -151,8 +159,8 @@ export class OverviewReporter implements Reporter {
     };
   }
 
-  /** Up to the comments above the next test of its file. */
-  private linesOfTest({ result: { file, line }, sources }: TestOutcome): Line[] {
+  /** The source lines of a test, up to the comments above the next test in its file. */
+  private linesOfTest({ result: { file, line }, sources }: TestOutcome): ScenarioLine[] {
     let known = this.files.get(file);
     if (known === undefined) {
       const text = sources.get(file) ?? '';
@@ -166,7 +174,7 @@ export class OverviewReporter implements Reporter {
   }
 }
 
-function titleOf(counts: readonly Count[], summary: RunSummary): string {
+function titleOf(counts: readonly StatusCount[], summary: RunSummary): string {
   const { badFiles, interrupted, status } = summary;
   const all = counts.reduce((sum, { count }) => sum + count, 0);
   const failed = counts.find((one) => one.status === 'failed')?.count ?? 0;
@@ -179,7 +187,7 @@ function titleOf(counts: readonly Count[], summary: RunSummary): string {
   return [
     all === 0 ? 'No test ran' : result,
     ...(isInconclusive ? ['too many inconclusive'] : []),
-    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
+    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} ${PHRASES.withErrors}`] : []),
     ...(interrupted && !result.endsWith('interrupted') ? ['interrupted'] : []),
   ].join(', ');
 }

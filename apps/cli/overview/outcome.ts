@@ -9,48 +9,49 @@ import {
   STANDARD_INPUT,
   reportTimelineOf,
 } from '../../../sim/view/index.ts';
-import { inconclusiveText, isUndecided } from '../report/inconclusive.ts';
-import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
-import type { Bug, Labelled, Line, Test } from './model.ts';
+import { inconclusiveText, countsAsInconclusive } from '../report/inconclusive.ts';
+import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
+import { capitalized, PHRASES } from '../report/phrases.ts';
+import type { Bug, Labelled, ScenarioLine, TestRow } from './model.ts';
 
-export function rowOf(outcome: TestOutcome, topic: string): Test {
+export function rowOf(outcome: TestOutcome, topic: string): TestRow {
   const { result, suite, replay } = outcome;
   const place = `${suite?.scenario ?? result.file}:${result.line}`;
-  return { topic, name: result.test, place, page: replay.page, ...endingOf(outcome) };
+  return { topic, name: result.test, place, page: replay.page, ...statusAndNoteOf(outcome) };
 }
 
-function endingOf(outcome: TestOutcome): Pick<Test, 'status' | 'note'> {
+function statusAndNoteOf(outcome: TestOutcome): Pick<TestRow, 'status' | 'note'> {
   const { result, known } = outcome;
   if (result.verdict === 'interrupted') return { status: 'interrupted' };
   if (isFailure(outcome)) return { status: 'failed', note: titleOf(outcome) };
-  if (isAccepted(outcome))
+  if (failedOnlyByKnownBug(outcome))
     return { status: 'known', note: `Known bug: ${known?.reasons.at(-1) ?? ''}` };
-  if (isUndecided(outcome))
+  if (countsAsInconclusive(outcome))
     return { status: 'inconclusive', note: `Inconclusive: ${inconclusiveText(outcome) ?? ''}` };
   if (result.skipped !== undefined)
     return { status: 'skipped', note: `Skipped: ${result.skipped.reason}` };
   const notes = [
-    ...(known?.reasons ?? []).map((reason) => `Went on past a known bug: ${reason}`),
+    ...(known?.reasons ?? []).map((reason) => `${capitalized(PHRASES.pastKnownBug)}: ${reason}`),
     ...(result.warnings ?? []).map(({ rule }) => `Warning: ${rule}`),
   ];
   return { status: 'passed', note: notes.length === 0 ? undefined : notes.join(' · ') };
 }
 
 function titleOf({ result: { failure, verdict }, difference }: TestOutcome): string {
-  if (difference !== undefined) return 'Not deterministic';
+  if (difference !== undefined) return capitalized(PHRASES.notDeterministic);
   return failure === undefined ? verdict : shortFormOf(failure).headline;
 }
 
-/** `lines` are those of its file that are to be shown. */
+/** The card data of a failed test. `lines` are the source lines to show. */
 export function bugOf(
   outcome: TestOutcome,
-  lines: readonly Line[],
+  lines: readonly ScenarioLine[],
 ): Omit<Bug, 'count' | 'caption'> {
   const { result, replay, difference } = outcome;
   const { failure } = result;
   const canRepeat = replay.file !== STANDARD_INPUT;
   const commands: Labelled[] = canRepeat
-    ? [['Run this scenario', reproduceCommandLine(replay)]]
+    ? [[capitalized(PHRASES.runScenario), reproduceCommandLine(replay)]]
     : [];
   const bug = {
     title: titleOf(outcome),
@@ -60,14 +61,15 @@ export function bugOf(
   };
   if (failure === undefined || difference !== undefined) {
     const { message = '', first = '', second = '' } = difference ?? {};
-    const steps = Object.entries({ 'first run': first, 'second run': second });
+    const steps = Object.entries({ [PHRASES.firstRun]: first, [PHRASES.secondRun]: second });
     return { ...bug, tags: [], story: [message], scenario: lines, steps, facts: [] };
   }
   const { story, needs, comparison, passesWithout } = shortFormOf(failure);
   const isOwn = failure.file === result.file;
-  // What fails after the last statement is reported at `cluster of`.
+  // A failure in the final check is located at the `cluster of` line. Do not mark that line as
+  // failing, because it is not at fault.
   const failing = /^cluster of/i.test(failure.statement) ? undefined : failure.span.line;
-  const marked = (line: Line): Line => {
+  const marked = (line: ScenarioLine): ScenarioLine => {
     if (line.number === failing) return { ...line, isFailing: true };
     const isCause = passesWithout.includes(line.number);
     return isCause ? { ...line, mark: 'cause' } : line;
@@ -77,7 +79,7 @@ export function bugOf(
     tags: [...needs.map((setting) => `needs ${setting}`), ...(comparison ? [comparison] : [])],
     story,
     scenario: isOwn ? lines.map(marked) : lines,
-    steps: wayTo(failure),
+    steps: timelineSteps(failure),
     facts: [
       ...reportFactsOf(failure),
       ...Object.entries({ rule: bug.rule, source: outcome.suite?.source }).flatMap(
@@ -88,13 +90,13 @@ export function bugOf(
   };
 }
 
-function wayTo(failure: Failure): Labelled[] {
+function timelineSteps(failure: Failure): Labelled[] {
   if (failure.difference !== undefined) return [['difference', failure.difference.join('\n')]];
   return reportTimelineOf(failure).map(({ tick, text }) => [`tick ${tick}`, text]);
 }
 
 /** The lines of a text that are not blank. */
-export function linesOf(text: string): Line[] {
+export function linesOf(text: string): ScenarioLine[] {
   return text
     .split(/\r\n|\n|\r/)
     .map((line, at) => ({ number: at + 1, text: line }))
@@ -102,15 +104,15 @@ export function linesOf(text: string): Line[] {
 }
 
 /** The lines of a scenario that Whitewater wrote, without its comments and its checksum. */
-export function statementsOf(text: string): Line[] {
+export function statementsOf(text: string): ScenarioLine[] {
   return linesOf(text.replace(/^(edition \S+) +#.*/m, '$1')).filter((line) => !isComment(line));
 }
 
-export function isComment({ text }: Line): boolean {
+export function isComment({ text }: ScenarioLine): boolean {
   return text.trimStart().startsWith('#');
 }
 
 /** The caption of a shrunk scenario, which says if shrinking ended early. */
 export function shrunkCaption(text: string): string {
-  return (partlyShrunk(text) ?? 'shrunk').replace(/^./, (letter) => letter.toUpperCase());
+  return capitalized(partlyShrunk(text) ?? 'shrunk');
 }

@@ -1,19 +1,20 @@
-// The overview as one HTML file. It needs no network, and its script only for the filter and the buttons.
+// Renders the overview as one HTML file. It needs no network, and uses its script only for the
+// filter and the buttons.
 
 import { createHash } from 'node:crypto';
 import { grouped } from '../../../sim/view/index.ts';
 import type { Host } from '../../system/host.ts';
-import { type Neighbour, writeOverviewFile } from '../../system/page/overview-file.ts';
+import { type OtherOverview, writeOverviewFile } from '../../system/page/overview-file.ts';
 import { packageVersion } from '../../system/version.ts';
 import { gapSection, knownSection, ruleSection, warningSection } from './account.ts';
 import { bugCards, causeCard } from './bugs.ts';
-import { growthPlots } from './growth.ts';
+import { discoveryPlots } from './growth.ts';
 import {
-  addressOf,
+  relativeUrlOf,
   command,
   type Markup,
   markup,
-  type Part,
+  type MarkupPart,
   prose,
   type Section,
 } from './markup.ts';
@@ -22,10 +23,13 @@ import { SCRIPT } from './script.ts';
 import { STYLE } from './style.ts';
 import { countBar, testList } from './tests.ts';
 
-/** Problems that are listed above the sections. */
+/** The most problems that are listed above the sections. */
 const PROBLEMS_MAX = 20;
 
-/** Writes it into the folder of `--html`. Returns its path, or undefined if no name is free. Errors: a `UsageError`. */
+/**
+ * Writes the overview into the `--html` folder. Returns its path, or undefined if no file name is
+ * free. Throws a `UsageError` if it cannot be written.
+ */
 export function writeOverview(overview: Overview, pages: string, host: Host): string | undefined {
   const time = `${new Date().toISOString().slice(0, 16).replace('T', ' ')} UTC`;
   const { kind, title, isPassed } = overview;
@@ -34,7 +38,11 @@ export function writeOverview(overview: Overview, pages: string, host: Host): st
   );
 }
 
-function overviewHtml(overview: Overview, time: string, neighbours: readonly Neighbour[]): string {
+function overviewHtml(
+  overview: Overview,
+  time: string,
+  neighbours: readonly OtherOverview[],
+): string {
   const { kind, title, isPassed, facts, counts } = overview;
   const sections = sectionsOf(overview);
   const script = `'sha256-${createHash('sha256').update(SCRIPT).digest('base64')}'`;
@@ -58,7 +66,7 @@ function overviewHtml(overview: Overview, time: string, neighbours: readonly Nei
         <h1 class="${isPassed ? 'passed' : 'failed'}">${title}</h1>
         <p>${facts.join(' · ')}</p>
         ${counts.length > 0 && countBar(counts)}${command(overview.command)}
-        ${problemList(overview)}${neighbourList(neighbours)}
+        ${problemList(overview)}${earlierOverviewLinks(neighbours)}
       </header>
       <nav><div>${links}</div></nav>
       <main>${sections.map(section)}</main>
@@ -67,12 +75,12 @@ function overviewHtml(overview: Overview, time: string, neighbours: readonly Nei
     </html>`.html;
 }
 
-/** Without those that have nothing to show. */
+/** The sections of the overview in order, without the empty ones. */
 function sectionsOf(overview: Overview): Section[] {
   const { kind, bugs, tests, growth, account } = overview;
   const isFuzz = kind === 'fuzz';
   const cause = account.commonCause && causeCard(account.commonCause);
-  const plots = growth && { title: 'Progress', body: growthPlots(growth, bugs) };
+  const plots = growth && { title: 'Progress', body: discoveryPlots(growth, bugs) };
   return [
     ...(plots === undefined ? [] : [plots]),
     { title: isFuzz ? 'Bugs' : 'Failures', count: bugs.length, body: [cause, bugCards(bugs)] },
@@ -96,11 +104,11 @@ function idOf({ title }: Section): string {
   return title.toLowerCase().replace(' ', '-');
 }
 
-function countOf({ count }: Section): Part {
+function countOf({ count }: Section): MarkupPart {
   return count !== undefined && markup` <small>${grouped(count)}</small>`;
 }
 
-function problemList({ problems }: Overview): Part {
+function problemList({ problems }: Overview): MarkupPart {
   const rest = problems.length - PROBLEMS_MAX;
   const lines = [
     ...problems.slice(0, PROBLEMS_MAX),
@@ -109,12 +117,15 @@ function problemList({ problems }: Overview): Part {
   return lines.length > 0 && markup`<ul class="problems failed">${lines}</ul>`;
 }
 
-/** `writeOverviewFile` takes this element out when it moves the file. */
-function neighbourList(neighbours: readonly Neighbour[]): Part {
+/**
+ * Renders links to the earlier overviews in the `--html` folder. `writeOverviewFile` removes this
+ * `<aside>` when a newer overview makes it move this file.
+ */
+function earlierOverviewLinks(neighbours: readonly OtherOverview[]): MarkupPart {
   const links = neighbours.map(
     ({ file, kind, title, isPassed, time }) => markup`
       <p class="${isPassed ? 'passed' : 'failed'}">
-        <a href="${addressOf(file)}">${kind}: ${title}</a> <small>${time}</small>
+        <a href="${relativeUrlOf(file)}">${kind}: ${title}</a> <small>${time}</small>
       </p>`,
   );
   return links.length > 0 && markup`<aside><small>Earlier in this folder</small>${links}</aside>`;

@@ -1,4 +1,4 @@
-// The script of the overview. It is a text, because the command is built without a browser's types.
+// The overview's browser script. It is a string, because the command is compiled without DOM types.
 
 export const SCRIPT = `
 const all = (selector, within = document) => [...within.querySelectorAll(selector)];
@@ -55,7 +55,8 @@ addEventListener('click', ({ target }) => {
 });
 addEventListener('pageshow', () => {
   reveal(location.hash);
-  // The browser restores the filter on the way back from a viewer.
+  // Apply the filter again, because the browser restores its fields when the user comes back from a
+  // bug's viewer.
   setTimeout(() => search && (search.value || !all('[name=status]')[0].checked) && filter());
 });
 `;

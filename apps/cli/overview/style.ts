@@ -1,4 +1,5 @@
-// The look of the overview, in the colours of the viewer. A status is a class that sets `--tone` and `--sign`.
+// The overview's CSS, in the viewer's colours. Each status is a class that sets `--tone` and
+// `--sign`.
 
 export const STYLE = `
 :root {

@@ -1,16 +1,23 @@
 // The tests by topic, with a filter.
 
 import { grouped } from '../../../sim/view/index.ts';
+import { PHRASES } from '../report/phrases.ts';
 import { bugId } from './bugs.ts';
-import { addressOf, type Markup, markup, type Part, prose } from './markup.ts';
-import { type Count, type Status, STATUSES, type Test } from './model.ts';
+import { relativeUrlOf, type Markup, markup, type MarkupPart, prose } from './markup.ts';
+import { type StatusCount, type Status, STATUSES, type TestRow } from './model.ts';
 
-/** Topics are open at first if all tests, or the topics with failures, have at most so many rows. */
+/**
+ * The most rows that start expanded. If all tests fit, every topic is expanded. Otherwise a topic
+ * is expanded if it has failures, and fits together with the topics above it.
+ */
 const OPEN_ROWS_MAX = 60;
-/** A longer topic is cut into lists of this size, which the browser lays out only when they are in sight. */
-const LIST_ROWS = 200;
+/**
+ * A topic's rows are split into lists of this size, which the browser lays out only once they
+ * scroll into view.
+ */
+const ROWS_PER_LIST = 200;
 
-export function testList(tests: readonly Test[]): Markup {
+export function testList(tests: readonly TestRow[]): Markup {
   const topics = [...groupedBy(tests, ({ topic }) => topic)]
     .map(([name, own]) => ({ name, own: own.toSorted(failedFirst) }))
     .sort((one, other) => failedFirst(one.own[0], other.own[0]));
@@ -42,17 +49,17 @@ export function groupedBy<Item, Key>(
   return groups;
 }
 
-/** Without the statuses that no test has. */
-export function countsOf(tests: readonly Test[]): Count[] {
+/** The number of tests with each status, leaving out statuses that no test has. */
+export function countsOf(tests: readonly TestRow[]): StatusCount[] {
   return STATUSES.map((status) => ({
     status,
     count: tests.filter((test) => test.status === status).length,
-    label: status === 'known' ? 'known to fail' : status,
+    label: status === 'known' ? PHRASES.knownToFail : status,
   })).filter(({ count }) => count > 0);
 }
 
-/** The shares of some counts as one bar, and the counts in words. */
-export function countBar(counts: readonly Count[]): Part {
+/** Renders counts as a stacked bar with a legend. */
+export function countBar(counts: readonly StatusCount[]): MarkupPart {
   const shares = counts.map(
     ({ status, count }) => markup`<i class="${status}" style="flex:${count}"></i>`,
   );
@@ -63,7 +70,7 @@ export function countBar(counts: readonly Count[]): Part {
   return markup`<span class="counts">${words}</span><span class="bar">${shares}</span>`;
 }
 
-function failedFirst(one: Test, other: Test): number {
+function failedFirst(one: TestRow, other: TestRow): number {
   return Number(other.status === 'failed') - Number(one.status === 'failed');
 }
 
@@ -75,9 +82,9 @@ function choice(status: Status | 'all', count: number): Markup {
     </label>`;
 }
 
-function topicCard(name: string, tests: readonly Test[], isOpen: boolean): Markup {
-  const lists = Array.from({ length: Math.ceil(tests.length / LIST_ROWS) }, (_, at) => {
-    const rows = tests.slice(at * LIST_ROWS, (at + 1) * LIST_ROWS).map(row);
+function topicCard(name: string, tests: readonly TestRow[], isOpen: boolean): Markup {
+  const lists = Array.from({ length: Math.ceil(tests.length / ROWS_PER_LIST) }, (_, at) => {
+    const rows = tests.slice(at * ROWS_PER_LIST, (at + 1) * ROWS_PER_LIST).map(row);
     return markup`<ul class="rows${at > 0 && ' later'}">${rows}</ul>`;
   });
   return markup`
@@ -86,10 +93,10 @@ function topicCard(name: string, tests: readonly Test[], isOpen: boolean): Marku
     </details>`;
 }
 
-function row({ name, place, status, note, bug, page }: Test): Markup {
+function row({ name, place, status, note, bug, page }: TestRow): Markup {
   const text = prose(note ?? '');
   const why = bug === undefined ? text : markup`<a href="#${bugId(bug)}">${text}</a>`;
-  const viewer = page && markup` · <a href="${addressOf(page)}">viewer</a>`;
+  const viewer = page && markup` · <a href="${relativeUrlOf(page)}">viewer</a>`;
   return markup`
     <li class="${status}">
       <span>${name}</span><small>${place}</small>${note && markup`<p>${why}${viewer}</p>`}

@@ -1,4 +1,5 @@
-// `whitewater play`: serves the playground until it is interrupted.
+// `whitewater play`: serves the playground, a web page for editing and running scenarios, until the
+// command is interrupted.
 
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -17,12 +18,14 @@ import { packageVersion } from '../../system/version.ts';
 import { commandName, shellQuoted } from '../../../sim/view/index.ts';
 import { decodeLink, encodeLink, scenarioOf } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
-import { drawnSeed } from '../run/seed.ts';
+import { resolveSeedOption } from '../run/seed.ts';
 
-/** RAFT on a phone's keypad. A browser keeps the page's settings per port, so it should stay the same. */
+/**
+ * The default port: RAFT on a phone's keypad. It is fixed, because a browser keeps the playground's
+ * settings per port.
+ */
 const PORT = 7238;
 
-/** Options as they come from the command line. */
 export interface PlayOptions {
   readonly seed: string;
   readonly grep?: string | undefined;
@@ -31,7 +34,7 @@ export interface PlayOptions {
   readonly json?: true | undefined;
 }
 
-/** `typed` is a file or a link. Errors: a `UsageError`. */
+/** Serves the playground. `typed` is a file or a link to open; a bad one throws a `UsageError`. */
 export async function playCommand(
   typed: string | undefined,
   options: PlayOptions,
@@ -61,14 +64,17 @@ async function fragmentOf(typed: string, { seed, grep }: PlayOptions, host: Host
   if (typed.endsWith('.jsonl')) throw new UsageError('a recorded trace cannot be changed', instead);
   const engine = await projectEngine([typed], host.folder);
   const { tests, all } = await chosenTests(typed, grep, engine, host);
-  const given = scenarioOf(tests[0], drawnSeed(seed).seed);
+  const given = scenarioOf(tests[0], resolveSeedOption(seed).seed);
   const scenario = { ...given, text: withEditionLine(given.text, all[0]) };
   return encodeLink({ scenario }, packageVersion()).catch((error: Error) => {
     throw new UsageError(error.message, instead);
   });
 }
 
-/** The playground knows no project, so the text has to name the edition that its first test has from there. */
+/**
+ * Adds an `edition` line if the file's first test gets its edition from the project file, which the
+ * playground cannot read.
+ */
 function withEditionLine(text: string, { file, sources, edition }: TestCase): string {
   const alone = parseFile(file, text, { read: (path) => sources.get(path) }).tests.at(0);
   return edition === undefined || alone?.edition === edition ? text : `edition ${edition}\n${text}`;

@@ -7,13 +7,13 @@ import { pathToFileURL } from 'node:url';
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSpec } from '../../../fuzz/index.ts';
 import { type Engine, engineOf, loadModules, type Modules } from '../../system/engine-loader.ts';
-import { executeTest, explainTest } from '../../system/execute.ts';
+import { executeTest, withFailureCause } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, systemReason, UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
 import { refuseUsersWork } from '../../system/files/target.ts';
 import { type Host, writeJson } from '../../system/host.ts';
 import { openBrowser } from '../../system/page/browser.ts';
-import { asScenario, carriedRun, type Finished } from '../../system/page/carry.ts';
+import { asScenario, carriedRun, type FinishedTest } from '../../system/page/carry.ts';
 import { freePage, PAGES_FOLDER, writeViewer } from '../../system/page/write.ts';
 import { createProgress } from '../../system/progress.ts';
 import { packageVersion } from '../../system/version.ts';
@@ -29,15 +29,14 @@ import {
 } from '../../../sim/view/index.ts';
 import { type CarriedRun, readTrace } from '../../web/data/index.ts';
 import { chosenTests } from '../run/load.ts';
-import { drawnSeed } from '../run/seed.ts';
-import { finishReruns } from '../run/strict.ts';
-import { openNamedRun, type RunNaming } from '../fuzz/named-run.ts';
-import { DEFAULT_PROFILE, shapeOf } from '../fuzz/options.ts';
+import { resolveSeedOption } from '../run/seed.ts';
+import { runStrictReruns } from '../run/strict.ts';
+import { openNamedRun, type NamedRunOptions } from '../fuzz/named-run.ts';
+import { DEFAULT_PROFILE, parseRunOptions } from '../fuzz/options.ts';
 import { isRunSeed } from '../fuzz/run-seed.ts';
 import { looksLikeReplayId } from '../replay-id.ts';
 
-/** Options as they come from the command line. */
-export interface ViewOptions extends RunNaming {
+export interface ViewOptions extends NamedRunOptions {
   readonly seed: string;
   readonly grep?: string | undefined;
   readonly strict?: true | undefined;
@@ -46,13 +45,16 @@ export interface ViewOptions extends RunNaming {
   readonly json?: true | undefined;
 }
 
-interface Viewed {
+interface ViewedRun {
   readonly run: CarriedRun;
   readonly result: TestResult;
   readonly warnings?: readonly string[] | undefined;
 }
 
-/** The status is 0 whatever the verdict. Errors: a `UsageError`. */
+/**
+ * Writes and opens the viewer. Exits with 0 even if the test fails; bad input throws a
+ * `UsageError`.
+ */
 export async function viewCommand(
   typed: string,
   options: ViewOptions,
@@ -60,7 +62,7 @@ export async function viewCommand(
 ): Promise<ExitStatus> {
   if (options.out !== undefined)
     refuseUsersWork(options.out, { option: '--out', folder: host.folder, writes: 'report' });
-  if (!isRandomRun(typed, host)) refuseShape(typed, options);
+  if (!isRandomRun(typed, host)) rejectRandomRunOptions(typed, options);
   const view = isTrace(resolve(host.folder, typed)) ? viewTrace : viewTest;
   const { run, result, warnings = [] } = await view(typed, options, host);
   if (host.interrupted.aborted) return EXIT.interrupted;
@@ -91,13 +93,15 @@ export async function viewCommand(
   return EXIT.ok;
 }
 
-/** A file wins over the seed of the same name. */
+/**
+ * Whether the argument is a replay id or a run's seed. A file with the seed's name takes priority.
+ */
 function isRandomRun(typed: string, { folder }: Host): boolean {
   return looksLikeReplayId(typed) || (isRunSeed(typed) && !existsSync(resolve(folder, typed)));
 }
 
-function refuseShape(typed: string, options: ViewOptions): void {
-  const { profile, overrides } = shapeOf(options);
+function rejectRandomRunOptions(typed: string, options: ViewOptions): void {
+  const { profile, overrides } = parseRunOptions(options);
   const [option] = [
     ...(profile === DEFAULT_PROFILE ? [] : ['profile']),
     ...Object.keys(overrides),
@@ -110,14 +114,16 @@ function refuseShape(typed: string, options: ViewOptions): void {
   );
 }
 
-/** A scenario can have any ending, too. */
+/**
+ * Whether a file is a recorded trace. A scenario can have any extension, so the content decides.
+ */
 export function isTrace(path: string): boolean {
   if (/\.raft$/i.test(path) || !existsSync(path) || !statSync(path).isFile()) return false;
   const read = readText(path, path);
   return !read.ok || !/^[ \t]*cluster\s+of\b/im.test(read.text);
 }
 
-async function viewTrace(typed: string, options: ViewOptions, host: Host): Promise<Viewed> {
+async function viewTrace(typed: string, options: ViewOptions, host: Host): Promise<ViewedRun> {
   if (targetFlagsText(options) !== '' || options.strict || options.seed !== '1') {
     throw new UsageError(
       `${typed} is read as a recorded trace, so no option can change its run`,
@@ -137,7 +143,7 @@ async function viewTrace(typed: string, options: ViewOptions, host: Host): Promi
   }
 }
 
-async function viewTest(typed: string, options: ViewOptions, host: Host): Promise<Viewed> {
+async function viewTest(typed: string, options: ViewOptions, host: Host): Promise<ViewedRun> {
   const modules = await loadModules(options, host.folder);
   const engine = engineOf(modules);
   try {
@@ -171,7 +177,7 @@ async function runReplayId(
   tested: TestTargetOptions,
   modules: Modules,
   host: Host,
-): Promise<Finished> {
+): Promise<FinishedTest> {
   const run = new modules.RandomRun(spec, { raft: modules.raft });
   const { test, seed } = run;
   const engine = engineOf(modules);
@@ -180,18 +186,18 @@ async function runReplayId(
   return asScenario(run, replay, engine, host.interrupted);
 }
 
-/** The first test that fails, or else the first that passes. */
+/** Runs the chosen tests of a file. Returns the first that fails, or else the first that passes. */
 async function runFile(
   typed: string,
   options: ViewOptions,
   engine: Engine,
   host: Host,
-): Promise<Finished> {
+): Promise<FinishedTest> {
   const { tests, all } = await chosenTests(typed, options.grep, engine, host);
-  const settings = { seed: drawnSeed(options.seed).seed, trace: false };
+  const settings = { seed: resolveSeedOption(options.seed).seed, trace: false };
   const signal = host.interrupted;
   const bar = await createProgress(host);
-  const others: Finished[] = [];
+  const others: FinishedTest[] = [];
   for (const test of tests) {
     const progress = (ticks: number): void =>
       bar.update(
@@ -199,11 +205,11 @@ async function runFile(
         () => `${printable(test.name)}, ${counted(ticks, 'tick')}`,
       );
     let result = await executeTest(engine, test, settings, signal, { progress });
-    result = await explainTest(engine, test, result, signal, bar);
+    result = await withFailureCause(engine, test, result, signal, bar);
     const isStrict = options.strict === true && result.verdict === 'passed';
     if (isStrict) {
       const reruns = engine.strictResult(test, all, result);
-      result = (await finishReruns(reruns, signal, () => undefined)) ?? result;
+      result = (await runStrictReruns(reruns, signal, () => undefined)) ?? result;
     }
     bar.hide();
     const finished = {

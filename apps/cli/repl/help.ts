@@ -1,12 +1,12 @@
-// `help` at the prompt: the commands of the language by family, and those of the prompt itself.
+// The REPL's `help`: the statements of the language by family, and the REPL's own commands.
 
 import { type CommandHelp, commands, CONDITION_HELP, suggestion } from '../../../dsl/index.ts';
 import { type Style, wrapped } from '../../../sim/view/index.ts';
-import { PROMPT_WORDS } from './words-of-prompt.ts';
+import { REPL_COMMANDS } from './words-of-prompt.ts';
 
 /** The lines of `help`, or of `help COMMAND`. */
 export function helpLines(topic: string, columns: number, style: Style): readonly string[] {
-  return topic === '' ? overview(columns, style) : explained(topic, columns, style);
+  return topic === '' ? overview(columns, style) : topicHelp(topic, columns, style);
 }
 
 function overview(columns: number, style: Style): readonly string[] {
@@ -16,7 +16,7 @@ function overview(columns: number, style: Style): readonly string[] {
   }
   const room = Math.max(16, columns - 2);
   const lines = [...families].flatMap(([family, names]) => listed(family, names, room, style));
-  const own = PROMPT_WORDS.map(({ name }) => name);
+  const own = REPL_COMMANDS.map(({ name }) => name);
   const hint = 'Type `help COMMAND` to learn about one, for example `help tick until`.';
   return [...lines, ...listed('REPL', own, room, style), ...wrapped(hint, room)];
 }
@@ -25,17 +25,17 @@ function listed(head: string, names: readonly string[], room: number, style: Sty
   return [style.strong(head), ...wrapped(names.join(', '), room).map((line) => `  ${line}`)];
 }
 
-function explained(topic: string, columns: number, style: Style): readonly string[] {
+function topicHelp(topic: string, columns: number, style: Style): readonly string[] {
   const wanted = topic.toLowerCase().replace(/\s+/g, ' ');
   const room = Math.max(16, columns - 2);
   if (/^conditions?$/.test(wanted)) return optionLines(CONDITION_HELP, 'conditions:', room);
-  const own = PROMPT_WORDS.filter(({ forms, name }) => [name, ...forms].includes(wanted));
+  const own = REPL_COMMANDS.filter(({ forms, name }) => [name, ...forms].includes(wanted));
   const found = [
     ...own.map(({ forms, help }) => ({ forms, help, usage: forms, options: {}, example: '' })),
-    ...meant(wanted),
+    ...commandsMatching(wanted),
   ];
   if (found.length === 0) {
-    const names = [...commands, ...PROMPT_WORDS].map(({ name }) => name);
+    const names = [...commands, ...REPL_COMMANDS].map(({ name }) => name);
     const near = suggestion(wanted, names);
     const lines = wrapped(`there is no command ${topic}; type \`help\` for a list`, room);
     return near === undefined ? lines : [...lines, `hint: ${near}`];
@@ -59,7 +59,7 @@ function explained(topic: string, columns: number, style: Style): readonly strin
   ]);
 }
 
-/** Options in one column, and what they change in another. */
+/** Formats options as a two-column table: the option, and its effect. */
 function optionLines(options: CommandHelp['options'], title: string, room: number): string[] {
   const entries = Object.entries(options);
   if (entries.length === 0) return [];
@@ -72,11 +72,11 @@ function optionLines(options: CommandHelp['options'], title: string, room: numbe
   return [title, ...lines];
 }
 
-/** The commands with this name, or whose names begin with it. */
-function meant(wanted: string): readonly CommandHelp[] {
+/** The commands that a help topic refers to: an exact match, or else matches by the first words. */
+function commandsMatching(wanted: string): readonly CommandHelp[] {
   const exact = commands.filter(({ name }) => name.toLowerCase() === wanted);
   if (exact.length > 0) return exact;
-  // `help tick until`, `help disk 0 full`: the first word says enough.
+  // A topic can have extra words, as in `help disk 0 full`, so fall back to its first words.
   const [first = ''] = wanted.split(' ');
   const named = commands.filter(({ name }) => wanted.startsWith(`${name} `));
   if (named.length > 0) return named;

@@ -1,5 +1,5 @@
-// The history of the prompt: a file with the typed lines, the oldest first. Damaged lines are skipped, and no problem with the
-// file keeps the prompt from opening.
+// The REPL's history file, which holds the typed lines, oldest first. Damaged lines are skipped,
+// and no problem with the file keeps the REPL from starting.
 
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -10,20 +10,20 @@ import { replaceFile } from '../../system/files/replace.ts';
 import { writeText } from '../../system/files/write.ts';
 import { counted } from '../../../sim/view/index.ts';
 
-/** Lines that are kept. */
+/** The most lines that the history keeps. */
 const LINES_MAX = 1_000;
 /** Longer lines are not kept. */
 const LINE_MAX = 1_000;
-/** Bytes that are read from the end of the file. */
+/** The most bytes that are read, from the end of the file. */
 const BYTES_MAX = 1_000_000;
 
 /** Earlier lines, and a way to add more. */
 export interface HistoryFile {
-  /** The oldest first. */
+  /** The lines of earlier sessions, oldest first. */
   readonly lines: readonly string[];
-  /** Problems with the file. */
+  /** Warnings about the file, to print when the REPL starts. */
   readonly remarks: readonly string[];
-  /** Adds a line. Returns the problem the first time there is one. */
+  /** Appends a line. Returns a message if writing fails, but only for the first failure. */
   add(line: string): string | undefined;
 }
 
@@ -49,26 +49,26 @@ function homeOf(): string | null {
 
 /** Opens a history. Never throws. */
 export function openHistory(path: string): HistoryFile {
-  const read = readEnd(path);
+  const read = readFileTail(path);
   if (typeof read === 'string') {
     return { lines: [], remarks: [`no history: ${path}: ${read}`], add: () => undefined };
   }
   const written = read.text.split(/\r?\n/);
-  const sound = written.filter(isSound);
-  const damaged = written.filter((line) => line !== '' && !isSound(line)).length;
+  const sound = written.filter(isKeepable);
+  const damaged = written.filter((line) => line !== '' && !isKeepable(line)).length;
   const lines = sound.slice(-LINES_MAX);
   const remarks: string[] = [];
   if (damaged > 0) {
     remarks.push(`history: skipped ${counted(damaged, 'damaged line')} in ${path}`);
   }
-  if (sound.length > 2 * LINES_MAX || read.isCut) shorten(path, lines);
+  if (sound.length > 2 * LINES_MAX || read.isCut) rewriteHistoryFile(path, lines);
   let isTorn = read.text !== '' && !read.text.endsWith('\n');
   let hasFailed = false;
   return {
     lines,
     remarks,
     add(line) {
-      if (!isSound(line) || hasFailed) return undefined;
+      if (!isKeepable(line) || hasFailed) return undefined;
       try {
         makeFolder(dirname(path), 0o700);
         writeText(path, `${isTorn ? '\n' : ''}${line}\n`, { existing: 'append', mode: 0o600 });
@@ -86,12 +86,12 @@ export function openHistory(path: string): HistoryFile {
 const UNTYPEABLE = /[\u0000-\u001f\u007f-\u009f\ufffd]/;
 
 /** Whether a line can be typed and is worth keeping. */
-function isSound(line: string): boolean {
+function isKeepable(line: string): boolean {
   return line.trim() !== '' && line.length <= LINE_MAX && !UNTYPEABLE.test(line);
 }
 
 /** The end of a file, or why it cannot be read. A missing file counts as empty. */
-function readEnd(path: string): { readonly text: string; readonly isCut: boolean } | string {
+function readFileTail(path: string): { readonly text: string; readonly isCut: boolean } | string {
   let descriptor: number | undefined;
   try {
     // Without O_NONBLOCK, opening a pipe would wait for a writer.
@@ -112,11 +112,11 @@ function readEnd(path: string): { readonly text: string; readonly isCut: boolean
   }
 }
 
-/** Shortens a file, if possible. */
-function shorten(path: string, lines: readonly string[]): void {
+/** Rewrites the history file with only `lines`. A failure is ignored. */
+function rewriteHistoryFile(path: string, lines: readonly string[]): void {
   try {
     replaceFile(path, `${lines.join('\n')}\n`, path);
   } catch {
-    // The next use tries again.
+    // The next REPL session tries again.
   }
 }

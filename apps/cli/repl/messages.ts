@@ -1,20 +1,20 @@
-// What the prompt prints about mistakes and failures.
+// The REPL's messages about invalid lines and failures.
 
 import type { Diagnostic, SessionEvent, TestResult } from '../../../dsl/index.ts';
 import { counted, printable, ruleNotes, wrapped } from '../../../sim/view/index.ts';
 import { renderFailure, reportLook } from '../report/failure.ts';
 import type { PromptTools } from './prompt.ts';
-import type { PromptWord } from './words-of-prompt.ts';
+import type { ReplCommandName } from './words-of-prompt.ts';
 
-type Failed = Extract<SessionEvent, { readonly kind: 'failed' }>;
+type FailedStatementEvent = Extract<SessionEvent, { readonly kind: 'failed' }>;
 
-/** The report of a failed statement, and how the prompt continues. */
-export function failedLines(
-  { result, standsIn, left }: Failed,
+/** The report of a failed statement, and a sentence on how the session continues. */
+export function failedStatementReport(
+  { result, standsIn, left }: FailedStatementEvent,
   tools: PromptTools,
   columns: number,
 ): string[] {
-  const next = nextSentence(result, standsIn);
+  const next = howToContinueSentence(result, standsIn);
   const rest = left === 0 ? '' : `; ${counted(left, 'later statement')} skipped`;
   return [
     ...reportLines(result, tools, columns),
@@ -24,7 +24,7 @@ export function failedLines(
   ];
 }
 
-/** The result of a test that was finished on a copy. */
+/** The output of `verdict`, which runs a copy of the test to its end. */
 export function verdictLines(result: TestResult, tools: PromptTools, columns: number): string[] {
   const { style } = tools;
   const { verdict, ticks, hash, failure } = result;
@@ -45,7 +45,7 @@ function reportLines(result: TestResult, tools: PromptTools, columns: number): s
   return [...lines, ...notes.map((line) => style.remark(line))];
 }
 
-function nextSentence(result: TestResult, standsIn: string | null): string {
+function howToContinueSentence(result: TestResult, standsIn: string | null): string {
   if (standsIn === null) {
     return 'the test has ended: look around with `show`, go back with `undo`, or begin another one';
   }
@@ -55,16 +55,16 @@ function nextSentence(result: TestResult, standsIn: string | null): string {
   return `the test continues as after ${lines.map((line) => `\`${line}\``).join(' and ')}`;
 }
 
-/** A mistake, with a hint that helps at a prompt. */
-export function atPrompt(diagnostic: Diagnostic): Diagnostic {
+/** Replaces a diagnostic's hint with one that suits the REPL. */
+export function withReplHint(diagnostic: Diagnostic): Diagnostic {
   const { code, hint } = diagnostic;
   if (code === 'no-cluster') return { ...diagnostic, hint: 'type `cluster of 3` first' };
   if (hint?.includes('docs/') !== true) return diagnostic;
   return { ...diagnostic, hint: 'type `help` for a list of commands' };
 }
 
-/** The mistake of typing a word of the prompt into a block, which takes only statements. */
-export function inBlock(diagnostic: Diagnostic, word: PromptWord): Diagnostic {
+/** Rewords the diagnostic for a REPL command that was typed inside a block of statements. */
+export function asCommandInBlock(diagnostic: Diagnostic, word: ReplCommandName): Diagnostic {
   const message = `\`${word}\` cannot be part of a block`;
   const hint = 'type `end` to finish the block, or press Ctrl-C to discard it';
   return diagnostic.code === 'unknown-command' ? { ...diagnostic, message, hint } : diagnostic;

@@ -1,5 +1,5 @@
-// The prompt without its terminal. Long statements run in slices, so that they can be interrupted. After an interruption,
-// everything is as if the statement had not been typed.
+// The REPL's logic, without its terminal. Long statements run in slices, so that they can be
+// interrupted. An interruption restores the state from before the statement.
 
 import { resolve } from 'node:path';
 import {
@@ -14,7 +14,7 @@ import {
 import { defaultScope } from '../../../sim/explore/index.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { readText } from '../../system/files/read.ts';
-import { breathe, type Host, lineWidth, sentenceWidth } from '../../system/host.ts';
+import { yieldToEventLoop, type Host, lineWidth, sentenceWidth } from '../../system/host.ts';
 import { inSlices } from '../../system/time-slices.ts';
 import {
   counted,
@@ -25,31 +25,34 @@ import {
   type TestTargetOptions,
   wrapped,
 } from '../../../sim/view/index.ts';
-import { explain } from '../mistakes.ts';
+import { printErrorForUser } from '../mistakes.ts';
 import { helpLines } from './help.ts';
-import { atPrompt, failedLines, inBlock, verdictLines } from './messages.ts';
+import { withReplHint, failedStatementReport, asCommandInBlock, verdictLines } from './messages.ts';
 import { saveScenario } from './save.ts';
-import { PROMPT_WORDS, type PromptWord, promptWord } from './words-of-prompt.ts';
+import { REPL_COMMANDS, type ReplCommandName, replCommandIn } from './words-of-prompt.ts';
 
-/** On narrower terminals, the prompt is shorter. */
-const NARROW = 50;
+/** On a terminal with fewer columns than this, the prompt text is shortened. */
+const NARROW_COLUMNS = 50;
 
-/** In a block of more lines, a new line is first checked without the others. */
-const LONG_BLOCK = 50;
+/**
+ * Once an unfinished block has more lines than this, the REPL first checks each new line without
+ * the block's earlier statements, which is faster.
+ */
+const LONG_BLOCK_LINES = 50;
 
-/** What a prompt needs. */
+/** The session and the I/O that the REPL uses. */
 export interface PromptTools {
   readonly session: Session;
   readonly host: Host;
   readonly style: Style;
-  /** For commands to copy. */
+  /** The options that select the implementation, which suggested commands must repeat. */
   readonly tested?: TestTargetOptions | undefined;
   /** Whether `view` opens the page that it writes. */
   readonly opensBrowser?: boolean;
   readonly renderDiagnostic: (diagnostic: Diagnostic, source: string) => string;
 }
 
-/** The prompt. */
+/** Interprets the lines that the user types: statements of the language, and REPL commands. */
 export class Prompt {
   /** Whether the user has quit. */
   hasEnded = false;
@@ -57,9 +60,9 @@ export class Prompt {
   status: ExitStatus = EXIT.ok;
   private readonly tools: PromptTools;
   private readonly session: Session;
-  /** Lines of an open block. */
+  /** The lines typed so far in a block that has no `end` yet. */
   private block: string[] = [];
-  /** Those of them that still need an `end`. */
+  /** The opening lines of the nested blocks that still need an `end`. */
   private openers: readonly string[] = [];
   private isBusy = false;
   private isStopped = false;
@@ -69,11 +72,11 @@ export class Prompt {
     this.session = tools.session;
   }
 
-  /** What is printed before the next line. */
+  /** The prompt text to print before the next line. */
   get text(): string {
     const { columns } = this.tools.host.out;
-    const isNarrow = columns < NARROW;
-    const missing = this.missing;
+    const isNarrow = columns < NARROW_COLUMNS;
+    const missing = this.openBlockCount;
     if (missing > 0) return `${'... '.padStart(isNarrow ? 4 : 8)}${'  '.repeat(missing)}`;
     const { tick, leader, hasEnded } = this.session.status;
     if (tick === null) return isNarrow ? '> ' : 'whitewater> ';
@@ -82,25 +85,26 @@ export class Prompt {
     return `tick ${tick}, ${hasEnded ? 'ended' : leads}> `;
   }
 
-  /** Takes a line. Never throws. */
+  /** Handles one typed line. Never throws: errors are printed. */
   async take(line: string): Promise<void> {
     try {
-      await this.understand(line.trimEnd());
+      await this.handleLine(line.trimEnd());
     } catch (error) {
       const write = (text: string): void =>
         this.print(
           text
             .trimEnd()
             .split('\n')
-            .flatMap((part) => this.broken(part)),
+            .flatMap((part) => this.wrapLine(part)),
         );
-      this.worsen(await explain(error, write));
+      this.raiseStatus(await printErrorForUser(error, write));
     }
   }
 
   /**
-   * Runs a file up to the end of one of its tests. Returns false if the file has mistakes. With `isKnown`, the user has just
-   * seen the failure, so it is not reported again.
+   * Runs the text of a file up to the end of test number `wanted`, or of its last test. Returns
+   * false if the text has errors. `isKnown` means that the user has just seen this test's failure,
+   * which is then not reported again.
    */
   async open(text: string, wanted: number | null, isKnown = false): Promise<boolean> {
     const offer = this.session.open(text, wanted);
@@ -108,15 +112,18 @@ export class Prompt {
       this.refuse(offer.kind === 'wrong' ? offer.diagnostics : []);
       return false;
     }
-    if (isKnown) await this.carryOutKnown();
+    if (isKnown) await this.runPendingSilently();
     else {
       this.diagnose(offer.warnings);
-      await this.carryOut();
+      await this.runPending();
     }
     return true;
   }
 
-  /** Ctrl-C: stops the running statement or discards an open block. Returns false if there was neither. */
+  /**
+   * Handles Ctrl-C: stops the running statement or discards an open block. Returns false if there
+   * was neither.
+   */
   interrupt(): boolean {
     this.isStopped = this.isBusy;
     const hadBlock = this.block.length > 0;
@@ -128,33 +135,33 @@ export class Prompt {
     return this.isBusy || hadBlock;
   }
 
-  /** Call this after the last line. */
+  /** Reports a block that was left open. Call this after the last line. */
   end(): void {
     if (this.block.length === 0 || this.hasEnded) return;
     const [first = ''] = this.block;
     this.say(`\`${printable(first.trim())}\` has no \`end\`, so its block did not run`);
-    this.worsen(EXIT.usage);
+    this.raiseStatus(EXIT.usage);
   }
 
   /** Completions for the last word of a line. */
   completionOf(line: string): Completion {
     const { nodes } = this.session.status;
-    const inside = this.missing > 0;
+    const inside = this.openBlockCount > 0;
     const { names: defined, keys } = completionNamesIn(this.session.text);
-    const names = [...(inside ? [] : PROMPT_WORDS.map(({ name }) => name)), ...defined];
-    const word = inside ? undefined : promptWord(line);
+    const names = [...(inside ? [] : REPL_COMMANDS.map(({ name }) => name)), ...defined];
+    const word = inside ? undefined : replCommandIn(line);
     if (word === 'help' && /\s/.test(line.trimStart())) {
       return complete(line.trimStart().replace(/^\S+\s+/, ''), { nodes, names, keys });
     }
     return complete(line, { nodes, names, keys });
   }
 
-  /** The number of open blocks. */
-  private get missing(): number {
+  /** The number of open blocks, each of which still needs an `end`. */
+  private get openBlockCount(): number {
     return this.openers.length;
   }
 
-  private async understand(line: string): Promise<void> {
+  private async handleLine(line: string): Promise<void> {
     // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
     if (/[\u0000-\u0008\u000b-\u001f\u007f\ufffd]/.test(line)) {
       throw new UsageError(`this line has characters that cannot be typed: ${line.slice(0, 40)}`);
@@ -190,16 +197,17 @@ export class Prompt {
     }
   }
 
-  private wordOf(line: string): PromptWord | undefined {
+  private wordOf(line: string): ReplCommandName | undefined {
     // `judge` is the name that `verdict` had in 0.1.0.
     const isJudge = /^\s*judge\s*$/i.test(line);
-    const word = isJudge ? 'verdict' : promptWord(line);
-    // A scenario of an older version may define these.
+    const word = isJudge ? 'verdict' : replCommandIn(line);
+    // A scenario from an older version may define its own statement `judge` or `view`, which takes
+    // priority over the REPL command of that name.
     const isDefined = (isJudge || word === 'view') && this.session.mistakesIn(line).length === 0;
     return isDefined ? undefined : word;
   }
 
-  /** `explore` alone searches as far as the command does without `--scope`. */
+  /** Gives a bare `explore` the default scope of the `whitewater explore` command. */
   private withScope(line: string): string {
     if (!/^\s*explore\s*$/i.test(line) || this.session.status.tick === null) return line;
     const scoped = `explore ${defaultScope(this.session.currentRun.scope.world)}`;
@@ -207,17 +215,19 @@ export class Prompt {
     return scoped;
   }
 
-  private async addToBlock(line: string, word?: PromptWord): Promise<void> {
+  private async addToBlock(line: string, word?: ReplCommandName): Promise<void> {
     const outline = [...this.openers, line];
     const open = chunksOf(outline.join('\n')).at(-1)?.open ?? 0;
     if (this.block.length === 0 && open === 0) return this.offer(line);
-    // Checking the whole block for each line would take quadratic time. `offer` checks it at the end.
+    // Checking the whole block for each new line would take quadratic time. `offer` checks the
+    // whole block once it is complete.
     const isFine =
-      this.block.length > LONG_BLOCK && this.session.mistakesIn(outline.join('\n')).length === 0;
+      this.block.length > LONG_BLOCK_LINES &&
+      this.session.mistakesIn(outline.join('\n')).length === 0;
     const diagnostics = isFine ? [] : this.session.mistakesIn([...this.block, line].join('\n'));
     if (diagnostics.length > 0) {
       this.refuse(
-        word === undefined ? diagnostics : diagnostics.map((each) => inBlock(each, word)),
+        word === undefined ? diagnostics : diagnostics.map((each) => asCommandInBlock(each, word)),
       );
       if (this.block.length > 0) this.say('this line was not added; the block is still open');
       return;
@@ -227,7 +237,7 @@ export class Prompt {
     if (open === 0) await this.offer(this.block.splice(0).join('\n'));
   }
 
-  /** Carries out whole statements. */
+  /** Parses and runs a text of complete statements. */
   private async offer(text: string): Promise<void> {
     const offer = this.session.offer(text);
     if (offer.kind === 'wrong') return this.refuse(offer.diagnostics);
@@ -238,13 +248,15 @@ export class Prompt {
       );
     }
     this.diagnose(offer.warnings);
-    await this.carryOut();
+    await this.runPending();
   }
 
-  /** Carries out a test whose failure the user has just seen. */
-  private async carryOutKnown(): Promise<void> {
+  /**
+   * Runs a test silently, because the user has just seen its failure, and says where it stopped.
+   */
+  private async runPendingSilently(): Promise<void> {
     let sentence = 'all statements pass; the test fails afterwards: type `verdict` to see how';
-    await this.busily((ticks) => {
+    await this.runInterruptibly((ticks) => {
       const isOver = this.session.advance(ticks);
       for (const event of this.session.takeEvents()) {
         if (event.kind !== 'failed') continue;
@@ -256,9 +268,9 @@ export class Prompt {
     this.print(wrapped(sentence, this.columns).map((line) => this.tools.style.remark(line)));
   }
 
-  private async carryOut(): Promise<void> {
+  private async runPending(): Promise<void> {
     const { session } = this;
-    const isWhole = await this.busily((ticks) => {
+    const isWhole = await this.runInterruptibly((ticks) => {
       const isOver = session.advance(ticks);
       for (const event of session.takeEvents()) this.report(event);
       return isOver;
@@ -270,15 +282,15 @@ export class Prompt {
     this.say(`interrupted at tick ${tick ?? 0}, and went back to before the statement${others}`);
   }
 
-  /** Works until it is done. Returns false if it was interrupted. */
-  private async busily(work: (ticks: number) => boolean): Promise<boolean> {
+  /** Calls `work` in slices until it returns true. Resolves to false if it was interrupted. */
+  private async runInterruptibly(work: (ticks: number) => boolean): Promise<boolean> {
     const { interrupted } = this.tools.host;
     const slice = inSlices(work);
     this.isBusy = true;
     this.isStopped = false;
     try {
       while (!slice()) {
-        await breathe();
+        await yieldToEventLoop();
         if (this.isStopped || interrupted.aborted) return false;
       }
       return true;
@@ -294,7 +306,7 @@ export class Prompt {
     const before = this.session.watched();
     const taken = this.session.undo(count);
     if (taken.length === 0) throw new UsageError('there is nothing to undo');
-    await this.carryOut();
+    await this.runPending();
     const room = Math.max(16, this.columns - 9);
     const shown = taken.length > 12 ? taken.slice(0, 12) : taken;
     const firstLines = shown.map((each) => printable(each.replace(/\n[^]*\n/, ' … ')));
@@ -303,13 +315,13 @@ export class Prompt {
     );
     if (shown.length < taken.length) this.print([`… ${taken.length - shown.length} more`]);
     const changed = this.session.watched().filter(({ holds }, at) => holds !== before[at]?.holds);
-    this.print(changed.map((each) => `${standing(each)} (${each.observed})`));
+    this.print(changed.map((each) => `${watchText(each)} (${each.observed})`));
   }
 
   private watch(rest: string): void {
     if (rest === '') {
       const none = 'no conditions are watched; for example, type `watch leader.commitIndex >= 5`';
-      const watched = this.session.watched().map((each) => `${standing(each)} (${each.observed})`);
+      const watched = this.session.watched().map((each) => `${watchText(each)} (${each.observed})`);
       return this.print(watched.length === 0 ? [none] : watched);
     }
     if (this.session.status.tick === null) {
@@ -317,16 +329,17 @@ export class Prompt {
     }
     const watched = this.session.watch(rest);
     if (!('holds' in watched)) return this.refuse(watched);
-    this.say(`watching ${standing({ text: rest, ...watched })}`);
+    this.say(`watching ${watchText({ text: rest, ...watched })}`);
   }
 
-  /** Runs the test to its end on a copy. */
+  /** Runs a copy of the current test to its end, so that the session itself stays where it is. */
   private async finishTest(): Promise<void> {
     const run = this.session.toTheEnd();
     if (run === null) throw new UsageError('there is no test yet', 'cluster of 3');
-    if (!(await this.busily((ticks) => run.advance(ticks)))) return this.print(['interrupted']);
+    if (!(await this.runInterruptibly((ticks) => run.advance(ticks))))
+      return this.print(['interrupted']);
     const result = run.result();
-    if (result.failure !== undefined) this.worsen(EXIT.failed);
+    if (result.failure !== undefined) this.raiseStatus(EXIT.failed);
     this.print(verdictLines(result, this.tools, this.columns));
   }
 
@@ -349,7 +362,7 @@ export class Prompt {
     const { style } = this.tools;
     switch (event.kind) {
       case 'shown':
-        return this.print(event.lines.flatMap((line) => this.broken(printable(line))));
+        return this.print(event.lines.flatMap((line) => this.wrapLine(printable(line))));
       case 'test':
         if (event.others === 0) return;
         return this.say(
@@ -359,17 +372,17 @@ export class Prompt {
         const { tick, text, holds, observed } = event.change;
         const what = holds ? 'now true' : 'now false';
         const paint = holds ? style.good : style.remark;
-        const lines = this.broken(`tick ${tick}: ${what}: ${text} (${printable(observed)})`);
+        const lines = this.wrapLine(`tick ${tick}: ${what}: ${text} (${printable(observed)})`);
         return this.print(lines.map((line) => line.replace(what, (words) => paint(words))));
       }
       case 'failed':
-        if (event.result.failure !== undefined) this.worsen(EXIT.failed);
-        return this.print(failedLines(event, this.tools, this.columns));
+        if (event.result.failure !== undefined) this.raiseStatus(EXIT.failed);
+        return this.print(failedStatementReport(event, this.tools, this.columns));
     }
   }
 
   private refuse(diagnostics: readonly Diagnostic[]): void {
-    this.worsen(EXIT.usage);
+    this.raiseStatus(EXIT.usage);
     this.diagnose(diagnostics);
   }
 
@@ -377,7 +390,7 @@ export class Prompt {
     const { renderDiagnostic, style } = this.tools;
     const { sources } = this.session;
     for (const diagnostic of diagnostics) {
-      const known = atPrompt(diagnostic);
+      const known = withReplHint(diagnostic);
       const text = renderDiagnostic(known, sources.get(known.file) ?? '');
       const { place, rest } = fitDiagnostic(text, lineWidth(this.tools.host.out));
       const paint = known.severity === 'error' ? style.bad : style.remark;
@@ -385,8 +398,8 @@ export class Prompt {
     }
   }
 
-  /** The highest status counts. */
-  private worsen(status: ExitStatus): void {
+  /** Raises the exit status to `status`, unless it is already higher. */
+  private raiseStatus(status: ExitStatus): void {
     if (status > this.status) this.status = status;
   }
 
@@ -395,12 +408,12 @@ export class Prompt {
   }
 
   /** A line wrapped to the width of the terminal, with a hanging indent. */
-  private broken(line: string): string[] {
+  private wrapLine(line: string): string[] {
     return wrappedWithHangingIndent(line, lineWidth(this.tools.host.out));
   }
 
   private say(sentence: string): void {
-    this.print(this.broken(sentence));
+    this.print(this.wrapLine(sentence));
   }
 
   private print(lines: readonly string[]): void {
@@ -408,8 +421,8 @@ export class Prompt {
   }
 }
 
-/** A watched condition and its value. */
-function standing({ text, holds }: { readonly text: string; readonly holds: boolean }): string {
+/** Formats a condition that the REPL's `watch` command follows, with its current value. */
+function watchText({ text, holds }: { readonly text: string; readonly holds: boolean }): string {
   return `${text}: ${holds ? 'true' : 'false'}`;
 }
 

@@ -1,4 +1,5 @@
-// `whitewater repl` and `run --repl-on-failure`: connects a session, the prompt, and a terminal or a pipe.
+// `whitewater repl` and `run --repl-on-failure`: connects a `Session` and a `Prompt` to a terminal
+// or a pipe.
 
 import { resolve } from 'node:path';
 import { DEFAULT_EDITION } from '../../../sim/index.ts';
@@ -6,36 +7,35 @@ import { nameOf } from '../../../sim/index.ts';
 import { loadEngine, loadModules } from '../../system/engine-loader.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import { type FoundFile, theFile } from '../../system/files/collect.ts';
-import { portFor } from '../../system/files/port.ts';
+import { fileReaderFor } from '../../system/files/port.ts';
 import { refuseUsersWork } from '../../system/files/target.ts';
 import type { Host } from '../../system/host.ts';
 import { editionFor } from '../../system/project-search.ts';
 import type { TestTargetOptions } from '../../../sim/view/index.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import { loadFile, pickTests } from '../run/load.ts';
-import { drawnSeed } from '../run/seed.ts';
+import { resolveSeedOption } from '../run/seed.ts';
 import { type HistoryFile, historyPath, openHistory } from './history-file.ts';
 import { Prompt } from './prompt.ts';
-import { converse, type Streams } from './terminal.ts';
+import { feedLines, type Streams } from './terminal.ts';
 
-/** Options as typed on the command line. */
 export interface TypedReplOptions extends TestTargetOptions {
   readonly seed: string;
-  /** A path; false for `--no-history`. */
+  /** The path of the history file; false for `--no-history`. */
   readonly history?: string | boolean | undefined;
 }
 
-/** The test that a prompt begins with. */
-export interface Opening {
+/** The test that the REPL runs before it reads the first line. */
+export interface InitialTest {
   readonly file: FoundFile;
   readonly text: string;
-  /** Its place among the tests of the file; null for the last one. */
+  /** The test's offset among the tests of the file; null for the last test. */
   readonly test: number | null;
-  /** Whether the user has just seen its failure. */
+  /** Whether the user has just seen the test's failure, so that it is not reported again. */
   readonly isKnown?: boolean;
 }
 
-/** Opens a prompt. At a terminal, the exit status is 0; with a pipe, it is that of `run`. */
+/** Starts the REPL. At a terminal, the exit status is 0; with piped input, it is as for `run`. */
 export async function replCommand(
   typedFile: string | undefined,
   typed: TypedReplOptions,
@@ -44,18 +44,18 @@ export async function replCommand(
 ): Promise<ExitStatus> {
   if (typeof typed.history === 'string')
     refuseUsersWork(typed.history, { option: '--history', folder: host.folder, writes: 'history' });
-  const opening = typedFile === undefined ? null : await openingOf(typedFile, host);
-  return openPrompt(opening, typed, host, streams);
+  const opening = typedFile === undefined ? null : await initialTestOf(typedFile, host);
+  return runRepl(opening, typed, host, streams);
 }
 
-/** Opens a prompt, perhaps with a test. */
-export async function openPrompt(
-  opening: Opening | null,
+/** Runs the REPL until its input ends, starting with the `opening` test if there is one. */
+export async function runRepl(
+  opening: InitialTest | null,
   typed: TypedReplOptions,
   host: Host,
   streams: Streams = standardStreams(),
 ): Promise<ExitStatus> {
-  const { seed } = drawnSeed(typed.seed);
+  const { seed } = resolveSeedOption(typed.seed);
   const modules = await loadModules(typed, host.folder);
   const file = opening?.file ?? { path: resolve(host.folder, 'prompt'), shown: 'prompt' };
   const session = new modules.Session({
@@ -63,14 +63,14 @@ export async function openPrompt(
     seed,
     edition: editionFor(typed, file.path, opening?.text ?? '') ?? DEFAULT_EDITION,
     random: modules.createRandomPort(),
-    files: portFor(file, host.folder),
+    files: fileReaderFor(file, host.folder),
     isInteractive: true,
     raft: modules.raft,
   });
   const prompt = new Prompt({
     session,
     host,
-    style: paintFor(host.out),
+    style: textStylesFor(host.out),
     tested: typed,
     opensBrowser: streams.isTerminal,
     renderDiagnostic: modules.renderDiagnostic,
@@ -82,18 +82,18 @@ export async function openPrompt(
     const { text, test, isKnown } = opening;
     if (!(await prompt.open(text, test, isKnown))) return EXIT.usage;
   }
-  if (!host.interrupted.aborted) await converse(prompt, streams, history, host);
+  if (!host.interrupted.aborted) await feedLines(prompt, streams, history, host);
   if (host.interrupted.aborted) return EXIT.interrupted;
   return streams.isTerminal ? EXIT.ok : prompt.status;
 }
 
 /** The test that `FILE` or `FILE:LINE` names. */
-async function openingOf(typedFile: string, host: Host): Promise<Opening> {
+async function initialTestOf(typedFile: string, host: Host): Promise<InitialTest> {
   const file = await theFile(typedFile, host.folder);
   const read = loadFile(await loadEngine(), file, host.folder);
   if (!read.ok) throw new UsageError(read.problem);
   const { text, tests } = read.loaded.parsed;
-  // Opening a file without tests reports what is wrong with it.
+  // A file without tests is passed on, so that `Prompt.open` reports what is wrong with it.
   if (file.lines === undefined || tests.length === 0) return { file, text, test: null };
   const [picked] = pickTests(read.loaded);
   return { file, text, test: picked?.index ?? null };
@@ -128,7 +128,7 @@ function greet(
 }
 
 function standardStreams(): Streams {
-  // Its type is wrong: for a pipe, isTTY is undefined.
+  // For a pipe, isTTY is undefined, although its type is boolean.
   const isTerminal = Boolean(process.stdin.isTTY) && Boolean(process.stdout.isTTY);
   return { input: process.stdin, output: process.stdout, isTerminal };
 }

@@ -1,15 +1,16 @@
-// `save`: writes what was typed and not undone to a file. Running it comes to the same hash.
+// The REPL's `save`: writes the statements that were typed and not undone to a file. Running that
+// file gives the same hash as the session.
 
 import { parseFile } from '../../../dsl/index.ts';
 import { UsageError } from '../../system/exit.ts';
 import { fingerprinted } from '../../system/files/fingerprint.ts';
-import { portFor, shownPath } from '../../system/files/port.ts';
+import { fileReaderFor, shownPath } from '../../system/files/port.ts';
 import { replaceFile } from '../../system/files/replace.ts';
 import { targetPath } from '../../system/files/target.ts';
 import { commandName, shellQuoted, targetFlagsText } from '../../../sim/view/index.ts';
 import type { PromptTools } from './prompt.ts';
 
-/** Writes a scenario. Returns what to print. Errors: throws a `UsageError` if the file cannot be written. */
+/** Saves a scenario, and returns the lines to print. Throws a `UsageError` if writing fails. */
 export function saveScenario(
   typed: string,
   scenario: string | null,
@@ -23,7 +24,7 @@ export function saveScenario(
   replaceFile(path, text, file);
   const shown = shownPath(path, host.folder);
   const found = { path, shown };
-  const { diagnostics } = parseFile(shown, text, portFor(found, host.folder));
+  const { diagnostics } = parseFile(shown, text, fileReaderFor(found, host.folder));
   const [wrong] = diagnostics.filter(({ severity }) => severity === 'error');
   const lines = text.split('\n').length - 1;
   if (wrong !== undefined) {

@@ -1,25 +1,25 @@
-// The source of the prompt's lines: a terminal with history and completion, or a pipe.
+// Feeds lines to the REPL, from a terminal with history and completion, or from a pipe.
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import { breathe, type Host, lineWidth } from '../../system/host.ts';
+import { yieldToEventLoop, type Host, lineWidth } from '../../system/host.ts';
 import { wrappedWithHangingIndent } from '../../../sim/view/index.ts';
 import type { HistoryFile } from './history-file.ts';
 import type { Prompt } from './prompt.ts';
 
-/** Where the prompt reads, and where lines are edited. */
+/** The streams from which the REPL reads lines, and on which it echoes them. */
 export interface Streams {
   readonly input: Readable;
   readonly output: Writable;
-  /** Whether it is a terminal, not a pipe. */
+  /** Whether both streams are terminals. */
   readonly isTerminal: boolean;
 }
 
-/** Lines that a terminal remembers. */
+/** The most lines that readline keeps in its history. */
 const HISTORY_SIZE = 1_000;
 
-/** Takes lines until there are no more, the user quits, or the command is interrupted. */
-export function converse(
+/** Passes lines to the REPL until the input ends, the user quits, or the command is interrupted. */
+export function feedLines(
   prompt: Prompt,
   streams: Streams,
   history: HistoryFile,
@@ -37,8 +37,8 @@ async function fromPipe(prompt: Prompt, { input }: Streams, host: Host): Promise
   for await (const line of reader) {
     await prompt.take(line);
     await host.out.ready();
-    // Lines that have already arrived would otherwise keep Ctrl-C waiting.
-    await breathe();
+    // Yield to the event loop, or buffered lines would delay Ctrl-C.
+    await yieldToEventLoop();
     if (prompt.hasEnded || host.interrupted.aborted) break;
   }
   reader.close();
@@ -61,7 +61,7 @@ function atTerminal(
     history: [...history.lines].reverse(),
     completer: (line: string): [string[], string] => {
       const { word, candidates } = prompt.completionOf(line);
-      // A path such as `0.` continues; everything else is a whole word.
+      // Add a space after a unique completion, unless it is a path that continues, such as `0.`.
       const whole = candidates.length === 1 && candidates[0]?.endsWith('.') !== true;
       return [whole ? [`${candidates[0] ?? ''} `] : [...candidates], word];
     },
@@ -96,10 +96,10 @@ function atTerminal(
   reader.on('SIGINT', () => {
     const hadText = reader.line !== '';
     output.write('^C\n');
-    // Waiting lines were typed for a state that will not exist.
+    // Drop the queued lines, because they were typed for a state that will not be reached.
     lines.length = 0;
     const stopped = prompt.interrupt();
-    // No method empties the line without drawing the prompt again.
+    // Readline has no method that clears the line without redrawing the prompt.
     Object.assign(reader, { line: '', cursor: 0 });
     if (!stopped && !hadText) {
       const how = wrappedWithHangingIndent(

@@ -1,16 +1,19 @@
-// The prompt's own commands, besides the scenario language. Help and completion come from this list.
+// The REPL's own commands, which are not statements of the language. Help and completion come from
+// this list.
 
 import type { CommandHelp } from '../../../dsl/index.ts';
 
-/** A command of the prompt. */
-export type PromptWord =
+/** The name of a REPL command. */
+export type ReplCommandName =
   'help' | 'undo' | 'watch' | 'unwatch' | 'verdict' | 'save' | 'load' | 'text' | 'view' | 'quit';
 
-/** Its help. */
-export type PromptHelp = Pick<CommandHelp, 'forms' | 'help'> & { readonly name: PromptWord };
+/** The help entry of a REPL command. */
+export type ReplCommandHelp = Pick<CommandHelp, 'forms' | 'help'> & {
+  readonly name: ReplCommandName;
+};
 
-/** The commands of the prompt, in the order of help. */
-export const PROMPT_WORDS: readonly PromptHelp[] = [
+/** The REPL's commands, in the order in which `help` lists them. */
+export const REPL_COMMANDS: readonly ReplCommandHelp[] = [
   {
     name: 'help',
     forms: ['help', 'help COMMAND'],
@@ -63,9 +66,9 @@ export const PROMPT_WORDS: readonly PromptHelp[] = [
   },
 ];
 
-/** The prompt's command that a line begins with. */
-export function promptWord(line: string): PromptWord | undefined {
+/** The REPL command that a line begins with, if any. */
+export function replCommandIn(line: string): ReplCommandName | undefined {
   const first = line.trim().split(/\s/, 1)[0]?.toLowerCase();
   if (first === 'exit') return 'quit';
-  return PROMPT_WORDS.find(({ name }) => name === first)?.name;
+  return REPL_COMMANDS.find(({ name }) => name === first)?.name;
 }

@@ -1,5 +1,5 @@
-// What a pass does not say: what was skipped, waived or not checked, and which known bugs came
-// up. All reporters of `run` and `fuzz` print the same sentences.
+// The caveats of a result: what was skipped, waived or not checked, and which known bugs occurred.
+// All reporters of `run` and `fuzz` print the same sentences about them.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import {
@@ -14,7 +14,7 @@ import {
 import type { KnownSummary } from '../../system/known/summary.ts';
 import { counted, type UsedWaiver, waiverText } from '../../../sim/view/index.ts';
 import { type CommonCause, commonCauseSentences } from './common-cause.ts';
-import { knownLines } from './known-lines.ts';
+import { knownBugLines } from './known-lines.ts';
 import { type ShownWarning, warningSentences } from './warnings.ts';
 import { type StageAdvice, stageSentences } from './suggested-stage.ts';
 
@@ -24,70 +24,91 @@ export const GAP_LABELS = {
   unchecked: 'not checked',
 } as const;
 
-/** The most subjects of a brief line. */
-const NAMED_MAX = 2;
+/** The most items that the brief "not checked" line names. */
+const NAMED_GAPS_MAX = 2;
 
-/** A gap, and how many runs had it. */
+/**
+ * A gap, which is something that was skipped or not checked, and the number of runs that had it.
+ */
 export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: number };
 
-/** The part of a summary that `run` and `fuzz` share. */
-export interface Account {
+/** The caveats of a result, which the summaries of `run` and `fuzz` share. */
+export interface ResultCaveats {
   readonly gaps: readonly CountedGap[];
-  /** Undefined if some of the runs were made by a version that counted no waivers. */
+  /**
+   * The status of each rule. Undefined if an older version, which counted no waivers, made some
+   * runs.
+   */
   readonly rules?: readonly RuleCoverage[] | undefined;
-  /** The weakest evidence that failed a run, unless its file said otherwise. */
+  /**
+   * The `--fail-on` level: the weakest evidence that fails a run, unless its file overrides that.
+   */
   readonly failOn?: EvidenceKind;
-  /** Absent if everything was tested, or if tests had different stages, which `gaps` then has. */
+  /**
+   * The stage that was tested. Absent if there was none, or if the tests had different stages,
+   * which `gaps` then lists.
+   */
   readonly stage?: Stage | undefined;
   readonly suggestedStage?: StageAdvice | undefined;
   readonly ruleWarnings?: readonly ShownWarning[];
   readonly waivers?: readonly UsedWaiver[];
   readonly commonCause?: CommonCause | undefined;
-  /** If the adapter does not report everything. */
+  /**
+   * The kind of data that the adapter should report next, so that more is checked. Absent if it
+   * reports everything.
+   */
   readonly nextStep?: SuggestedReport | undefined;
   /** Sentences about options that had no effect, or that may help. Absent if there are none. */
   readonly optionNotes?: readonly string[] | undefined;
-  /** With `--known`. */
+  /** The results for the list of known bugs. Present only with `--known`. */
   readonly knownFindings?: KnownSummary | undefined;
 }
 
-/** Whether a gap says that a whole test was skipped. */
-export function isWholeTest({ code }: Pick<Gap, 'code'>): boolean {
+/** Whether a gap (something that was not checked) says that a whole test was skipped. */
+export function isSkippedTestGap({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('test/');
 }
 
-/** Whether a gap says what a stage leaves out. */
-function isOfStage({ code }: Pick<Gap, 'code'>): boolean {
+/** Whether a gap (something that was not checked) is due to the stage that is tested. */
+function isStageGap({ code }: Pick<Gap, 'code'>): boolean {
   return code.startsWith('stage/');
 }
 
-/** The gaps of a whole session. Those that a change of the adapter can close come first. */
-export function lastingGaps(gaps: readonly CountedGap[]): readonly CountedGap[] {
+/**
+ * Selects the gaps (what was not checked) that the summary of a whole command reports. Those that a
+ * change to the adapter can close come first.
+ */
+export function gapsForSummary(gaps: readonly CountedGap[]): readonly CountedGap[] {
   const isOfSyncs = ({ code }: CountedGap): boolean => code === 'durability/unseen-syncs';
-  if (!gaps.some(isOfServer))
+  if (!gaps.some(isServerGap))
     return [...gaps.filter(isOfSyncs), ...gaps.filter((gap) => !isOfSyncs(gap))];
-  // Some gap is in every run, because no server can do all that the built-in Raft can.
-  const total = Math.max(...gaps.filter((gap) => !isWholeTest(gap)).map(({ runs }) => runs));
+  // The count of the most frequent gap equals the number of runs: every run on a server has some
+  // gap in common, because no server can do all that the built-in Raft can.
+  const total = Math.max(...gaps.filter((gap) => !isSkippedTestGap(gap)).map(({ runs }) => runs));
   const isLasting = (gap: CountedGap): boolean =>
     !isOfSyncs(gap) && (gap.code !== 'server/no-snapshot' || gap.runs === total);
-  return [...gaps.filter(isOfServer), ...gaps.filter((gap) => !isOfServer(gap))].filter(isLasting);
+  return [...gaps.filter(isServerGap), ...gaps.filter((gap) => !isServerGap(gap))].filter(
+    isLasting,
+  );
 }
 
-function isOfServer({ code }: CountedGap): boolean {
+function isServerGap({ code }: CountedGap): boolean {
   return code.startsWith('server/');
 }
 
-/** The gaps of one run. Of a skipped one, only the reason counts. */
+/** The gaps of one run, each with a count of 1. A skipped run has only the reason for its skip. */
 export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
-  return (skipped === undefined ? gaps : gaps.filter(isWholeTest)).map(({ kind, code, text }) => ({
-    kind,
-    code,
-    text,
-    runs: 1,
-  }));
+  return (skipped === undefined ? gaps : gaps.filter(isSkippedTestGap)).map(
+    ({ kind, code, text }) => ({
+      kind,
+      code,
+      text,
+      runs: 1,
+    }),
+  );
 }
 
-/** Each code once, the most frequent first. */
+/** Merges two lists of gaps by code and adds their counts, with the most frequent first. */
 export function joinedGaps(
   one: readonly CountedGap[],
   other: readonly CountedGap[],
@@ -101,7 +122,7 @@ export function joinedGaps(
   return [...joined.values()].sort((a, b) => b.runs - a.runs || (a.code < b.code ? -1 : 1));
 }
 
-/** The waivers of one run. Those of a skipped one do not count. */
+/** The waivers that one run used, each with a count of 1. A skipped run has none. */
 export function countedWaivers({ waived = [], skipped }: TestResult): RuleCounts['waived'] {
   return Object.fromEntries(
     (skipped === undefined ? waived : []).toSorted().map((name) => [name, 1]),
@@ -116,18 +137,18 @@ export function joinedWaivers(
   return Object.fromEntries(names.map((name) => [name, (one[name] ?? 0) + (other[name] ?? 0)]));
 }
 
-/** All of an account as sentences, for reports that have no sections. */
-export function accountSentences(account: Account): string[] {
+/** Returns all caveats of a result as sentences, for reports that have no sections. */
+export function caveatSentences(account: ResultCaveats): string[] {
   return [
     ...stageSentences(account.suggestedStage),
     ...commonCauseSentences(account.commonCause),
     ...warningSentences(account.ruleWarnings),
-    ...accountLines(account),
+    ...caveatLines(account),
   ];
 }
 
 /** A sentence for each used waiver, each gap, each known bug and each note. */
-export function accountLines(account: Account): string[] {
+export function caveatLines(account: ResultCaveats): string[] {
   const { gaps, waivers = [], knownFindings, optionNotes = [], nextStep } = account;
   return [
     ...waivers.map((one) => `waived in ${counted(one.runs, 'run')}: ${waiverText(one)}`),
@@ -135,14 +156,14 @@ export function accountLines(account: Account): string[] {
       ({ kind, code, runs, text }) =>
         `${GAP_LABELS[kind]} in ${counted(runs, 'run')}: ${kind === 'skipped' ? withDeclarationHint(text, code) : text}`,
     ),
-    ...(knownFindings === undefined ? [] : knownLines(knownFindings)),
+    ...(knownFindings === undefined ? [] : knownBugLines(knownFindings)),
     ...optionNotes.map((note) => `note: ${note}`),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
   ];
 }
 
 /** For `--verbose`: a sentence for each exemption that a rule used. */
-export function exemptionLines({ rules = [] }: Account): string[] {
+export function exemptionLines({ rules = [] }: ResultCaveats): string[] {
   return rules.flatMap(({ rule, waivers = [] }) =>
     waivers.flatMap(({ waiver, reason, stillChecked, runs }) =>
       stillChecked === undefined
@@ -153,25 +174,29 @@ export function exemptionLines({ rules = [] }: Account): string[] {
 }
 
 /**
- * `accountLines` with one line for all that was waived, skipped or not checked. Missed aims stay.
- * If the gaps `areUsual`, as in random runs of the built-in Raft, only a waiver or a stage gets it.
+ * Like `caveatLines`, but with a single line for all that was waived, skipped or not checked.
+ * Tests that did not reach their intended state keep their own lines. `areUsual` means that the
+ * gaps are expected, as in random runs of the built-in Raft: the single line then appears only for
+ * a waiver or a stage.
  */
-export function briefAccountLines(account: Account, areUsual = false): string[] {
+export function briefCaveatLines(account: ResultCaveats, areUsual = false): string[] {
   const { waivers = [] } = account;
-  const gaps = lastingGaps(account.gaps).filter((gap) => !isMissedAim(gap) && !isWholeTest(gap));
+  const gaps = gapsForSummary(account.gaps).filter(
+    (gap) => !isMissedAim(gap) && !isSkippedTestGap(gap),
+  );
   const subjects = new Set([
-    ...gaps.filter(isOfStage).map(({ text }) => text.replace(/.*: /, '')),
+    ...gaps.filter(isStageGap).map(({ text }) => text.replace(/.*: /, '')),
     ...waivers.map(({ rule }) => `${rule} (waived)`),
-    ...gaps.filter((gap) => !isOfStage(gap)).map(({ text }) => text.split(':', 1)[0]),
+    ...gaps.filter((gap) => !isStageGap(gap)).map(({ text }) => text.split(':', 1)[0]),
   ]);
-  const isUsual = areUsual && waivers.length === 0 && !gaps.some(isOfStage);
-  const named = [...subjects].slice(0, NAMED_MAX).join('; ');
-  const more = subjects.size > NAMED_MAX ? `; ${subjects.size - NAMED_MAX} more` : '';
+  const isUsual = areUsual && waivers.length === 0 && !gaps.some(isStageGap);
+  const named = [...subjects].slice(0, NAMED_GAPS_MAX).join('; ');
+  const more = subjects.size > NAMED_GAPS_MAX ? `; ${subjects.size - NAMED_GAPS_MAX} more` : '';
   return [
     ...(isUsual || subjects.size === 0
       ? []
       : [`not checked: ${named}${more} (--verbose says why)`]),
-    ...accountLines({ ...account, gaps: account.gaps.filter(isMissedAim), waivers: [] }),
+    ...caveatLines({ ...account, gaps: account.gaps.filter(isMissedAim), waivers: [] }),
   ];
 }
 
@@ -180,7 +205,9 @@ export function nextStepLine({ report, rules, tests = 0 }: SuggestedReport): str
   return `next step: \`${report}\` in the adapter’s \`reports\` would add ${counted(rules, 'rule')}${more}`;
 }
 
-/** Whether a gap is the remark of an `aim for` that timed out. */
+/**
+ * Whether a gap says that a test did not reach its intended state, as when an `aim for` timed out.
+ */
 export function isMissedAim({ code }: Pick<CountedGap, 'code'>): boolean {
   return code.startsWith('state/');
 }

@@ -1,17 +1,22 @@
-// In a job on GitHub, failures also appear at their lines. The commands for that go to standard error,
-// which the runner reads too, so that a report on standard output stays valid.
+// In a GitHub Actions job, failures also become annotations at their source lines. The workflow
+// commands go to stderr, which the runner reads too, so that a report on stdout stays valid.
 // Source: GitHub's manual, "Workflow commands for GitHub Actions".
 
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { Host } from '../../system/host.ts';
 import { printable, traceCommandLine } from '../../../sim/view/index.ts';
-import type { Account } from './account.ts';
+import type { ResultCaveats } from './account.ts';
 import { commonCauseSentences } from './common-cause.ts';
-import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
-import { type Diagnosed, isFailure, type Reporter, type TestOutcome } from './reporter.ts';
+import { inconclusiveText, countsAsInconclusive, tooManyInconclusive } from './inconclusive.ts';
+import {
+  type FileWithDiagnostics,
+  isFailure,
+  type Reporter,
+  type TestOutcome,
+} from './reporter.ts';
 import { commandLabel, warningLabel, warningText } from './warnings.ts';
 
-/** Lines and columns count from 1. */
+/** A GitHub Actions annotation. Lines and columns count from 1. */
 interface Annotation {
   readonly severity?: 'error' | 'warning';
   readonly title: string;
@@ -21,26 +26,29 @@ interface Annotation {
   readonly column?: number;
 }
 
-/** Does nothing outside GitHub Actions. */
-export function annotator(host: Host): Reporter {
+/** A reporter that writes annotations. It does nothing outside GitHub Actions. */
+export function createAnnotationReporter(host: Host): Reporter {
   const nothing = (): void => undefined;
   return {
     begin: nothing,
     unreadable: (file, problem) => annotate(host, { title: 'unreadable', lines: [problem], file }),
-    diagnosed: (parsed) => annotateMistakes(host, parsed),
+    diagnosed: (parsed) => annotateDiagnostics(host, parsed),
     traced: nothing,
     tested: (outcome) => annotateFailure(host, outcome),
     end: (summary) => {
-      annotateAccount(host, summary);
+      annotateCauseAndWarnings(host, summary);
       const tooMany = tooManyInconclusive(summary.suite);
       if (tooMany !== undefined) annotate(host, { title: 'the suite', lines: [tooMany] });
     },
   };
 }
 
-/** A cause of many failures, and each rule that warned. */
-export function annotateAccount(host: Host, { commonCause, ruleWarnings = [] }: Account): void {
-  // As a warning, because GitHub keeps only the first ten errors.
+/** Annotates the common cause of many failures, and each rule that warned. */
+export function annotateCauseAndWarnings(
+  host: Host,
+  { commonCause, ruleWarnings = [] }: ResultCaveats,
+): void {
+  // Annotate these as warnings, because GitHub keeps only the first ten error annotations.
   const severity = 'warning';
   if (commonCause !== undefined)
     annotate(host, { severity, title: 'one cause', lines: commonCauseSentences(commonCause) });
@@ -50,7 +58,7 @@ export function annotateAccount(host: Host, { commonCause, ruleWarnings = [] }: 
   }
 }
 
-function annotateMistakes(host: Host, { diagnostics }: Diagnosed): void {
+function annotateDiagnostics(host: Host, { diagnostics }: FileWithDiagnostics): void {
   for (const { severity, code, message, hint, file, span } of diagnostics) {
     const lines = [message, ...(hint === undefined ? [] : [`hint: ${hint}`])];
     annotate(host, { severity, title: code, lines, file, line: span.line, column: span.column });
@@ -60,7 +68,7 @@ function annotateMistakes(host: Host, { diagnostics }: Diagnosed): void {
 function annotateFailure(host: Host, outcome: TestOutcome): void {
   const { result, difference, replay } = outcome;
   const inconclusive = inconclusiveText(outcome);
-  if (inconclusive !== undefined && isUndecided(outcome)) {
+  if (inconclusive !== undefined && countsAsInconclusive(outcome)) {
     const { file, line } = result.unreached ?? result;
     const lines = [inconclusive, traceCommandLine(replay)];
     annotate(host, {
@@ -82,7 +90,10 @@ function annotateFailure(host: Host, outcome: TestOutcome): void {
   });
 }
 
-/** A file outside the repository, such as a scenario of the suite, is named in the text instead. */
+/**
+ * Writes one annotation. A file outside the repository, such as a scenario of the suite, is named
+ * in the message instead of the `file` property.
+ */
 export function annotate({ workspace, folder, err }: Host, annotation: Annotation): void {
   if (workspace === undefined) return;
   const { severity = 'error', title, lines, file, line, column } = annotation;
@@ -107,7 +118,9 @@ function pathIn(workspace: string, file: string): string | null {
   return isOutside ? null : names.join('/');
 }
 
-/** `printable` leaves no line end. */
+/**
+ * Escapes a text for a workflow command. Only `%` is left to do, as `printable` replaces newlines.
+ */
 function escaped(text: string): string {
   return printable(text).replaceAll('%', '%25');
 }

@@ -1,24 +1,25 @@
-// Says that the search for a failure's cause is running, and what has failed if the report has to
-// wait.
+// Tells the user that the search for a failure's cause is running. If the report has to wait for
+// that search, it also says what has failed.
 
 import type { Failure, TestCase, TestResult } from '../../../dsl/index.ts';
 import { wrappedWithHangingIndent, reportOpeningOf, printable } from '../../../sim/view/index.ts';
 import type { Engine } from '../../system/engine-loader.ts';
-import { explainTest } from '../../system/execute.ts';
+import { withFailureCause } from '../../system/execute.ts';
 import { type Host, lineWidth } from '../../system/host.ts';
 import type { Progress } from '../../system/progress.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import { reportLook } from './failure.ts';
 
-/** On the built-in Raft, most searches are over before anybody could read a line. */
-const QUIET_MS = 1_000;
+/** The delay before a search is announced. On the built-in Raft, most searches end sooner. */
+const ANNOUNCE_DELAY_MS = 1_000;
 
 const SEARCHING = '  searching for the cause (--no-cause skips this)';
 
 /**
- * The options with which a report waits for the search, whose findings, page or events it needs.
+ * The options that make a report wait for the cause search, because it needs the search's findings,
+ * page or events.
  */
-const WAITING_OPTIONS = [
+const OPTIONS_THAT_WAIT_FOR_CAUSE = [
   'verbose',
   'html',
   'update',
@@ -28,17 +29,21 @@ const WAITING_OPTIONS = [
   'request',
 ] as const;
 
-export function reportsBeforeSearch(
-  options: Partial<Record<(typeof WAITING_OPTIONS)[number], string | boolean | undefined>>,
+export function reportsBeforeCauseSearch(
+  options: Partial<
+    Record<(typeof OPTIONS_THAT_WAIT_FOR_CAUSE)[number], string | boolean | undefined>
+  >,
 ): boolean {
-  return WAITING_OPTIONS.every((name) => options[name] === undefined || options[name] === false);
+  return OPTIONS_THAT_WAIT_FOR_CAUSE.every(
+    (name) => options[name] === undefined || options[name] === false,
+  );
 }
 
 /**
- * As `explainTest`, but says so on standard error if it takes a while. Unless the failure
- * `isReported` already, that begins with its headline and its place.
+ * Like `withFailureCause`, but announces a slow search on stderr. Unless `isReported` is true, the
+ * announcement begins with the failure's headline and location.
  */
-export function announceAndExplain(
+export function findCauseWithAnnouncement(
   engine: Engine,
   test: TestCase,
   result: TestResult,
@@ -48,9 +53,11 @@ export function announceAndExplain(
   const { interrupted } = host;
   if (failure === undefined || engine.findCause === undefined || interrupted.aborted)
     return Promise.resolve(result);
-  // `findCause` does not search for a cause if the Raft seems to have only elections.
+  // There is no search to announce: `findCause` makes none if the Raft seems to implement only
+  // elections.
   if (failure.suggestedStage?.stage === 'elections') return Promise.resolve(result);
-  let due = host.now() + (isReported || engine.implementation === undefined ? QUIET_MS : 0);
+  let due =
+    host.now() + (isReported || engine.implementation === undefined ? ANNOUNCE_DELAY_MS : 0);
   const announceIfDue = (): void => {
     if (host.now() < due) return;
     due = Infinity;
@@ -59,7 +66,7 @@ export function announceAndExplain(
     host.err.write(`${wrappedWithHangingIndent(SEARCHING, lineWidth(host.err)).join('\n')}\n`);
   };
   announceIfDue();
-  return explainTest(engine, test, result, interrupted, {
+  return withFailureCause(engine, test, result, interrupted, {
     update: (share, facts) => {
       announceIfDue();
       progress.update(share, facts);
@@ -74,7 +81,7 @@ export function announce(
   progress: Progress,
   ...more: readonly string[]
 ): void {
-  const style = paintFor(err);
+  const style = textStylesFor(err);
   const { title, facts } = reportOpeningOf(failure, { ...reportLook(err, style), detail: 'brief' });
   const place = facts.flatMap(([label, text]) =>
     label === 'where' ? `  where  ${printable(text)}` : [],

@@ -1,10 +1,10 @@
-// Makes the report for people tell each kind of failure once, as soon as it occurs. Further
-// failures of that kind are named at the end, the most frequent kind first.
+// Makes the text report show each kind of failure once, as soon as it occurs. Further failures of
+// that kind are listed at the end, the most frequent kind first.
 
 import type { TraceEvent } from '../../../sim/index.ts';
 import type { TraceStart } from '../../../sim/view/index.ts';
 import {
-  type Diagnosed,
+  type FileWithDiagnostics,
   type Reporter,
   type RunHeader,
   runKeyOf,
@@ -21,7 +21,10 @@ export function bySize(one: TestOutcome, other: TestOutcome): number {
 export class ByCauseReporter implements Reporter {
   private readonly text: TextReporter;
   private readonly kinds = new Map<string, { first: TestOutcome; repeats: TestOutcome[] }>();
-  /** A trace must be followed by its test. */
+  /**
+   * Whether a trace was printed. Each trace must be followed by its test's report, so nothing is
+   * grouped.
+   */
   private isTraced = false;
 
   constructor(text: TextReporter) {
@@ -36,7 +39,7 @@ export class ByCauseReporter implements Reporter {
     this.text.unreadable(file, problem);
   }
 
-  diagnosed(parsed: Diagnosed, refusals: readonly string[]): void {
+  diagnosed(parsed: FileWithDiagnostics, refusals: readonly string[]): void {
     this.text.diagnosed(parsed, refusals);
   }
 
@@ -46,16 +49,17 @@ export class ByCauseReporter implements Reporter {
   }
 
   failing(outcome: TestOutcome): void {
-    if (this.isNews(outcome)) this.text.failing(outcome);
+    if (this.getsOwnReport(outcome)) this.text.failing(outcome);
   }
 
   tested(outcome: TestOutcome): void {
     const { group = '', turn } = outcome;
-    if (!this.isNews(outcome)) this.kinds.get(group)?.repeats.push(outcome);
+    if (!this.getsOwnReport(outcome)) this.kinds.get(group)?.repeats.push(outcome);
     else if (turn === 'later' && outcome.group !== undefined) this.text.later(outcome);
     else this.text.tested(outcome);
     const kind = this.kinds.get(group);
-    // Only now does the first outcome have its place in the suite.
+    // Replace the outcome that `failing` recorded earlier for this run, because only the one passed
+    // to `tested` has the test's location in the suite.
     if (kind !== undefined && runKeyOf(kind.first) === runKeyOf(outcome)) kind.first = outcome;
   }
 
@@ -66,8 +70,8 @@ export class ByCauseReporter implements Reporter {
     this.text.end(summary);
   }
 
-  /** Whether an outcome gets a report of its own. The first of a kind is remembered. */
-  private isNews(outcome: TestOutcome): boolean {
+  /** Whether an outcome gets a report of its own. Records it if it is the first of its group. */
+  private getsOwnReport(outcome: TestOutcome): boolean {
     const { group, seeds, path } = outcome;
     if (group === undefined || this.isTraced || seeds !== undefined || path !== undefined)
       return true;

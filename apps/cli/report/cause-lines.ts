@@ -1,4 +1,5 @@
-// What the search for a failure's cause adds to its default report. `--verbose` has all findings.
+// The lines that the search for a failure's cause adds to the default report. `--verbose` shows all
+// results of that search instead.
 
 import type { Failure } from '../../../dsl/index.ts';
 import {
@@ -19,13 +20,14 @@ export const CAUSE_MARK = '← cause';
 
 type Fact = readonly [label: string, text: string];
 
-/** Empty if the search has found nothing, or has not run. */
+/** The report lines about a failure's cause. Empty if the search found nothing, or did not run. */
 export function causeLines(failure: Failure, replay: Replay | null, look: ReportLook): string[] {
   const { cause } = failure;
   if (cause === undefined) return [];
   const { style, columns, width = Infinity } = look;
   const causes = causeFacts(failure, replay?.ticket === undefined ? CAUSES_MAX : 1);
-  // A wait that was too short has its `hint`, which says more.
+  // Show `blame`, the search's sentence about the cause, only if no line or option is named as the
+  // cause. If the test passes with a longer wait (`later`), the `hint` already says more.
   const blame = causes.length > 0 || cause.later !== null ? undefined : cause.blame;
   const facts: Fact[] = [
     ...causes,
@@ -33,7 +35,7 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
     ...cause.facts.filter(([label]) => label === 'compare' || label === 'hint'),
   ];
   const lines = renderFacts(facts, columns, style, width);
-  // The cause is somewhere inside a `run random`, and only shrinking says where.
+  // If the cause is inside a `run random`, only shrinking can locate it, so suggest `shrink`.
   const isInFile = replay !== null && replay.ticket === undefined && replay.name === null;
   if (cause.plan.length > 0 && isInFile && replay.suite === undefined)
     lines.push(
@@ -42,7 +44,7 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
   return indented(lines);
 }
 
-/** The lines and options without which the test passes. */
+/** Lists the scenario lines and options without which a failed test passes. */
 function causeFacts({ cause, file }: Failure, most: number): Fact[] {
   const facts = (cause?.edits ?? [])
     .slice(0, most)

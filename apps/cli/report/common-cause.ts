@@ -1,5 +1,5 @@
-// One cause behind many failures, and what to do about it. On a new library, that is often a rule that does not fit, or a
-// field that its adapter leaves out.
+// Reports one cause behind many failures, and what to do about it. On a new library, the cause is
+// often a rule that does not fit its design, or a field that its adapter leaves out.
 
 import {
   type EvidenceKind,
@@ -18,49 +18,69 @@ import {
 } from '../../../sim/view/index.ts';
 import { stageSentence } from './suggested-stage.ts';
 
-/** Statements of the smallest case that fit on the first screen. */
+/**
+ * The most statements of the smallest failing test that are printed, so that the report fits one
+ * screen.
+ */
 const STATEMENTS_MAX = 8;
 
 export interface CommonCause {
-  /** How many of all tests or runs have it. Skipped ones do not count. */
+  /**
+   * How many of the `total` tests or runs failed from this cause. Skipped ones are in neither
+   * number.
+   */
   readonly count: number;
   readonly total: number;
   readonly unit: 'test' | 'run';
-  /** How the smallest case fails. */
+  /** The failure message of the smallest failing test. */
   readonly message: string;
   readonly rule?: string | undefined;
   readonly evidence?: EvidenceKind | undefined;
-  /** `place` is a file, with the line of the test if it has several. */
+  /**
+   * The smallest failing test. `place` is its file, with the test's line if the file has several.
+   */
   readonly smallest: { readonly place: string; readonly statements: readonly string[] };
-  /** If the adapter's declarations are the cause: what `check-adapter` saw, and how the cases ended with them corrected. */
+  /**
+   * Set if wrong declarations of the adapter are the cause: each field, with what `check-adapter`
+   * observed. `checked` then has the results of the reruns with the fields corrected.
+   */
   readonly declarations?: readonly {
     readonly name: string;
     readonly seen: string;
-    /** The bug that the adapter would hide by making this declaration. */
+    /** A bug with the same symptom, which the corrected declaration would hide. */
     readonly lookalike?: string;
   }[];
-  /** The conformance check in which a server and its adapter disagree. `count` then has all failures. */
+  /**
+   * The failed conformance check, if a server's adapter misreads the server's state. `count` then
+   * includes all failures.
+   */
   readonly mismatch?:
     | { readonly name: string; readonly seen: string; readonly advice?: string | undefined }
     | undefined;
-  /** The adapter gives a view, so its author knows no `hello`. */
+  /**
+   * Whether the adapter is a server's. Its author never sees the protocol's `hello` call, so the
+   * advice must not name that call.
+   */
   readonly isOfServer?: boolean;
   readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };
-  /** The fields to add to the answer to `hello`, as JSON. */
+  /**
+   * The fields that the adapter should add to its answer to the protocol's `hello` call, as JSON.
+   */
   readonly hello?: string | undefined;
   readonly suggestedStage?: StageSuggestion | undefined;
-  /** What to type next: the same command with `--stage` or `--waive`, or `check-adapter`. */
+  /** The command to type next: the current one with `--stage` or `--waive`, or `check-adapter`. */
   readonly command?: string | undefined;
 }
 
-/** The rule of a finding, unless it cannot be waived. */
+/** Returns the code of the violated rule, or undefined if that rule cannot be waived. */
 export function waivableRuleOf(finding?: Pick<Finding, 'rule'>): string | undefined {
   return finding && waiverProblem(finding.rule) === undefined ? finding.rule : undefined;
 }
 
 /**
- * For the summary of `run` and `suite`. `listed` names a shipped list, and replaces the advice to
- * waive.
+ * Formats the common cause of many failures for the summary of `run` and `suite`. `listed` is a
+ * note that Whitewater ships a list of this library's known bugs; it replaces the advice to waive
+ * the rule.
  */
 export function commonCauseLines(
   cause: CommonCause,
@@ -84,13 +104,16 @@ export function commonCauseLines(
       ...(listed !== undefined && cause.rule !== undefined
         ? sentence(`${listed}.`)
         : remedyLines(cause, style, width - 2)),
-      ...(checked === undefined ? [] : sentence(checkedText(checked))),
+      ...(checked === undefined ? [] : sentence(rerunResultsText(checked))),
     ]),
   ];
 }
 
-/** For the summary of `fuzz`, whose findings have their own smallest cases. */
-export function commonCauseReminder(
+/**
+ * A shorter form of `commonCauseLines` for the summary of `fuzz`, which has already shown each
+ * bug's shrunk test.
+ */
+export function briefCommonCauseLines(
   cause: CommonCause | undefined,
   style: Style,
   width: number,
@@ -100,7 +123,7 @@ export function commonCauseReminder(
   return [...headline, ...indented(remedyLines(cause, style, width - 2)), ''];
 }
 
-/** For reports that have no sections. */
+/** The common cause as plain sentences, for reports that have no sections. */
 export function commonCauseSentences(cause: CommonCause | undefined): string[] {
   if (cause === undefined) return [];
   return [
@@ -135,7 +158,7 @@ function remedyLines(cause: CommonCause, style: Style, width: number): string[] 
   ]);
 }
 
-/** Each is a sentence and a line to copy, which may be empty. */
+/** The remedies for a common cause. Each is a sentence and a line to copy, which may be empty. */
 export function remediesOf(cause: CommonCause): (readonly [advice: string, line: string])[] {
   const { rule, evidence, hello, command, declarations, mismatch } = cause;
   const place = cause.isOfServer
@@ -174,7 +197,7 @@ export function remediesOf(cause: CommonCause): (readonly [advice: string, line:
   return rule === undefined ? [] : offer('Users would see this, so it cannot be waived.', '');
 }
 
-function checkedText({ cases, passed, skipped }: NonNullable<CommonCause['checked']>): string {
+function rerunResultsText({ cases, passed, skipped }: NonNullable<CommonCause['checked']>): string {
   const rest = cases - passed - skipped;
   const parts = [
     `${grouped(passed)} passed`,

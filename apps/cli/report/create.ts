@@ -1,12 +1,12 @@
-// The reporter that was asked for, on the output that was asked for.
+// Creates the reporters that the command's options select, and opens their outputs.
 
 import type { Engine } from '../../system/engine-loader.ts';
 import { openStream } from '../../system/files/stream.ts';
 import type { Host, Output } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import type { ReporterName, RunOptions } from '../run/options.ts';
-import { annotator } from './annotations.ts';
+import { createAnnotationReporter } from './annotations.ts';
 import { ByCauseReporter } from './by-cause.ts';
 import { createJsonReporter } from './json.ts';
 import { JunitReporter } from './junit.ts';
@@ -16,13 +16,16 @@ import { StartScreenReporter } from './start-screen.ts';
 import { TapReporter } from './tap.ts';
 import { TextReporter, type TextReporterOptions } from './text.ts';
 
-/** A reporter, and how to let go of what it writes to. */
+/** A reporter, and a function that closes its output file. */
 export interface OpenReporter {
   readonly reporter: Reporter;
   readonly close: () => void;
 }
 
-/** With `--output` the report goes to the file, and text to the terminal. Throws a `UsageError`. */
+/**
+ * Opens the command's reporter. With `--output`, the report goes to that file, and a text report to
+ * the terminal. Throws a `UsageError` if the file cannot be written.
+ */
 export function openReporter(
   options: RunOptions,
   engine: Engine,
@@ -32,22 +35,25 @@ export function openReporter(
   const { output, json, reporter = json ? 'json' : 'text' } = options;
   const onOutput = (out: Output, name: ReporterName): Reporter => {
     if (name === 'markdown') return createMarkdownReporter(out, host);
-    const made = reporterOn(out, name, engine, { ...options, codeChanged: host.codeChanged });
+    const made = createNamedReporter(out, name, engine, {
+      ...options,
+      codeChanged: host.codeChanged,
+    });
     if (!(made instanceof TextReporter)) return made;
     const byCause = new ByCauseReporter(made);
     return host.isNpmStart === true ? new StartScreenReporter(out, byCause) : byCause;
   };
   if (output === undefined) {
-    const all = annotated(host, onOutput(host.out, reporter), ...others);
+    const all = combineWithAnnotations(host, onOutput(host.out, reporter), ...others);
     return { reporter: all, close: () => undefined };
   }
   const file = openFile(output, '--output', host);
   const reporters = [onOutput(file.output, reporter), onOutput(host.out, 'text')];
-  return { reporter: annotated(host, ...reporters, ...others), close: file.close };
+  return { reporter: combineWithAnnotations(host, ...reporters, ...others), close: file.close };
 }
 
-/** A reporter on an output. */
-export function reporterOn(
+/** Creates the reporter with the given name, writing to `out`. */
+export function createNamedReporter(
   out: Output,
   name: Exclude<ReporterName, 'markdown'>,
   engine: Engine,
@@ -61,7 +67,14 @@ export function reporterOn(
 ): Reporter {
   switch (name) {
     case 'text':
-      return new TextReporter({ out, style: paintFor(out), engine, traceForm, coverage, verbose });
+      return new TextReporter({
+        out,
+        style: textStylesFor(out),
+        engine,
+        traceForm,
+        coverage,
+        verbose,
+      });
     case 'json':
       return createJsonReporter(out, codeChanged);
     case 'junit':
@@ -71,7 +84,11 @@ export function reporterOn(
   }
 }
 
-/** A file as an output, which a job may print into its log. Errors: a `UsageError` if it cannot be written. */
+/**
+ * Opens a file as an `Output`. Text that a CI runner would obey as a command is made harmless,
+ * because a job may print the file into its log. Throws a `UsageError` if the file cannot be
+ * written.
+ */
 export function openFile(
   typed: string,
   option: string,
@@ -83,9 +100,9 @@ export function openFile(
   return { output: { write, ready, terminal: false, columns: 100, colours: 0 }, close: file.close };
 }
 
-/** Several reporters as one, which also writes the annotations of a job on GitHub. */
-export function annotated(host: Host, ...others: readonly Reporter[]): Reporter {
-  const reporters = [...others, annotator(host)];
+/** Combines several reporters into one, and adds the reporter for GitHub Actions annotations. */
+export function combineWithAnnotations(host: Host, ...others: readonly Reporter[]): Reporter {
+  const reporters = [...others, createAnnotationReporter(host)];
   return {
     begin: (header) => reporters.forEach((reporter) => reporter.begin(header)),
     unreadable: (file, problem) =>

@@ -1,4 +1,4 @@
-// Why a test did not pass, for people: what happened, what explains it, and the commands to type next.
+// The text report of a test that did not pass: what happened, why, and the commands to type next.
 
 import { isInconclusive, type TestResult } from '../../../dsl/index.ts';
 import { type Output, sentenceWidth } from '../../system/host.ts';
@@ -23,30 +23,31 @@ import {
   wrapped,
 } from '../../../sim/view/index.ts';
 import { waivableRuleOf } from './common-cause.ts';
+import { PHRASES } from './phrases.ts';
 import type { TestOutcome } from './reporter.ts';
 
-/** Places that are listed of the other tests with one cause. */
-const PLACES = 5;
+/** The most locations that are listed for the other tests with the same cause. */
+const PLACES_MAX = 5;
 const INCONCLUSIVE =
   'This line only prepares the claims of the test, which is inconclusive. That fails with --fail-on convention.';
 
-/** How a report is drawn. */
+/** The colours, width and level of detail of a report. */
 export interface ReportLook extends FailureRenderOptions {
   readonly style: Style;
 }
 
-/** How reports look on an output. */
+/** The `ReportLook` that fits an output's width. */
 export function reportLook(out: Output, style: Style): ReportLook {
   const columns = sentenceWidth(out);
   return { style, columns, width: out.terminal ? columns - 2 : Infinity };
 }
 
-/** What is reported. Without a `replay` there is no command that shows it again. */
-export type Reported = Pick<TestOutcome, 'result' | 'difference' | 'suite'> & {
+/** The parts of an outcome that a report needs. If `replay` is null, no commands are suggested. */
+export type ReportedOutcome = Pick<TestOutcome, 'result' | 'difference' | 'suite'> & {
   readonly replay: Replay | null;
 };
 
-/** The report of an inconclusive test that does not fail by that. */
+/** The report of an inconclusive test that does not count as a failure. */
 export function renderInconclusive(outcome: TestOutcome, look: ReportLook): string[] {
   const { result, replay } = outcome;
   const { style, columns, width = Infinity } = look;
@@ -87,11 +88,11 @@ export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
 }
 
 /**
- * The report of a failed test; empty for any other. `details` are its output and notes. A brief one
- * leaves the findings of the search to `causeLines`.
+ * The report of a failed test; empty for any other test. `details` are the test's output and notes.
+ * A brief report omits the results of the cause search, which `causeLines` prints.
  */
 export function renderFailure(
-  outcome: Reported,
+  outcome: ReportedOutcome,
   look: ReportLook,
   details: readonly string[] = [],
 ): string[] {
@@ -105,8 +106,8 @@ export function renderFailure(
   const run = `${test} (seed ${seed}, ${ticksText(result)}, hash ${hash})`;
   const source = outcome.suite?.source;
   const runs = difference && [
-    `first run   ${difference.first}`,
-    `second run  ${difference.second}`,
+    `${PHRASES.firstRun}   ${difference.first}`,
+    `${PHRASES.secondRun}  ${difference.second}`,
   ];
   const sentence = opening?.sentence === undefined ? [] : wrapped(opening.sentence, columns - 2);
   const isBrief = look.detail === 'brief';
@@ -117,7 +118,7 @@ export function renderFailure(
         ...ruleFacts(outcome),
         [verdict, run],
       ];
-  // The name says what the test is about. A test without one is called after its line.
+  // A brief report shows the test's name, unless that is only the default name, "test at line N".
   const isNamed = isBrief && !/^test at line \d+$/.test(test);
   const opened = (opening?.facts ?? []).toSpliced(
     1,
@@ -161,21 +162,30 @@ function briefCommands(replay: Replay, { failure }: TestResult, style: Style): s
   );
 }
 
-/** The reads of the final check and `recover alone` run in a copy, whose steps can lie after the end of the run. */
+/**
+ * The length of a run in ticks. The final check's reads and `recover alone` run in a copy of the
+ * cluster, so their events can come after the run's last tick.
+ */
 function ticksText({ ticks, failure }: TestResult): string {
   const more = (failure?.events.at(-1)?.tick ?? 0) - ticks;
   if (more <= 0) return counted(ticks, 'tick');
   return `${counted(ticks + more, 'tick')}, the last ${grouped(more)} in a copy of the cluster`;
 }
 
-/** On a library, the rule may be what is wrong. */
-function ruleFacts({ result: { failure }, replay }: Reported): (readonly [string, string])[] {
+/**
+ * For a library, names the violated rule and how to waive it, because the rule may not fit the
+ * design.
+ */
+function ruleFacts({
+  result: { failure },
+  replay,
+}: ReportedOutcome): (readonly [string, string])[] {
   const rule = waivableRuleOf(failure?.finding);
   if (rule === undefined || replay?.tested?.adapter === undefined) return [];
   return [['rule', `${rule} (${failure?.evidence ?? ''}); to try without it: --waive ${rule}`]];
 }
 
-/** Names the tests that have ended like one whose report is above. */
+/** Lists the tests that failed in the same way as one that was already reported. */
 export function renderRepeats(
   { sameCause = [], ...first }: TestOutcome,
   { style, width = Infinity, columns }: ReportLook,
@@ -188,9 +198,9 @@ export function renderRepeats(
     failure === undefined
       ? `? ${count} ${sameCause.length === 1 ? 'was' : 'were'} inconclusive like ${placeOf(first)}`
       : `✗ ${count} failed like ${placeOf(first)}: ${shortFormOf(failure).headline}`;
-  // The tests that a `for` line makes have one place.
+  // The tests that a `for` line generates share one location, so remove duplicates.
   const all = [...new Set(sameCause.map(placeOf))];
-  const places = all.slice(0, PLACES);
+  const places = all.slice(0, PLACES_MAX);
   const rest = all.length - places.length;
   const more = rest === 0 ? '' : ` and ${grouped(rest)} more, which --reporter tap lists`;
   return [

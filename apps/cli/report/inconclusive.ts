@@ -1,20 +1,29 @@
-// Tests of the suite in which a line could not be done. All reporters print the same sentences.
+// Sentences about inconclusive tests: tests of the suite in which a setup statement failed. All
+// reporters print the same sentences.
 
 import { isInconclusive, unreachedText } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import { isAccepted, isFailure, type SuiteSummary, type TestOutcome } from './reporter.ts';
+import {
+  failedOnlyByKnownBug,
+  isFailure,
+  type SuiteSummary,
+  type TestOutcome,
+} from './reporter.ts';
 
-/** Whether a test is inconclusive, and does not fail by that. */
-export function isUndecided(outcome: TestOutcome): boolean {
-  return isInconclusive(outcome.result) && !isFailure(outcome) && !isAccepted(outcome);
+/** Whether a test is inconclusive, and counts neither as a failure nor as a known bug. */
+export function countsAsInconclusive(outcome: TestOutcome): boolean {
+  return isInconclusive(outcome.result) && !isFailure(outcome) && !failedOnlyByKnownBug(outcome);
 }
 
-/** The line that could not be done, and why. Undefined unless the test is inconclusive. */
+/** The setup statement that failed, and why. Undefined unless the test is inconclusive. */
 export function inconclusiveText({ result }: Pick<TestOutcome, 'result'>): string | undefined {
   return isInconclusive(result) && result.unreached ? unreachedText(result.unreached) : undefined;
 }
 
-/** Why the suite fails although no test may have. Undefined if enough tests came to a verdict. */
+/**
+ * The message if the suite fails because over a tenth of its tests are inconclusive; else
+ * undefined.
+ */
 export function tooManyInconclusive(suite: SuiteSummary | undefined): string | undefined {
   const count = suite?.inconclusive.length ?? 0;
   const ran = (suite?.topics ?? []).reduce(

@@ -19,12 +19,17 @@ import {
   type TraceStart,
   traceCommandLine,
 } from '../../../sim/view/index.ts';
-import { isUndecided } from './inconclusive.ts';
-import { type Diagnosed, isAccepted, type Reporter, type TestOutcome } from './reporter.ts';
+import { countsAsInconclusive } from './inconclusive.ts';
+import {
+  type FileWithDiagnostics,
+  failedOnlyByKnownBug,
+  type Reporter,
+  type TestOutcome,
+} from './reporter.ts';
 
 /**
- * JSON lines. Their `type` is one of `implementation`, `test`, `diagnostic`, `unreadable`, `summary`, and with a trace, before its
- * test, `trace` and `event`.
+ * A reporter that writes JSON lines. Their `type` is `implementation`, `test`, `diagnostic`,
+ * `unreadable` or `summary`. With a trace, `trace` and `event` lines come before their test.
  */
 export function createJsonReporter(out: Output, codeChanged?: Host['codeChanged']): Reporter {
   let traced: TraceStart | undefined;
@@ -58,7 +63,10 @@ export function createJsonReporter(out: Output, codeChanged?: Host['codeChanged'
 }
 
 /** A file's diagnostics as objects. Lines and columns are from 1, ends exclusive. */
-export function diagnosticObjects(parsed: Diagnosed, refusals: readonly string[]): object[] {
+export function diagnosticObjects(
+  parsed: FileWithDiagnostics,
+  refusals: readonly string[],
+): object[] {
   const found = parsed.diagnostics.map(({ span, ...rest }) => ({
     type: 'diagnostic',
     ...rest,
@@ -80,12 +88,12 @@ function testObject(outcome: TestOutcome): object {
     ...outcome.suite,
     seed,
     stage: result.stage,
-    verdict: isUndecided(outcome) ? 'inconclusive' : verdict,
+    verdict: countsAsInconclusive(outcome) ? 'inconclusive' : verdict,
     ...(isInconclusive(result) && { inconclusive: result.unreached }),
     ...(property === undefined ? {} : { property }),
     level: failure?.level,
     evidence: failure?.evidence,
-    ...(known !== undefined && { accepted: isAccepted(outcome), known: known.reasons }),
+    ...(known !== undefined && { accepted: failedOnlyByKnownBug(outcome), known: known.reasons }),
     tolerated: result.tolerated,
     gaps: result.gaps,
     waived: result.waived,
@@ -114,7 +122,7 @@ function testObject(outcome: TestOutcome): object {
   };
 }
 
-/** The steps of a request; none when it was never made. */
+/** A request's path as JSON. It has no steps if the request was never made. */
 function pathObject(path: RequestPath): object {
   const steps = path.steps.map(({ tick, node, text }) => ({
     tick,
@@ -125,7 +133,7 @@ function pathObject(path: RequestPath): object {
   return { name: requestName(path.request), attempts, outcome: outcome || null, steps };
 }
 
-/** A failure with only those events that are steps on the way to it. */
+/** A failure as JSON. Its events are reduced to those in the report's timeline. */
 function failureObject(failure: Failure): object {
   const { span, events, state, cause: _cause, ...facts } = failure;
   const steps = new Set(reportTimelineOf(failure).map(({ event }) => event));
@@ -133,7 +141,7 @@ function failureObject(failure: Failure): object {
   return { ...facts, ...span, state: state.map(stateObject), events: led };
 }
 
-/** A node's row with its numbers as numbers, and null where there is nothing. */
+/** A row of the state table as JSON: numeric cells become numbers, and `-` becomes null. */
 function stateObject(row: StateRow): object {
   const numbers = { term: row.term, commit: row.commit, applied: row.applied };
   const entries = Object.entries(row).map(([name, text]: [string, string]) => {

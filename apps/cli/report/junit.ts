@@ -1,17 +1,18 @@
-// JUnit XML, as build servers read it: a suite a file, a case a test. The format has no standard, and each
-// reader takes other attributes, so none may be removed. Written when the run ends, because it begins with counts.
+// JUnit XML for CI servers, with a `<testsuite>` per file and a `<testcase>` per test. The format
+// has no standard, and each reader needs different attributes, so none may be removed. The XML is
+// written when the run ends, because it begins with the counts.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { nameOf, pathLines } from '../../../sim/index.ts';
 import type { Output } from '../../system/host.ts';
 import { PLAIN, printable, ruleNotes } from '../../../sim/view/index.ts';
-import { accountSentences, GAP_LABELS } from './account.ts';
+import { caveatSentences, GAP_LABELS } from './account.ts';
 import { renderFailure } from './failure.ts';
 import { inconclusiveText, tooManyInconclusive } from './inconclusive.ts';
 import {
-  acceptedText,
-  type Diagnosed,
-  isAccepted,
+  knownBugText,
+  type FileWithDiagnostics,
+  failedOnlyByKnownBug,
   isFailure,
   type Reporter,
   type RunHeader,
@@ -19,7 +20,7 @@ import {
   type TestOutcome,
 } from './reporter.ts';
 
-interface Case {
+interface JunitCase {
   readonly name: string;
   readonly outcome: 'passed' | 'failure' | 'error' | 'skipped';
   readonly message: string;
@@ -29,15 +30,14 @@ interface Case {
   readonly facts: string;
 }
 
-type TimedCase = Case & { readonly milliseconds: number };
+type TimedCase = JunitCase & { readonly milliseconds: number };
 
-/** JUnit XML on an output. */
 export class JunitReporter implements Reporter {
   private readonly out: Output;
   private implementation = 'whitewater';
   private readonly suites = new Map<string, { began: Date; cases: TimedCase[] }>();
-  /** When the last case ended. */
-  private since = performance.now();
+  /** The time at which the previous test case ended. */
+  private lastCaseEndedAt = performance.now();
 
   constructor(out: Output) {
     this.out = out;
@@ -51,7 +51,7 @@ export class JunitReporter implements Reporter {
     this.add(file, errorCase('unreadable', problem, 1));
   }
 
-  diagnosed(parsed: Diagnosed): void {
+  diagnosed(parsed: FileWithDiagnostics): void {
     for (const { severity, file, span, message, code } of parsed.diagnostics) {
       if (severity !== 'error') continue;
       const place = `${file}:${span.line}:${span.column}`;
@@ -60,7 +60,7 @@ export class JunitReporter implements Reporter {
   }
 
   traced(): void {
-    // A build server has no place for traces.
+    // JUnit XML has no place for traces.
   }
 
   tested(outcome: TestOutcome): void {
@@ -78,7 +78,7 @@ export class JunitReporter implements Reporter {
       name: test,
       outcome: caseOutcome(outcome),
       message:
-        (isAccepted(outcome) ? acceptedText(outcome) : undefined) ??
+        (failedOnlyByKnownBug(outcome) ? knownBugText(outcome) : undefined) ??
         failure?.cause?.sentence ??
         failure?.message ??
         difference?.message ??
@@ -107,13 +107,14 @@ export class JunitReporter implements Reporter {
       '<?xml version="1.0" encoding="UTF-8"?>',
       `<testsuites name="whitewater" ${countsOf(all)} time="${secondsOf(summary.milliseconds)}">`,
     ];
-    const account = accountSentences(summary).map(printable);
+    const account = caveatSentences(summary).map(printable);
     const stage = summary.stage ? `<property name="stage" value="${summary.stage}"/>` : '';
     for (const [id, [file, { began, cases }]] of [...this.suites].entries()) {
       const time = cases.reduce((sum, { milliseconds }) => sum + milliseconds, 0);
       const names = `name="${attribute(file)}" package="whitewater" id="${id}" hostname="localhost"`;
       const times = `timestamp="${began.toISOString().slice(0, 19)}" time="${secondsOf(time)}"`;
-      // Some readers show only the output of a suite, so it repeats that of its tests.
+      // Some programs that read JUnit XML show only the `<system-out>` of a `<testsuite>`, so that
+      // element repeats the output of its tests.
       const said = cases.flatMap(({ name, line, facts }) =>
         facts === '' ? [] : `${printable(`${file}:${line}: ${name}`)}\n${facts}`,
       );
@@ -131,10 +132,10 @@ export class JunitReporter implements Reporter {
     this.out.write(`${lines.join('\n')}\n</testsuites>\n`);
   }
 
-  private add(file: string, item: Case): void {
+  private add(file: string, item: JunitCase): void {
     const now = performance.now();
-    const milliseconds = now - this.since;
-    this.since = now;
+    const milliseconds = now - this.lastCaseEndedAt;
+    this.lastCaseEndedAt = now;
     const suite = this.suites.get(file) ?? {
       began: new Date(Date.now() - milliseconds),
       cases: [],
@@ -144,7 +145,7 @@ export class JunitReporter implements Reporter {
   }
 }
 
-function errorCase(type: string, message: string, line: number): Case {
+function errorCase(type: string, message: string, line: number): JunitCase {
   return { name: message, outcome: 'error', message, type, details: message, line, facts: '' };
 }
 
@@ -152,15 +153,16 @@ function skipText(skipped: TestResult['skipped']): string | undefined {
   return skipped === undefined ? undefined : `line ${skipped.line}: ${skipped.reason}`;
 }
 
-function caseOutcome(outcome: TestOutcome): Case['outcome'] {
+function caseOutcome(outcome: TestOutcome): JunitCase['outcome'] {
   const { verdict } = outcome.result;
-  if (verdict === 'interrupted' || verdict === 'skipped' || isAccepted(outcome)) return 'skipped';
+  if (verdict === 'interrupted' || verdict === 'skipped' || failedOnlyByKnownBug(outcome))
+    return 'skipped';
   if (!isFailure(outcome)) return 'passed';
   return verdict === 'broken' || outcome.difference !== undefined ? 'error' : 'failure';
 }
 
-function countsOf(cases: readonly Case[]): string {
-  const count = (outcome: Case['outcome']): number =>
+function countsOf(cases: readonly JunitCase[]): string {
+  const count = (outcome: JunitCase['outcome']): number =>
     cases.filter((item) => item.outcome === outcome).length;
   return `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
 }
@@ -188,7 +190,7 @@ function caseLines(file: string, item: TimedCase): string[] {
 }
 
 function escaped(text: string): string {
-  return legal(text)
+  return withValidXmlCharacters(text)
     .replace(/&/g, '&amp;')
     .replace(/</g, '&lt;')
     .replace(/>/g, '&gt;')
@@ -201,8 +203,8 @@ function attribute(text: string): string {
     .replace(/[\r\n\t]/g, ' ');
 }
 
-/** XML 1.0 has no way to write most control characters, nor half of a surrogate pair. */
-function legal(text: string): string {
+/** Replaces what XML 1.0 cannot represent: most control characters, and lone surrogates. */
+function withValidXmlCharacters(text: string): string {
   const wellFormed = Buffer.from(text, 'utf8').toString('utf8');
   // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
   return wellFormed.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '·');

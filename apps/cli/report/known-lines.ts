@@ -1,4 +1,4 @@
-// What reports say about a list of known bugs.
+// The sentences with which reports describe the results for a list of known bugs.
 
 import {
   commandName,
@@ -9,20 +9,20 @@ import {
   shellQuoted,
 } from '../../../sim/view/index.ts';
 import { checkedText } from '../../system/failures/verdict-words.ts';
-import type { Rise } from '../../system/known/rates.ts';
+import type { RateRise } from '../../system/known/rates.ts';
 import type { KnownSummary, StaleCase } from '../../system/known/summary.ts';
 
 const BEFORE_COMMAND = 'to find out, type ';
 const BEFORE_REPLAY = 'to see that run, type ';
 
-export function knownLines(summary: KnownSummary): string[] {
+export function knownBugLines(summary: KnownSummary): string[] {
   const { seen, inexact = [], unfixed = [], undecided = [], named = [], recorded } = summary;
   return [
     ...seen.map(({ runs, reason }) => `known in ${counted(runs, 'run')}: ${reason}`),
     ...inexact.map(
       ({ message, reason }) => `not an exact match: ${message} (accepted as: ${reason})`,
     ),
-    ...fixedIn(summary).map(
+    ...fixedBugsIn(summary).map(
       ({ reason, checked }) => `fixed: ${reason}${checked ? ` (${checkedText(checked)})` : ''}`,
     ),
     ...unfixed.flatMap(({ reason, why, command }) => [
@@ -33,36 +33,42 @@ export function knownLines(summary: KnownSummary): string[] {
       `cannot tell: ${reason} (${why})`,
       ...(command === undefined ? [] : [`${BEFORE_COMMAND}${command}`]),
     ]),
-    ...staleIn(summary).map(
+    ...staleCasesIn(summary).map(
       ({ scenario, finding, problem, reason }) =>
         `stale: ${scenario} no longer shows ${finding}: ${problem}. Its reason was: ${reason}`,
     ),
     ...named.map(({ tests, reason }) => `named ${counted(tests, 'more test')} for: ${reason}`),
-    ...(recorded?.raised ?? []).map((rise) => `raised a rate: ${riseText(rise)}`),
+    ...(recorded?.raised ?? []).map((rise) => `raised a rate: ${rateIncreaseText(rise)}`),
     ...nextSteps(summary),
   ];
 }
 
-/** A line of an account, for a terminal. A command stays in one line, because it is copied. */
+/**
+ * Wraps a summary line for a terminal. A line with a command is not wrapped, so that it can be
+ * copied.
+ */
 export function wrappedLine(line: string, width: number): string[] {
   const isCommand = [BEFORE_COMMAND, BEFORE_REPLAY].some((words) => line.startsWith(words));
   return isCommand ? [printable(line)] : wrappedWithHangingIndent(printable(line), width);
 }
 
-/** The cases that accept nothing, although their entry is not fixed: their scenarios cannot be read. */
-export function staleIn(summary: KnownSummary): StaleCase[] {
-  const fixed = fixedIn(summary);
+/**
+ * Returns the cases in the list of known bugs that accept no failure because their scenarios cannot
+ * be read, although their bug is not fixed.
+ */
+export function staleCasesIn(summary: KnownSummary): StaleCase[] {
+  const fixed = fixedBugsIn(summary);
   return summary.stale.filter(
     ({ entry, passes, counts }) => !passes && !counts && !fixed.some((one) => one.entry === entry),
   );
 }
 
-/** A block for each signature that is far more frequent than the list has it. */
-export function riseBlocks({ risen = [] }: Partial<KnownSummary> = {}): string[][] {
+/** A block of lines for each known signature that is far more frequent than its recorded rate. */
+export function tooFrequentBugBlocks({ risen = [] }: Partial<KnownSummary> = {}): string[][] {
   return risen.map(({ example, command, ...rise }) =>
     [
       'A known signature has become more frequent, so a new bug may hide behind it',
-      `  ${riseText(rise)}`,
+      `  ${rateIncreaseText(rise)}`,
       ...(example ? [`  for example: ${example.message}`] : []),
       ...(example?.statements ?? []).map((line) => `    ${line}`),
       `  ${command}`,
@@ -70,19 +76,29 @@ export function riseBlocks({ risen = [] }: Partial<KnownSummary> = {}): string[]
   );
 }
 
-/** For a line of counts; undefined unless a rise fails the command. */
-export function risenCount({ risen, recorded }: Partial<KnownSummary> = {}): string | undefined {
+/**
+ * Returns the part of the summary line that counts the known signatures that are far more frequent
+ * than their recorded rates. Returns undefined if none makes the command fail.
+ */
+export function tooFrequentCountText({ risen, recorded }: Partial<KnownSummary> = {}):
+  string | undefined {
   return risen && !recorded
     ? `${counted(risen.length, 'known signature')} too frequent`
     : undefined;
 }
 
-function riseText({ signature, count, runs, recordedCount, recordedRuns }: Rise): string {
+function rateIncreaseText({
+  signature,
+  count,
+  runs,
+  recordedCount,
+  recordedRuns,
+}: RateRise): string {
   const before = `${grouped(recordedCount)} of ${grouped(recordedRuns)}`;
   return `${signature} in ${grouped(count)} of ${counted(runs, 'run')}, up from ${before}`;
 }
 
-function fixedIn({ fixed = [] }: KnownSummary): NonNullable<KnownSummary['fixed']> {
+function fixedBugsIn({ fixed = [] }: KnownSummary): NonNullable<KnownSummary['fixed']> {
   return fixed.filter(({ remaining }) => remaining === 0);
 }
 
@@ -90,10 +106,10 @@ function nextSteps(summary: KnownSummary): string[] {
   const { version, undecided, risen, added, needsSuite, whyUnrecorded, whyUnchanged } = summary;
   const file = shellQuoted(summary.file);
   const update = `run ${commandName()} suite with --update-known`;
-  const isRemovable = fixedIn(summary).length > 0 && added === undefined;
+  const isRemovable = fixedBugsIn(summary).length > 0 && added === undefined;
   const accept = `if that rise is harmless, record it: fuzz with --update-known and --runs ${risen?.[0].recordedRuns ?? ''}`;
   return [
-    staleIn(summary).length > 0 &&
+    staleCasesIn(summary).length > 0 &&
       `a stale case accepts nothing; restore its scenario, or delete the case from ${file}`,
     summary.unfixed?.length &&
       added === undefined &&
@@ -101,8 +117,8 @@ function nextSteps(summary: KnownSummary): string[] {
     undecided?.length && `if you know that such a bug is fixed, delete its entry from ${file}`,
     isRemovable && `to remove what is fixed from ${file}, add --update-known`,
     risen && added === undefined && accept,
-    added !== undefined && writtenLine(summary, added),
-    unratedLine(summary),
+    added !== undefined && listWrittenLine(summary, added),
+    missingRatesNote(summary),
     whyUnrecorded && `note: ${file} got no new rates, because ${whyUnrecorded}`,
     whyUnchanged && `warning: ${file} was not updated, because ${whyUnchanged}`,
     needsSuite &&
@@ -112,17 +128,25 @@ function nextSteps(summary: KnownSummary): string[] {
   ].filter((line) => typeof line === 'string');
 }
 
-/** An update says itself what became of the rates. */
-function unratedLine({ file, whyUnrated, ratesCommand, added }: KnownSummary): string | undefined {
+/**
+ * Returns a note that the list of known bugs has no rates to compare this fuzz session with. It is
+ * omitted after `--update-known`, which reports on the rates itself.
+ */
+function missingRatesNote({
+  file,
+  whyUnrated,
+  ratesCommand,
+  added,
+}: KnownSummary): string | undefined {
   if (whyUnrated === undefined || ratesCommand === undefined || added !== undefined)
     return undefined;
   return `note: ${shellQuoted(file)} cannot show whether a known bug has become more frequent, because ${whyUnrated}; to record rates for such runs, type ${ratesCommand}`;
 }
 
-function writtenLine(summary: KnownSummary, added: number): string {
+function listWrittenLine(summary: KnownSummary, added: number): string {
   const { file, named = [], recorded } = summary;
   const rates = recorded === undefined ? '' : ` and the rates of ${counted(recorded.runs, 'run')}`;
-  const gone = fixedIn(summary).length === 0 ? '' : ', and without what is fixed';
+  const gone = fixedBugsIn(summary).length === 0 ? '' : ', and without what is fixed';
   const next = added === 0 ? '' : '; give each new entry its reason there';
   const check = named.length === 0 ? '' : '; check that each newly named test shows that defect';
   return `wrote ${shellQuoted(file)} with ${counted(added, 'new case')}${rates}${gone}${next}${check}`;

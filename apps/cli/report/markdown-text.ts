@@ -1,19 +1,21 @@
-// Foreign text in GitHub's Markdown, so that it is shown as it is.
+// Escapes untrusted text for GitHub's Markdown, so that it is shown literally.
 
 import { printable, shortened } from '../../../sim/view/index.ts';
 
-/** The length at which a line becomes hard to read. */
+/** Escaped texts are cut to this length, because longer lines are hard to read. */
 const LENGTH_MAX = 300;
 
 const MARKUP = /[\\`*_[\]<>#|~&$]/;
 /**
- * The first sign of a formula, a mention, a link to an issue, or an emoji. GitHub looks for those in the rendered text,
- * where backslashes are gone, but not across elements. Only two numbers name an emoji, so `a.raft:4:` stays.
+ * Matches the first character of a formula, mention, issue link or emoji. GitHub looks for those in
+ * the rendered text, so a backslash does not escape them, but a `<span>` around the character does.
+ * Only two emoji names are numbers, so a location such as `a.raft:4:` does not match.
  */
-const ADDITION = /\$|(?<![A-Za-z\d])@(?=\w)|#(?=\d)|:(?=(?:100|1234|\d*[A-Za-z_+-][\w+-]*):)/;
-const SIGN = new RegExp(`(${ADDITION.source})|${MARKUP.source}`, 'g');
+const GITHUB_EXTENSION_START =
+  /\$|(?<![A-Za-z\d])@(?=\w)|#(?=\d)|:(?=(?:100|1234|\d*[A-Za-z_+-][\w+-]*):)/;
+const SIGN = new RegExp(`(${GITHUB_EXTENSION_START.source})|${MARKUP.source}`, 'g');
 
-/** Text in which nothing is Markdown or HTML. */
+/** Escapes a text, so that nothing in it is read as Markdown or HTML. */
 export function escaped(text: string): string {
   return shortened(printable(text), LENGTH_MAX).replace(SIGN, (sign, addition?: string) => {
     const plain = MARKUP.test(sign) ? `\\${sign}` : sign;
@@ -21,14 +23,14 @@ export function escaped(text: string): string {
   });
 }
 
-/** Text as it is typed. */
+/** Formats a text as inline code. */
 export function code(text: string): string {
   const fence = fenceFor(text, 1);
   const space = /^`|`$/.test(text) ? ' ' : '';
   return `${fence}${space}${printable(text)}${space}${fence}`;
 }
 
-/** Printable lines as a block of code. */
+/** Formats lines as a code block. The lines must already have passed through `printable`. */
 export function fenced(lines: readonly string[]): string {
   const text = lines.join('\n');
   const fence = fenceFor(text, 3);

@@ -1,5 +1,5 @@
-// The report for the summary of a job, in Markdown: at most 15 lines, and a folded account. They say what went wrong in the
-// first test that failed, so that someone who does not know the test can follow it.
+// The Markdown report for a CI job's summary: at most 15 lines, and a collapsed list of caveats. It
+// describes the first failed test, for a reader who does not know that test.
 
 import { type Step, withStageName } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
@@ -17,12 +17,13 @@ import {
   shortened,
 } from '../../../sim/view/index.ts';
 import { code, escaped, fenced } from './markdown-text.ts';
+import { PHRASES } from './phrases.ts';
 import { isFailure, type Reporter, type RunSummary, type TestOutcome } from './reporter.ts';
 import { suiteLines } from './suite.ts';
 import { missedAimsText } from './summary-line.ts';
 import { summaryPage } from './summary-page.ts';
 
-/** Markdown on an output, written at the end. */
+/** A reporter that writes Markdown when the run ends. */
 export function createMarkdownReporter(out: Output, host: Host): Reporter {
   const problems: string[] = [];
   const failed: TestOutcome[] = [];
@@ -47,8 +48,8 @@ export function createMarkdownReporter(out: Output, host: Host): Reporter {
       const title = withStageName(`${titleOf(summary, failed.length)}${tested}`, summary.stage);
       const blocks = [
         ...(problem === undefined ? [] : ['', escaped(problem)]),
-        ...(first === undefined ? [] : storyOf(first)),
-        ...alsoLine(others.map(({ result }) => `${result.file}:${result.line}`)),
+        ...(first === undefined ? [] : failureDescriptionOf(first)),
+        ...alsoFailedLine(others.map(({ result }) => `${result.file}:${result.line}`)),
         ...suiteSection(summary),
       ];
       out.write(summaryPage({ title, blocks, account: summary }, host));
@@ -67,17 +68,17 @@ function titleOf(summary: RunSummary, failed: number): string {
   const parts = [
     failed === 0 ? `${counted(passed, 'test')} passed${aims}` : `${counted(failed, 'test')} failed`,
     ...(failed > 0 ? [`${grouped(passed)} passed${aims}`] : []),
-    ...(accepted > 0 ? [`${grouped(accepted)} known to fail`] : []),
+    ...(accepted > 0 ? [`${grouped(accepted)} ${PHRASES.knownToFail}`] : []),
     ...(inconclusive > 0 ? [`${grouped(inconclusive)} inconclusive`] : []),
     ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
-    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} with errors`] : []),
+    ...(badFiles > 0 ? [`${counted(badFiles, 'file')} ${PHRASES.withErrors}`] : []),
     ...(interrupted ? ['interrupted'] : []),
   ];
   return `${status === EXIT.ok ? '✓' : '✗'} ${parts.join(', ')}`;
 }
 
 /** What happened in a test that failed, in at most 13 lines. */
-export function storyOf({ result, replay, difference }: TestOutcome): string[] {
+export function failureDescriptionOf({ result, replay, difference }: TestOutcome): string[] {
   const { failure, test, verdict } = result;
   const again = `- see it again: ${code(traceCommandLine(replay))}`;
   if (failure === undefined) {
@@ -90,7 +91,7 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   const after = failure.after?.map((known) => known.message).join('; ');
   const facts = { 'after a known bug': after, observed: observed.split('\n')[0], why: why[0] };
   const told = [
-    ...reportTimelineOf(failure).map(stepLine),
+    ...reportTimelineOf(failure).map(timelineStepLine),
     ...stacksOf(failure).flatMap(stackLines),
   ];
   return [
@@ -104,12 +105,12 @@ export function storyOf({ result, replay, difference }: TestOutcome): string[] {
   ];
 }
 
-function stepLine({ tick, text }: Step): string {
+function timelineStepLine({ tick, text }: Step): string {
   return shortened(printable(`tick ${String(tick).padEnd(5)} ${text}`), 120);
 }
 
-/** Names the other things that failed. */
-export function alsoLine(names: readonly string[]): string[] {
+/** The "also failed" line, which names up to three more failures. */
+export function alsoFailedLine(names: readonly string[]): string[] {
   if (names.length === 0) return [];
   const more = names.length > 3 ? [`${grouped(names.length - 3)} more`] : [];
   return [`- also failed: ${[...names.slice(0, 3).map(code), ...more].join(', ')}`];

@@ -1,12 +1,15 @@
-// What the results of a command say about its options.
+// Notes for a command's summary about options that had no effect, or that may help.
 
 import { ADAPTER_RULE_PATTERN, type Implementation } from '../../../sim/index.ts';
 import { shellQuoted, type UsedWaiver } from '../../../sim/view/index.ts';
 import { shownPath } from '../../system/files/port.ts';
 import { shippedListFor } from '../../system/known/shipped-lists.ts';
 
-/** An adapter declares no rules, so only the end of a command can show that a name may be misspelt. */
-export function idleWaiverNotes(waive: readonly string[], used: readonly UsedWaiver[]): string[] {
+/**
+ * A note for each `--waive` of an adapter's own rule that was never used. Adapters do not declare
+ * their rules, so a misspelt name can be noticed only at the end of the command.
+ */
+export function unusedWaiverNotes(waive: readonly string[], used: readonly UsedWaiver[]): string[] {
   return waive
     .filter(
       (rule) => ADAPTER_RULE_PATTERN.test(rule) && used.every((waiver) => waiver.rule !== rule),
@@ -17,7 +20,10 @@ export function idleWaiverNotes(waive: readonly string[], used: readonly UsedWai
     );
 }
 
-/** For a command that has failed without a list. `folder` is where it was typed. */
+/**
+ * For a command that failed without `--known`, suggests the list of this library's known bugs that
+ * ships with Whitewater. The suggested path is relative to `folder`.
+ */
 export function shippedListNotes(about: Implementation | undefined, folder: string): string[] {
   const path = about && shippedListFor(about);
   if (about === undefined || path === undefined) return [];
@@ -31,8 +37,8 @@ export function isShippedListNote(note: string): boolean {
   return note.startsWith('Whitewater ships a list');
 }
 
-/** For files that were named, but have no test of the suite. */
-export function leftOutNotes(files: readonly string[]): string[] {
+/** A note about files on the command line that have no test of the suite. */
+export function nonSuiteFileNotes(files: readonly string[]): string[] {
   if (files.length === 0) return [];
   return [`the suite leaves out what is only for the built-in Raft: ${files.join(', ')}`];
 }

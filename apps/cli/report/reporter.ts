@@ -1,5 +1,5 @@
-// What a run reports. Reporters are called in this order: one `begin`, then files and tests as
-// they come, then one `end`, also when the run was interrupted.
+// The `Reporter` interface, and the data that reporters receive. The calls come in this order: one
+// `begin`, then files and tests as they finish, then one `end`, even after an interruption.
 
 import type { ParsedFile, TestResult, Verdict } from '../../../dsl/index.ts';
 import type {
@@ -15,12 +15,12 @@ import type { ExitStatus } from '../../system/exit.ts';
 import type { KnownMatch } from '../../system/known/list.ts';
 import { SEVERITY_NAMES, type Replay, type TraceStart } from '../../../sim/view/index.ts';
 import type { SeedRange } from '../run/options.ts';
-import type { Account } from './account.ts';
+import type { ResultCaveats } from './account.ts';
 
-/** What a run is, known before it starts. */
+/** The facts about a command that are known before its first test runs. */
 export interface RunHeader {
   readonly files: number;
-  /** For tests without a `seed` line. */
+  /** The seed for tests without a `seed` line. */
   readonly seed: string;
   /** Whether the seed was drawn for this run, so that the report must name it. */
   readonly drawn: boolean;
@@ -28,13 +28,13 @@ export interface RunHeader {
   readonly implementation?: Implementation | undefined;
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
-  /** Of the command. A test can have an earlier one. */
+  /** The command's stage. A test can declare an earlier stage. */
   readonly stage?: Stage | undefined;
 }
 
-/** Two runs of one test that differ: our worst failure. */
-export interface Difference {
-  /** One sentence. */
+/** How two runs of one test with the same seed differ. Such nondeterminism is an internal error. */
+export interface RunDivergence {
+  /** One sentence that says where the runs diverge. */
   readonly message: string;
   readonly first: string;
   readonly second: string;
@@ -44,37 +44,46 @@ export interface Difference {
 export interface TestOutcome {
   readonly result: TestResult;
   readonly replay: Replay;
-  /** Why it may not be the run that its replay id names. */
+  /** Reasons why this run may differ from the run that its replay id names. */
   readonly warnings?: readonly string[];
-  /** For `replay`, which has no summary: the code that changed during the command. */
+  /**
+   * The code under test that changed during the command. Only `replay`, which has no summary, sets
+   * it.
+   */
   readonly codeChanged?: readonly Change[] | undefined;
-  /** The text of the test's file and of all it uses, by path. */
+  /** The text of the test's file and of all files that it imports with `use`, by path. */
   readonly sources: ReadonlyMap<string, string>;
-  readonly difference?: Difference | undefined;
-  /** The request that was to be followed. */
+  readonly difference?: RunDivergence | undefined;
+  /** With `--request`: what happened to that request. */
   readonly path?: RequestPath | undefined;
-  /** With `--seeds`: the seeds that ran, and how many passed. The result is that of the last one. */
+  /**
+   * With `--seeds`: the seeds that ran, and how many passed. `result` is that of a failing seed, if
+   * any.
+   */
   readonly seeds?: SeedRange & { readonly passed: number };
   readonly shrunk?: ShrunkFailure | undefined;
-  /** With `--known`. */
+  /** With `--known`: how the result matches the list of known bugs. */
   readonly known?: KnownMatch | undefined;
   readonly suite?: SuitePlace | undefined;
-  /** If it did not pass: the same for all tests that have one cause. */
+  /** For a test that did not pass: a key that is equal for all tests with the same cause. */
   readonly group?: string | undefined;
-  /** If it did not pass: its statements up to the failure. */
+  /** For a test that did not pass: its statements up to the failure. */
   readonly statements?: readonly string[];
-  /** Its place among the failures, if the suite explains only the first. */
+  /**
+   * Whether this is the suite's first failure or a later one. It is set only on a server, where
+   * only the first failure gets a search for its cause.
+   */
   readonly turn?: 'first' | 'later' | undefined;
-  /** In a report for people: the other tests of its group, which it stands for. */
+  /** In the text report: the other tests of this test's group, which get no report of their own. */
   readonly sameCause?: readonly TestOutcome[];
 }
 
-/** Where a test stands in the suite, wherever the package is. */
+/** The location of a test in the suite, independent of where the package is installed. */
 export interface SuitePlace {
   readonly topic: string;
-  /** Such as `commit/figure-8.raft`. */
+  /** The file's path below `scenarios`, such as `commit/figure-8.raft`. */
   readonly scenario: string;
-  /** Its section of the paper or the thesis. */
+  /** The section of the Raft paper or thesis that the test covers. */
   readonly source: string | undefined;
 }
 
@@ -87,23 +96,29 @@ export interface SuiteSummary {
   readonly failures: readonly (SuitePlace & {
     readonly test: string;
     readonly level: Level | undefined;
-    /** Whether it has failed only because a line could not be done. */
+    /** Whether the test failed only because a setup statement failed. */
     readonly inconclusive?: true;
   })[];
-  /** The inconclusive tests that do not fail by that, each with the line that could not be done. */
+  /** The inconclusive tests that do not count as failures, each with its failed setup statement. */
   readonly inconclusive: readonly (SuitePlace & {
     readonly test: string;
     readonly line: number;
     readonly statement: string;
   })[];
-  /** The tests that count as passed although an `aim for` timed out, each with the remarks of those lines. */
+  /**
+   * The tests that count as passed although an `aim for` timed out, with a remark on each such
+   * line.
+   */
   readonly missedAims: readonly (SuitePlace & {
     readonly test: string;
     readonly remarks: readonly string[];
   })[];
-  /** Only with `--coverage`. */
+  /** The protocol cases that the suite reached. Present only with `--coverage`. */
   readonly cases?: CaseCoverage;
-  /** How many skipped `tests` need a feature, and how many it `unlocks` by itself. The most come first. */
+  /**
+   * For each feature that the adapter lacks: how many skipped `tests` need it, and how many would
+   * run if only this feature were added (`unlocks`). Sorted by `unlocks`, largest first.
+   */
   readonly lacks: readonly {
     readonly code: string;
     readonly reason: string;
@@ -112,7 +127,7 @@ export interface SuiteSummary {
   }[];
 }
 
-/** Which cases of the protocol a Raft was in. */
+/** Which cases of the protocol the nodes reached during the suite, and which they missed. */
 export interface CaseCoverage {
   readonly reached: number;
   readonly missed: readonly {
@@ -124,88 +139,104 @@ export interface CaseCoverage {
   readonly unsupported: number;
 }
 
-/** The smallest test found that fails like another one. */
+/** The smallest test that the shrinker found for a failure. */
 export interface ShrunkFailure {
-  /** Statements of the original test and of this one. */
+  /** The number of statements `before` and `after` shrinking. */
   readonly before: number;
   readonly after: number;
   readonly text: string;
-  /** Its file and the command that runs it, or the problem that kept it from being saved. */
+  /** The saved `file` and the `command` that runs it, or the `problem` that prevented saving. */
   readonly file?: string;
   readonly command?: string;
   readonly problem?: string;
 }
 
-/** How many tests ended how, and what else happened. */
-export interface RunSummary extends Account {
-  /** Tests that failed in a known way. They are not among the verdicts. */
+/** The totals of a `run` or `suite` command. */
+export interface RunSummary extends ResultCaveats {
+  /** The number of tests that failed only by known bugs. They are not counted in `verdicts`. */
   readonly accepted: number;
-  /** In the suite: inconclusive tests that do not fail by that. Nor are they among the verdicts. */
+  /**
+   * In the suite: the number of inconclusive tests that are not failures. Not counted in
+   * `verdicts`.
+   */
   readonly inconclusive?: number;
   readonly verdicts: Readonly<Record<Verdict, number>>;
   readonly files: number;
   /** Files that could not be read or had errors. */
   readonly badFiles: number;
-  /** Tests that gave two different runs. */
+  /** The number of tests whose two runs differed under `--check-determinism`. */
   readonly different: number;
   /** Whether every test was run twice, to compare. */
   readonly runTwice: boolean;
-  /** Tests left out, of files that were begun, because the run ended early. */
+  /**
+   * The number of tests that did not run in files already begun, because the command ended early.
+   */
   readonly notRun: number;
   /** Files that were not begun, because the run ended early. */
   readonly filesNotReached: number;
   readonly interrupted: boolean;
-  /** Golden lines that `--update` rewrote, by file. */
+  /** The files in which `--update` rewrote the expected output of `show` statements. */
   readonly updated: readonly string[];
-  /** With `--seeds`: the range, all runs, and the tests that ran once because they have a `seed` line. */
+  /**
+   * With `--seeds`: the range, the number of `runs`, and the number of tests that were `pinned` to
+   * one run by a `seed` line.
+   */
   readonly seeds?: SeedRange & { readonly runs: number; readonly pinned: number };
   readonly suite?: SuiteSummary | undefined;
-  /** The edition of the tests for which no line, flag or project file names one, if any ran. */
+  /**
+   * The default edition, if any test ran with it because no line, flag or project file named one.
+   */
   readonly defaultEdition?: EditionName;
   readonly milliseconds: number;
   readonly status: ExitStatus;
 }
 
 /** A file with its diagnostics. */
-export type Diagnosed = Pick<ParsedFile, 'path' | 'diagnostics' | 'sources'>;
+export type FileWithDiagnostics = Pick<ParsedFile, 'path' | 'diagnostics' | 'sources'>;
 
 /** Writes the report of a run. */
 export interface Reporter {
   begin(header: RunHeader): void;
-  /** A file that cannot be read. */
+  /** Called for a file that cannot be read. */
   unreadable(file: string, problem: string): void;
-  /** A file with diagnostics. `refusals` are sentences about files that it may not use. */
-  diagnosed(parsed: Diagnosed, refusals: readonly string[]): void;
-  /** Further events of the running test, of which there may be none; the same object for all of one test. */
+  /** Called for a file with diagnostics. `refusals` say why a `use` line was not allowed. */
+  diagnosed(parsed: FileWithDiagnostics, refusals: readonly string[]): void;
+  /**
+   * Called with each batch of trace events, which may be empty. `test` is the same object for all
+   * batches of one test.
+   */
   traced(test: TraceStart, events: readonly TraceEvent[]): void;
   /**
-   * A failure whose cause is yet to be searched for. `tested` follows, perhaps after other tests.
+   * Called for a failure before the search for its cause. `tested` follows, perhaps after other
+   * tests.
    */
   failing?(outcome: TestOutcome): void;
   tested(outcome: TestOutcome): void;
   end(summary: RunSummary): void;
 }
 
-/** Whether a test counts against the run. */
+/** Whether a test's outcome makes the command fail. */
 export function isFailure(outcome: TestOutcome): boolean {
   const { result, difference } = outcome;
   if (difference !== undefined) return true;
-  return !['passed', 'skipped'].includes(result.verdict) && !isAccepted(outcome);
+  return !['passed', 'skipped'].includes(result.verdict) && !failedOnlyByKnownBug(outcome);
 }
 
-/** Whether a test failed, but only in a way that is known. */
-export function isAccepted({ known, difference }: TestOutcome): boolean {
+/** Whether a test failed, but only by a known bug. */
+export function failedOnlyByKnownBug({ known, difference }: TestOutcome): boolean {
   return known?.isAccepted === true && difference === undefined;
 }
 
-/** What a report says about such a test. */
-export function acceptedText({ known, result }: TestOutcome): string {
+/** The report's text for a test that failed by a known bug. */
+export function knownBugText({ known, result }: TestOutcome): string {
   const level = result.failure?.level;
   const actual = known?.inexact ? `; here, ${known.inexact.message}` : '';
   return `known ${level === undefined ? 'finding' : SEVERITY_NAMES[level]}: ${known?.reasons.at(-1) ?? ''}${actual}`;
 }
 
-/** Tells the runs of one command apart. It is the same before and after the search for a cause. */
+/**
+ * A key that identifies a run within one command. It is the same before and after the cause search.
+ */
 export function runKeyOf({ result: { file, line, test, seed } }: TestOutcome): string {
   return JSON.stringify([file, line, test, seed]);
 }

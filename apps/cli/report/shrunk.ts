@@ -1,4 +1,4 @@
-// A shrunk test in a report for people.
+// Shows a shrunk test in the text report.
 
 import {
   counted,
@@ -8,13 +8,17 @@ import {
   withoutControlCharacters,
 } from '../../../sim/view/index.ts';
 import { partlyShrunk } from '../../system/failures/remarks.ts';
+import { PHRASES } from './phrases.ts';
 import type { TestOutcome } from './reporter.ts';
 
-/** Lines of a scenario that are printed at most. */
+/** The most lines of a scenario that are printed. */
 const SHOWN_LINES = 30;
 
 /** What `--seeds` adds below a failure: the seed that failed first, and the shrunk test. */
-export function sweepLines({ result, seeds, shrunk }: TestOutcome, width: number): string[] {
+export function seedRangeFailureLines(
+  { result, seeds, shrunk }: TestOutcome,
+  width: number,
+): string[] {
   if (seeds === undefined || result.failure === undefined) return [];
   const passed = `seed ${result.seed} failed${seeds.passed === 0 ? '' : ` after ${counted(seeds.passed, 'seed')} had passed`}`;
   if (shrunk === undefined) return [...wrappedWithHangingIndent(passed, width), ''];
@@ -29,12 +33,12 @@ export function sweepLines({ result, seeds, shrunk }: TestOutcome, width: number
     '',
     ...(command === undefined
       ? wrappedWithHangingIndent(`not saved: ${printable(problem)}`, width)
-      : ['run the shrunk test:', `  ${command}`]),
+      : [`${PHRASES.runShrunkTest}:`, `  ${command}`]),
     '',
   ];
 }
 
-/** A scenario, indented. Of a long one, only the beginning. */
+/** The indented lines of a scenario, cut after `SHOWN_LINES`. */
 export function scenarioLines(text: string): readonly string[] {
   const lines = withoutControlCharacters(text).trimEnd().split('\n');
   const first = lines.slice(0, lines.length > SHOWN_LINES ? SHOWN_LINES : undefined);

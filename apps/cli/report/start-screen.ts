@@ -6,9 +6,9 @@ import { NEWEST_EDITION } from '../../../sim/index.ts';
 import { commandName, raftName } from '../../../sim/view/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import { lineWidth, type Output } from '../../system/host.ts';
-import { paintFor } from '../paint.ts';
+import { textStylesFor } from '../paint.ts';
 import {
-  type Diagnosed,
+  type FileWithDiagnostics,
   isFailure,
   type Reporter,
   type RunHeader,
@@ -48,7 +48,7 @@ export class StartScreenReporter implements Reporter {
     this.usual.unreadable(file, problem);
   }
 
-  diagnosed(parsed: Diagnosed, refusals: readonly string[]): void {
+  diagnosed(parsed: FileWithDiagnostics, refusals: readonly string[]): void {
     const isInvalid = parsed.diagnostics.some(({ severity }) => severity === 'error');
     if (isInvalid) this.count(parsed.path, 'invalid');
     this.usual.diagnosed(parsed, refusals);
@@ -74,7 +74,7 @@ export class StartScreenReporter implements Reporter {
     if (summary.status !== EXIT.ok || summary.verdicts.skipped + summary.accepted > 0)
       return this.usual.end(summary);
     const lines = [
-      ...summaryLines(summary, this.subject, paintFor(this.out), lineWidth(this.out)),
+      ...summaryLines(summary, this.subject, textStylesFor(this.out), lineWidth(this.out)),
       '',
       'Next, list the tests of a topic, find a planted bug, or open the playground:',
       `  ${commandName()} run scenarios/reconfiguration --edition ${NEWEST_EDITION}`,
@@ -96,7 +96,7 @@ export class StartScreenReporter implements Reporter {
   private printTopic(): void {
     if (this.topic === undefined) return;
     const { passed, ...others } = this.topic.counts;
-    const style = paintFor(this.out);
+    const style = textStylesFor(this.out);
     const mark = others.failed + others.invalid > 0 ? style.bad('✗') : style.good('✓');
     const counts = [`${String(passed).padStart(4)} passed`];
     for (const [result, count] of Object.entries(others)) {

@@ -1,4 +1,4 @@
-// What a report says if the Raft seems not to be written as far as it was tested.
+// The advice to test at an earlier `--stage`, for a Raft that seems to be only partly implemented.
 
 import { type StageSuggestion, suggestionText } from '../../../sim/index.ts';
 import {
@@ -9,14 +9,17 @@ import {
 import { PROJECT_FILE } from '../../system/project-file.ts';
 
 export interface StageAdvice extends StageSuggestion {
-  /** The same command at that stage. */
+  /** The current command line with the suggested `--stage`. */
   readonly command: string;
-  /** Whether the adapter is that of a project file. */
+  /** Whether the adapter comes from a project file, in which the stage can be set. */
   readonly hasProject: boolean;
 }
 
-/** One run's suggestion, unless another run of the session has shown that the Raft is further. */
-export function unrefuted(
+/**
+ * Returns the stage that a failed run suggests testing at. Returns undefined if that stage is
+ * `elections` but another run has applied a write, which shows that the Raft also replicates.
+ */
+export function unrefutedStageSuggestion(
   suggested: StageSuggestion | undefined,
   session: { readonly appliedWrite?: boolean | undefined },
 ): StageSuggestion | undefined {
@@ -33,12 +36,12 @@ export function stageAdvice(
   return { ...suggested, command, hasProject: tested.project !== undefined };
 }
 
-/** The sentence before the command. */
+/** The sentence that introduces the suggested command. */
 export function stageSentence(suggested: StageSuggestion): string {
   return suggestionText(suggested).replace(/^./, (letter) => letter.toUpperCase());
 }
 
-/** For the summary. Ends with an empty line. */
+/** The advice as lines of the text summary, ending with an empty line. */
 export function stageLines(advice: StageAdvice | undefined, style: Style, width: number): string[] {
   if (advice === undefined) return [];
   const keep = `To stay at that stage, set "stage": "${advice.stage}" in ${PROJECT_FILE}.`;
@@ -50,7 +53,7 @@ export function stageLines(advice: StageAdvice | undefined, style: Style, width:
   ];
 }
 
-/** For reports that have no sections. */
+/** The advice as plain sentences, for reports that have no sections. */
 export function stageSentences(advice: StageAdvice | undefined): string[] {
   return advice === undefined ? [] : [`${suggestionText(advice)} ${advice.command}`];
 }

@@ -1,4 +1,5 @@
-// The summary of the suite for people. It fits a screen: topics, failures, and what would run more tests.
+// The suite's summary in the text report. It fits one screen: topics, failures, and the features
+// that would unlock skipped tests.
 
 import { withDeclarationHint } from '../../../sim/index.ts';
 import {
@@ -17,8 +18,8 @@ import type { CaseCoverage, SuiteSummary, TopicScore } from './reporter.ts';
 const FAILURES_MAX = 10;
 const STATEMENTS_MAX = 3;
 const COUNTS = ['passed', 'failed', 'known', 'inconclusive', 'skipped'] as const;
-/** Columns that appear only if a topic has a test for them. */
-const RARE: readonly string[] = ['known', 'inconclusive'];
+/** Columns that are shown only if some topic has a nonzero count in them. */
+const OPTIONAL_COLUMNS: readonly string[] = ['known', 'inconclusive'];
 
 export function suiteLines(
   suite: SuiteSummary,
@@ -27,7 +28,7 @@ export function suiteLines(
   verbose = false,
 ): string[] {
   const counts = COUNTS.filter(
-    (name) => !RARE.includes(name) || suite.topics.some((score) => score[name] > 0),
+    (name) => !OPTIONAL_COLUMNS.includes(name) || suite.topics.some((score) => score[name] > 0),
   );
   const columns = counts.map((name): Column<TopicScore> => ({
     title: name,
@@ -72,9 +73,9 @@ export function suiteLines(
             ({ scenario, test, remarks }) => `${scenario}: ${test} (${remarks.join('; ')})`,
           ),
         )
-      : aimLine(suite).flatMap(paragraph)),
+      : missedAimsLine(suite).flatMap(paragraph)),
     ...(verbose
-      ? section('would unlock the most skipped tests:', suite.lacks.map(lackText))
+      ? section('would unlock the most skipped tests:', suite.lacks.map(missingFeatureText))
       : skipLine(suite).flatMap(paragraph)),
     ...(tooMany === undefined
       ? []
@@ -82,7 +83,7 @@ export function suiteLines(
   ];
 }
 
-/** A line for each failure, or for each topic if there are many. */
+/** A line for each failed test or, if there are many, for each topic with failures. */
 function failureLines({ failures, topics }: SuiteSummary): string[] {
   if (failures.length <= FAILURES_MAX) {
     return failures.map(
@@ -98,7 +99,10 @@ function failureLines({ failures, topics }: SuiteSummary): string[] {
   });
 }
 
-/** A line for each test, or if there are many, for the statements that most of them end at. */
+/**
+ * A line for each inconclusive test or, if there are many, for the statements that failed most
+ * often.
+ */
 function inconclusiveLines({ inconclusive }: SuiteSummary): string[] {
   if (inconclusive.length <= FAILURES_MAX)
     return inconclusive.map(({ topic, test, statement }) => `${topic}: ${test} (${statement})`);
@@ -117,7 +121,7 @@ function casesText({ reached, missed, unsupported }: CaseCoverage): string {
   return `${reached} of ${reached + missed.length} cases of the protocol reached${unsupported === 0 ? '' : more}`;
 }
 
-function aimLine({ missedAims: { length } }: SuiteSummary): string[] {
+function missedAimsLine({ missedAims: { length } }: SuiteSummary): string[] {
   if (length === 0) return [];
   return [
     `missed aims: ${counted(length, 'test')} passed without reaching the intended state; --verbose names each`,
@@ -134,7 +138,12 @@ function skipLine({ lacks }: SuiteSummary): string[] {
     );
 }
 
-function lackText({ code, reason, tests, unlocks }: SuiteSummary['lacks'][number]): string {
+function missingFeatureText({
+  code,
+  reason,
+  tests,
+  unlocks,
+}: SuiteSummary['lacks'][number]): string {
   const name = code.replace(/^needs-/, '').replace(/^(option|event|stage)-/, '$1 ');
   const more = tests > unlocks ? `, and ${tests - unlocks} with other features` : '';
   return `${name}: ${counted(unlocks, 'test')}${more} (${withDeclarationHint(reason, code)})`;

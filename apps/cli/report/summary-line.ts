@@ -1,15 +1,19 @@
-// The last line of a report for people: how many tests ended how, on which Raft.
+// The last line of the text report: the number of tests with each verdict, and the Raft tested.
 
 import { counted, grouped, wrappedWithHangingIndent, type Style } from '../../../sim/view/index.ts';
+import { PHRASES } from './phrases.ts';
 import type { RunSummary } from './reporter.ts';
 
-/** A part of the line, and how it is marked. */
-interface Part {
+/** A part of the summary line, with the function that colours it. */
+interface SummaryPart {
   readonly text: string;
   readonly mark: (text: string) => string;
 }
 
-/** The summary; a line for each part if it has more letters than `width`. `seed` is that of tests without one. */
+/**
+ * The summary line, or one line per part if it does not fit into `width`. `seed` is the seed of
+ * tests without a `seed` line.
+ */
 export function summaryLines(
   summary: RunSummary,
   { seed, raft }: { readonly seed: string; readonly raft: string },
@@ -21,7 +25,7 @@ export function summaryLines(
   const { seeds, defaultEdition } = summary;
   const which =
     seeds === undefined
-      ? `default seed ${seed}`
+      ? `${PHRASES.defaultSeed} ${seed}`
       : `seeds ${seeds.first}..${seeds.last}, ${counted(seeds.runs, 'run')}`;
   const edition = defaultEdition === undefined ? '' : `, default edition ${defaultEdition}`;
   const tail = `(${files}, ${which}${edition}, ${seconds} s)`;
@@ -38,34 +42,39 @@ export function summaryLines(
   return [...lines, ...wrappedWithHangingIndent(on, width), ...tails];
 }
 
-/** What follows the number of passed tests. */
+/**
+ * Returns the suffix that counts the passed tests that did not reach their intended state, such as
+ * " (2 with a missed aim)". Empty if there are none.
+ */
 export function missedAimsText({ suite }: RunSummary): string {
   const missed = suite?.missedAims.length ?? 0;
   return missed === 0 ? '' : ` (${grouped(missed)} with a missed aim)`;
 }
 
-function partsOf(summary: RunSummary, style: Style): Part[] {
+function partsOf(summary: RunSummary, style: Style): SummaryPart[] {
   const { verdicts, badFiles, different, notRun, filesNotReached } = summary;
   const aims = missedAimsText(summary);
-  const parts: Part[] = [{ text: `${grouped(verdicts.passed)} passed${aims}`, mark: style.good }];
-  const add = (count: number, text: string, mark: Part['mark']): void => {
+  const parts: SummaryPart[] = [
+    { text: `${grouped(verdicts.passed)} passed${aims}`, mark: style.good },
+  ];
+  const add = (count: number, text: string, mark: SummaryPart['mark']): void => {
     if (count > 0) parts.push({ text, mark });
   };
   for (const verdict of ['failed', 'violated', 'stalled', 'broken'] as const) {
     add(verdicts[verdict], `${grouped(verdicts[verdict])} ${verdict}`, style.bad);
   }
-  add(summary.accepted, `${grouped(summary.accepted)} known to fail`, style.remark);
+  add(summary.accepted, `${grouped(summary.accepted)} ${PHRASES.knownToFail}`, style.remark);
   const { inconclusive = 0 } = summary;
   add(inconclusive, `${grouped(inconclusive)} inconclusive`, style.remark);
   add(verdicts.skipped, `${grouped(verdicts.skipped)} skipped`, style.remark);
   const warned = summary.ruleWarnings?.length ?? 0;
   add(warned, `${counted(warned, 'rule')} warned`, style.remark);
-  add(different, `${counted(different, 'test')} not deterministic`, style.bad);
-  add(badFiles, `${counted(badFiles, 'file')} with errors`, style.bad);
+  add(different, `${counted(different, 'test')} ${PHRASES.notDeterministic}`, style.bad);
+  add(badFiles, `${counted(badFiles, 'file')} ${PHRASES.withErrors}`, style.bad);
   const pinned = summary.seeds?.pinned ?? 0;
   add(pinned, `${counted(pinned, 'test')} with a \`seed\` line ran once`, style.remark);
   add(notRun, `${grouped(notRun)} not run`, style.remark);
-  add(filesNotReached, `${counted(filesNotReached, 'file')} not reached`, style.remark);
+  add(filesNotReached, `${counted(filesNotReached, 'file')} ${PHRASES.notReached}`, style.remark);
   if (summary.interrupted) parts.push({ text: 'interrupted', mark: style.remark });
   const isSame = different === 0 && verdicts.broken === 0 && !summary.interrupted;
   if (summary.runTwice && isSame) {

@@ -1,63 +1,72 @@
-// Fits a Markdown report into the summary of a step. GitHub drops the whole summary if it passes 1 MiB.
+// Fits a Markdown report into a GitHub step summary. GitHub drops a summary that exceeds 1 MiB.
 
 import { counted, PLAIN } from '../../../sim/view/index.ts';
 import type { Host } from '../../system/host.ts';
 import { inert } from '../../system/inert.ts';
-import { type Account, accountLines } from './account.ts';
+import { type ResultCaveats, caveatLines } from './account.ts';
 import { commonCauseLines } from './common-cause.ts';
-import { riseBlocks, staleIn } from './known-lines.ts';
+import { tooFrequentBugBlocks, staleCasesIn } from './known-lines.ts';
 import { code, escaped, fenced } from './markdown-text.ts';
-import { commandLabel, warningParts, warningText } from './warnings.ts';
+import { commandLabel, warningGroups, warningText } from './warnings.ts';
 
 const SUMMARY_BYTES_MAX = 1024 * 1024;
-/** A report takes this share of the room that is left, because a step may append many. */
-const SHARE = 1 / 32;
-/** For the folded list's own lines, and the note on what was cut. */
+/** The fraction of the remaining space that one report may use, because a step may append many. */
+const SPACE_FRACTION_PER_REPORT = 1 / 32;
+/** Bytes reserved for the frame of the collapsed list, and for the note on what was cut. */
 const FRAME_BYTES = 400;
 
-/** `title` and `blocks` are Markdown. A block is kept or cut as a whole. */
-interface Page {
+/**
+ * The content of a GitHub step summary. `title` and `blocks` are Markdown, and a block is kept or
+ * cut as a whole.
+ */
+interface StepSummaryContent {
   readonly title: string;
   readonly blocks: readonly string[];
-  readonly account: Account;
+  readonly account: ResultCaveats;
 }
 
-/** The title and the counts are never cut. */
-export function summaryPage({ title, blocks: own, account }: Page, host: Host): string {
+/** Renders a page, and drops the blocks that do not fit. The title and the counts are never cut. */
+export function summaryPage(
+  { title, blocks: own, account }: StepSummaryContent,
+  host: Host,
+): string {
   const blocks = [
     ...causeBlocks(account),
     ...own,
-    ...riseBlocks(account.knownFindings).flatMap((lines) => ['', fenced(lines)]),
+    ...tooFrequentBugBlocks(account.knownFindings).flatMap((lines) => ['', fenced(lines)]),
     ...warningBlocks(account),
   ];
   const heading = `### ${title}`;
   const left = SUMMARY_BYTES_MAX - (host.summaryBytes?.() ?? 0);
-  let room = left * SHARE - FRAME_BYTES - bytesOf(heading);
+  let room = left * SPACE_FRACTION_PER_REPORT - FRAME_BYTES - bytesOf(heading);
   const fits = (block: string): boolean => {
     const bytes = bytesOf(block);
     if (bytes > room) return false;
     room -= bytes;
     return true;
   };
-  const items = accountLines(account).map((line) => `- ${escaped(line)}`);
+  const items = caveatLines(account).map((line) => `- ${escaped(line)}`);
   const keptBlocks = blocks.filter(fits);
   const keptItems = items.filter(fits);
   const lines = [
     heading,
     ...keptBlocks,
     ...cutNote(linesIn(blocks) - linesIn(keptBlocks), items.length - keptItems.length),
-    ...(items.length === 0 ? [] : folded(account, keptItems)),
+    ...(items.length === 0 ? [] : collapsedCaveats(account, keptItems)),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function causeBlocks({ commonCause }: Account): string[] {
+function causeBlocks({ commonCause }: ResultCaveats): string[] {
   return commonCause === undefined ? [] : ['', fenced(commonCauseLines(commonCause, PLAIN, 120))];
 }
 
-/** Folded, so that each part takes one line of the page, which names its rules. */
-function warningBlocks({ ruleWarnings }: Account): string[] {
-  return warningParts(ruleWarnings).map(({ title, warnings }) =>
+/**
+ * Returns a collapsed `<details>` block for each group of warnings. Its one visible line names the
+ * rules that warned.
+ */
+function warningBlocks({ ruleWarnings }: ResultCaveats): string[] {
+  return warningGroups(ruleWarnings).map(({ title, warnings }) =>
     [
       '',
       `<details><summary>⚠ ${title}: ${escaped(warnings.map(({ rule }) => rule).join(', '))}</summary>`,
@@ -81,10 +90,10 @@ function cutNote(results: number, items: number): string[] {
   return ['', `> Cut for GitHub's limit of 1 MiB: ${cut}. \`--reporter text\` prints all.`];
 }
 
-/** What was not tested and what is known, so that it takes one line of the page. */
-function folded(account: Account, items: readonly string[]): string[] {
+/** Collapses the list of gaps, waivers and known bugs under one line of counts. */
+function collapsedCaveats(account: ResultCaveats, items: readonly string[]): string[] {
   const { gaps, waivers = [], knownFindings: known } = account;
-  const stale = known ? staleIn(known) : [];
+  const stale = known ? staleCasesIn(known) : [];
   const fixed = known?.fixed?.filter(({ remaining }) => remaining === 0) ?? [];
   const parts = [
     ...(waivers.length === 0 ? [] : [`${counted(waivers.length, 'waiver')} used`]),
@@ -98,7 +107,7 @@ function folded(account: Account, items: readonly string[]): string[] {
   return ['', `<details><summary>${parts.join(', ')}</summary>`, '', ...items, '', '</details>'];
 }
 
-/** As it is written, with its line end. */
+/** The size of a block as it will be written, including its line ending. */
 function bytesOf(block: string): number {
   return Buffer.byteLength(inert(block)) + 1;
 }

@@ -1,17 +1,17 @@
-// TAP: test points as they come, the plan at the end. Version 13, because `prove` fails every run that
-// names version 14. Source: testanything.org.
+// The TAP reporter: test points as they finish, and the plan at the end. It declares version 13,
+// because `prove` fails every run that declares version 14. Source: testanything.org.
 
 import { pathLines } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
 import type { Output } from '../../system/host.ts';
 import { jsonEscape } from '../../system/inert.ts';
 import { printable, raftName, traceCommandLine } from '../../../sim/view/index.ts';
-import { accountSentences } from './account.ts';
-import { inconclusiveText, isUndecided, tooManyInconclusive } from './inconclusive.ts';
+import { caveatSentences } from './account.ts';
+import { inconclusiveText, countsAsInconclusive, tooManyInconclusive } from './inconclusive.ts';
 import {
-  acceptedText,
-  type Diagnosed,
-  isAccepted,
+  knownBugText,
+  type FileWithDiagnostics,
+  failedOnlyByKnownBug,
   isFailure,
   type Reporter,
   type RunHeader,
@@ -19,10 +19,9 @@ import {
   type TestOutcome,
 } from './reporter.ts';
 
-/** A value in a diagnostic block. Several lines are a list. */
+/** A value in a test point's YAML block. An array becomes a YAML list. */
 type Fact = string | number | readonly string[];
 
-/** TAP on an output. */
 export class TapReporter implements Reporter {
   private readonly out: Output;
   private count = 0;
@@ -41,7 +40,7 @@ export class TapReporter implements Reporter {
     this.point(false, file, { message: problem, verdict: 'unreadable' });
   }
 
-  diagnosed(parsed: Diagnosed): void {
+  diagnosed(parsed: FileWithDiagnostics): void {
     for (const { severity, file, span, message, code } of parsed.diagnostics) {
       if (severity === 'error') {
         this.point(false, `${file}:${span.line}:${span.column}`, {
@@ -56,7 +55,7 @@ export class TapReporter implements Reporter {
   }
 
   traced(): void {
-    // A trace is no part of TAP.
+    // TAP has no place for traces.
   }
 
   tested(outcome: TestOutcome): void {
@@ -69,17 +68,17 @@ export class TapReporter implements Reporter {
       return;
     }
     const inconclusive = inconclusiveText(outcome);
-    if (inconclusive !== undefined && isUndecided(outcome)) {
+    if (inconclusive !== undefined && countsAsInconclusive(outcome)) {
       this.count += 1;
       this.write(
         `ok ${this.count} - ${escaped(name)} # SKIP inconclusive: ${escaped(inconclusive)}`,
       );
       return;
     }
-    if (isAccepted(outcome)) {
+    if (failedOnlyByKnownBug(outcome)) {
       this.count += 1;
       this.write(
-        `not ok ${this.count} - ${escaped(name)} # TODO ${escaped(acceptedText(outcome))}`,
+        `not ok ${this.count} - ${escaped(name)} # TODO ${escaped(knownBugText(outcome))}`,
       );
       return;
     }
@@ -116,8 +115,8 @@ export class TapReporter implements Reporter {
   end(summary: RunSummary): void {
     const tooMany = tooManyInconclusive(summary.suite);
     if (tooMany !== undefined) this.point(false, 'the suite', { message: tooMany });
-    for (const line of accountSentences(summary)) this.write(`# ${escaped(line)}`);
-    // With a plan, the run would count as complete.
+    for (const line of caveatSentences(summary)) this.write(`# ${escaped(line)}`);
+    // Bail out instead of writing a plan, which would make the run count as complete.
     if (summary.interrupted) this.write('Bail out! interrupted');
     else if (summary.status !== EXIT.ok && !this.hasFailed) {
       this.write('Bail out! the command could not do its job; standard error says why');
@@ -144,19 +143,24 @@ export class TapReporter implements Reporter {
   }
 }
 
-/** A JSON string is a YAML string. JSON escapes only some of the control characters. */
+/** Formats a YAML scalar as JSON, and escapes the control characters that JSON leaves alone. */
 function scalar(value: string | number): string {
   return JSON.stringify(value).replace(/[^ -~]/gu, (character) =>
     printable(character) === character ? character : jsonEscape(character),
   );
 }
 
-/** `prove` takes an item for a table if its first or second word is followed by a colon. */
+/**
+ * Formats a YAML list item. `prove` reads an item as a mapping if a colon follows its first or
+ * second word, so that colon is escaped.
+ */
 function item(text: string): string {
   return scalar(text).replace(/^(\S*\s*):(?=\s)/, '$1\\u003a');
 }
 
-/** `#` would start a directive, and a line ending a new line. */
+/**
+ * Escapes a text for a TAP line, in which `#` would start a directive and a newline would end it.
+ */
 function escaped(text: string): string {
   return printable(text.replace(/[\r\n]+/g, ' ')).replace(/[\\#]/g, '\\$&');
 }

@@ -1,26 +1,27 @@
-// The line of a test that passed or was interrupted, in a report for people.
+// The text report's line for a test that passed or was interrupted.
 
 import { cellsOf } from '../../../sim/index.ts';
 import { hardWrapped, counted, grouped, printable, type Style } from '../../../sim/view/index.ts';
+import { isMissedAim } from './account.ts';
 import type { TestOutcome } from './reporter.ts';
 
-/** Columns from which the hash is shown. */
-const HASH_FROM = 120;
-/** Columns from which ticks and seed are shown. */
-const FACTS_FROM = 60;
+/** The smallest terminal width at which the hash is shown. */
+const HASH_WIDTH_MIN = 120;
+/** The smallest terminal width at which the ticks and the seed are shown. */
+const FACTS_WIDTH_MIN = 60;
 
 /**
- * The line, or several where the terminal has few columns. The test's name is what people look for, so it is never
- * cut: first the hash is left out, then ticks and seed and the file's folders, and a name that is still too long
- * goes on below.
+ * Formats a test's line, or several lines on a narrow terminal. The test's name is never cut. First
+ * the hash is dropped, then the ticks, the seed and the file's folders, and then the name wraps.
  */
 export function testLines(outcome: TestOutcome, style: Style, width: number): string[] {
   const { result } = outcome;
   const isBad = result.verdict !== 'passed';
-  const [paint, mark] = isBad ? [style.remark, '-'] : [style.good, '✓'];
+  const aim = !isBad && result.gaps?.some(isMissedAim) === true ? ' (missed its aim)' : '';
+  const [paint, mark] = isBad ? [style.remark, '-'] : [aim ? style.remark : style.good, '✓'];
   const facts = factsOf(outcome, width);
   const file = printable(result.file);
-  const name = printable(`${isBad ? `${result.verdict}: ` : ''}${result.test}`);
+  const name = printable(`${isBad ? `${result.verdict}: ` : ''}${result.test}${aim}`);
   const room = width - cellsOf(`${mark} ${facts}`);
   const label = `${file}  ${name}`;
   const shown =
@@ -34,12 +35,14 @@ export function testLines(outcome: TestOutcome, style: Style, width: number): st
   ];
 }
 
-/** Columns of the same width for all tests, with what parts them from the name; empty without room. */
+/**
+ * The fixed-width columns before the test's name, with their padding. Empty on a narrow terminal.
+ */
 function factsOf({ result, seeds }: TestOutcome, width: number): string {
-  if (width < FACTS_FROM) return '';
+  if (width < FACTS_WIDTH_MIN) return '';
   if (seeds !== undefined && result.failure === undefined)
     return `${counted(seeds.passed, 'seed').padStart(12)}  `;
   const ticks = `${grouped(result.ticks).padStart(6)} ticks`;
-  const hash = width < HASH_FROM ? '' : `${result.hash}  `;
+  const hash = width < HASH_WIDTH_MIN ? '' : `${result.hash}  `;
   return `${ticks}  seed ${printable(result.seed).padEnd(2)}  ${hash}`;
 }

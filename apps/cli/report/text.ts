@@ -1,4 +1,4 @@
-// The report for people: a line per test as it ends, what went wrong below it, and a summary.
+// The text report: a line per test as it ends, the details of each failure, and a summary.
 
 import { randomActivityLine, type TestResult } from '../../../dsl/index.ts';
 import {
@@ -31,12 +31,12 @@ import {
 } from '../../../sim/view/index.ts';
 import type { TraceForm } from '../run/options.ts';
 import {
-  accountLines,
-  briefAccountLines,
+  caveatLines,
+  briefCaveatLines,
   exemptionLines,
   isMissedAim,
-  isWholeTest,
-  lastingGaps,
+  isSkippedTestGap,
+  gapsForSummary,
   nextStepLine,
 } from './account.ts';
 import { wrappedLine } from './known-lines.ts';
@@ -49,11 +49,12 @@ import {
   renderRepeats,
   reportLook,
 } from './failure.ts';
-import { isUndecided } from './inconclusive.ts';
+import { countsAsInconclusive } from './inconclusive.ts';
+import { PHRASES } from './phrases.ts';
 import {
-  acceptedText,
-  type Diagnosed,
-  isAccepted,
+  knownBugText,
+  type FileWithDiagnostics,
+  failedOnlyByKnownBug,
   type Reporter,
   type RunHeader,
   runKeyOf,
@@ -61,19 +62,18 @@ import {
   type TestOutcome,
 } from './reporter.ts';
 import { isShippedListNote } from './option-notes.ts';
-import { sweepLines } from './shrunk.ts';
+import { seedRangeFailureLines } from './shrunk.ts';
 import { suiteLines } from './suite.ts';
 import { summaryLines } from './summary-line.ts';
 import { testLines } from './test-line.ts';
 import { warningLines } from './warnings.ts';
 import { stageLines } from './suggested-stage.ts';
 
-/** What `createTextReporter` needs. */
 export interface TextReporterOptions {
   readonly out: Output;
   readonly style: Style;
   readonly engine: Engine;
-  /** How traces are drawn; what fits best without it. */
+  /** How traces are drawn. The default is columns on a terminal, and otherwise lines. */
   readonly traceForm?: TraceForm | undefined;
   /** Whether the summary lists the rules. */
   readonly coverage?: boolean | undefined;
@@ -84,35 +84,43 @@ export interface TextReporterOptions {
 const LATER_FAILURES =
   'One bug often breaks several rules, so fix the failure above before those below. --verbose has their whole reports.';
 
-/** The notes that only `--verbose` shows, because they do not lead to a bug. */
-const BOOKKEEPING = /^(?:this run has these settings and host behaviours|the run is saved as)/;
+/** Matches the notes that only `--verbose` shows, because they do not help to find a bug. */
+const VERBOSE_ONLY_NOTE =
+  /^(?:this run has these settings and host behaviours|the run is saved as)/;
 
-/** The note that the summary gives once for all tests. */
-const LOOSE_MATCH = /^only the signature matched/;
+/**
+ * Matches a test's note about an inexact match with a known bug. The summary counts these instead.
+ */
+const INEXACT_MATCH_NOTE = /^only the signature matched/;
 
 /** More unchecked properties than this are only counted. */
-const UNCHECKED_NAMED = 5;
+const UNCHECKED_NAMED_MAX = 5;
 
-/** The report for people. */
 export class TextReporter implements Reporter {
   private readonly options: TextReporterOptions;
   private readonly failed: TestOutcome[] = [];
   private readonly skipped: TestResult[] = [];
   private implementation: Implementation | undefined;
   private tests = 0;
-  /** Whether the last line is empty. */
-  private spaced = false;
-  /** Whether the last line is a report's, so that all but its cause follows after an empty line. */
+  /** Whether the last printed line is empty. */
+  private endsInBlankLine = false;
+  /**
+   * Whether the last thing printed was a failure's report. Only that failure's cause may follow it
+   * without an empty line.
+   */
   private endsInReport = false;
   private matchedLoosely = 0;
   private hasLater = false;
-  /** How often something was printed. */
+  /** The number of `print` calls so far, which shows whether anything followed a given report. */
   private printed = 0;
-  /** For each failure that was reported before its search: `printed` at that time. */
+  /**
+   * For each failure that was reported before its cause search: the value of `printed` at that
+   * time.
+   */
   private readonly unexplained = new Map<string, number>();
   private seed = '';
   private raft = '';
-  /** The test whose trace is being drawn, and how. */
+  /** The test whose trace is being drawn. `drawing` is its renderer. */
   private drawn: TraceStart | undefined;
   private drawing: TraceDrawing | undefined;
 
@@ -127,7 +135,7 @@ export class TextReporter implements Reporter {
     if (header.implementation !== undefined) {
       const unchecked = uncheckedProperties(header.implementation).map(({ name }) => name);
       const names =
-        unchecked.length > UNCHECKED_NAMED
+        unchecked.length > UNCHECKED_NAMED_MAX
           ? `${unchecked.length} of ${PROPERTIES.length} properties`
           : unchecked.join(', ');
       const rest =
@@ -145,7 +153,7 @@ export class TextReporter implements Reporter {
     this.print(lines.map((line) => line.replace(/^error:/, bad)));
   }
 
-  diagnosed(parsed: Diagnosed, refusals: readonly string[]): void {
+  diagnosed(parsed: FileWithDiagnostics, refusals: readonly string[]): void {
     this.print(diagnosticLines(parsed, refusals, { ...this.options, width: this.width }));
   }
 
@@ -164,7 +172,9 @@ export class TextReporter implements Reporter {
     this.print(this.drawing?.take(events) ?? []);
   }
 
-  /** The whole report has the findings of the search in their places, so it waits for them. */
+  /**
+   * Reports a failure before its cause search. A verbose report includes the cause, so it waits.
+   */
   failing(outcome: TestOutcome): void {
     if (this.options.verbose === true) return;
     this.report(outcome);
@@ -180,31 +190,35 @@ export class TextReporter implements Reporter {
     if (result.skipped !== undefined) this.skipped.push(result);
     const isReported = printedAt !== undefined || (!result.skipped && this.report(outcome));
     this.tests += 1;
-    if (!verbose && result.notes.some((note) => LOOSE_MATCH.test(note))) this.matchedLoosely += 1;
+    if (!verbose && result.notes.some((note) => INEXACT_MATCH_NOTE.test(note)))
+      this.matchedLoosely += 1;
     if (!isReported) return;
-    if (!isAccepted(outcome)) this.failed.push(outcome);
+    if (!failedOnlyByKnownBug(outcome)) this.failed.push(outcome);
     const look = reportLook(out, style);
     const found = verbose || !result.failure ? [] : causeLines(result.failure, replay, look);
     if (found.length > 0) {
       const isApart = printedAt !== undefined && printedAt !== this.printed;
       const place = printable(`${result.file}:${result.line}  ${result.test}`);
       if (isApart)
-        this.print([...(this.spaced ? [] : ['']), ...wrappedWithHangingIndent(place, this.width)]);
+        this.print([
+          ...(this.endsInBlankLine ? [] : ['']),
+          ...wrappedWithHangingIndent(place, this.width),
+        ]);
       this.endsInReport = false;
       this.print(found);
       this.endsInReport = true;
     }
-    this.print(indented(sweepLines(outcome, this.width - 2)));
+    this.print(indented(seedRangeFailureLines(outcome, this.width - 2)));
   }
 
-  /** Failures like one that has been reported. They are only counted, and named in the summary. */
+  /** Lists failures of the same kind as `first`, which was already reported in full. */
   repeated(first: TestOutcome, sameCause: readonly TestOutcome[]): void {
     const { style, out } = this.options;
     this.tests += sameCause.length;
     const at = this.failed.findIndex((one) => runKeyOf(one) === runKeyOf(first));
     if (at >= 0) this.failed[at] = { ...first, sameCause };
     const lines = renderRepeats({ ...first, sameCause }, reportLook(out, style));
-    this.print([...(this.spaced ? [] : ['']), ...lines, '']);
+    this.print([...(this.endsInBlankLine ? [] : ['']), ...lines, '']);
   }
 
   /** Prints a test's line or its report. Returns whether it was the report of a failure. */
@@ -215,17 +229,17 @@ export class TextReporter implements Reporter {
     this.print(this.drawing?.flush() ?? []);
     const isTraced = this.drawing !== undefined;
     this.drawing = undefined;
-    if (isUndecided(outcome)) {
+    if (countsAsInconclusive(outcome)) {
       const lines = renderInconclusive(outcome, look);
-      this.print([...(this.spaced || isFirst ? [] : ['']), ...lines, '']);
+      this.print([...(this.endsInBlankLine || isFirst ? [] : ['']), ...lines, '']);
       return false;
     }
     const columns = sentenceWidth(out);
     const details = outputLines(outcome.result, this.width - 4);
-    const random = randomLineOf(outcome);
+    const random = randomRunSummaryLine(outcome);
     if (random !== undefined) details.push(...wrappedWithHangingIndent(random, columns - 4));
     for (const note of outcome.result.notes) {
-      if (!verbose && (BOOKKEEPING.test(note) || LOOSE_MATCH.test(note))) continue;
+      if (!verbose && (VERBOSE_ONLY_NOTE.test(note) || INEXACT_MATCH_NOTE.test(note))) continue;
       details.push(
         ...wrappedWithHangingIndent(`note: ${printable(note)}`, columns - 4).map(style.remark),
       );
@@ -233,27 +247,27 @@ export class TextReporter implements Reporter {
     for (const note of ruleNotesOf(outcome, this.implementation, verbose))
       details.push(...wrappedWithHangingIndent(printable(note), columns - 4).map(style.remark));
     if (outcome.path !== undefined) details.push(...requestLines(outcome.path, columns - 6, style));
-    const isKnown = isAccepted(outcome);
+    const isKnown = failedOnlyByKnownBug(outcome);
     const known = isKnown
-      ? [acceptedText(outcome)]
+      ? [knownBugText(outcome)]
       : ((verbose || outcome.result.failure ? outcome.known?.reasons : undefined) ?? []).map(
-          (reason) => `went on past a known bug: ${reason}`,
+          (reason) => `${PHRASES.pastKnownBug}: ${reason}`,
         );
     details.push(
       ...known.flatMap((text) => wrappedWithHangingIndent(printable(text), columns - 4)),
     );
     const report = isKnown && !isTraced ? [] : renderFailure(outcome, look, details);
     if (report.length > 0) {
-      this.print([...(this.spaced || isFirst ? [] : ['']), ...report]);
+      this.print([...(this.endsInBlankLine || isFirst ? [] : ['']), ...report]);
       this.endsInReport = true;
     } else if (outcome.suite === undefined || isTraced || outcome.path !== undefined) {
-      // The summary of the suite counts the others.
+      // `suite` prints no line for its remaining tests, because its summary counts them.
       this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
     }
     return report.length > 0;
   }
 
-  /** A new kind of failure after a server's first, in a few lines. */
+  /** Reports briefly a new kind of failure that comes after a server's first failure. */
   later(outcome: TestOutcome): void {
     const { style, out, verbose = false } = this.options;
     if (verbose) return this.tested(outcome);
@@ -264,17 +278,18 @@ export class TextReporter implements Reporter {
   }
 
   end(summary: RunSummary): void {
-    // The command was mistaken, which its error explains.
+    // After a usage error with no test run, print no summary: the error message says it all.
     if (this.tests + summary.badFiles === 0 && summary.status === EXIT.usage) return;
     const { style, verbose = false } = this.options;
-    const lines: string[] = this.spaced ? [] : [''];
+    const lines: string[] = this.endsInBlankLine ? [] : [''];
     const { suite, rules } = summary;
     if (this.options.coverage === true && rules !== undefined)
       lines.push(...renderRuleCoverage(rules, { width: this.width, style }), '');
     if (suite === undefined || verbose) lines.push(...this.skipLines());
-    // Skipped tests have a list of their own, and so have the suite's missed aims.
-    const gaps = lastingGaps(summary.gaps).filter(
-      (gap) => !isWholeTest(gap) && (suite === undefined || !isMissedAim(gap)),
+    // Leave out skipped tests, and suite tests that did not reach their intended state, because
+    // both have lists of their own.
+    const gaps = gapsForSummary(summary.gaps).filter(
+      (gap) => !isSkippedTestGap(gap) && (suite === undefined || !isMissedAim(gap)),
     );
     const listed = summary.commonCause?.rule && summary.optionNotes?.find(isShippedListNote);
     const optionNotes = [
@@ -287,8 +302,8 @@ export class TextReporter implements Reporter {
     ];
     const told = { ...summary, gaps, optionNotes, nextStep: undefined };
     const account = verbose
-      ? [...exemptionLines(summary), ...accountLines(told)]
-      : briefAccountLines(told);
+      ? [...exemptionLines(summary), ...caveatLines(told)]
+      : briefCaveatLines(told);
     if (account.length > 0)
       lines.push(...account.flatMap((line) => wrappedLine(line, this.width)), '');
     if (suite !== undefined) lines.push(...suiteLines(suite, style, this.width, verbose));
@@ -356,7 +371,7 @@ export class TextReporter implements Reporter {
     ];
   }
 
-  /** Letters that a line may have. */
+  /** The maximum line width, in characters. */
   private get width(): number {
     return lineWidth(this.options.out);
   }
@@ -366,19 +381,25 @@ export class TextReporter implements Reporter {
     const space = this.endsInReport && lines[0] !== '' ? '\n' : '';
     this.options.out.write(`${space}${lines.join('\n')}\n`);
     this.endsInReport = false;
-    this.spaced = lines.at(-1) === '';
+    this.endsInBlankLine = lines.at(-1) === '';
     this.printed += 1;
   }
 }
 
-/** A replay has no such line, and neither has a sweep that passed, whose result is of one seed. */
-function randomLineOf({ result, replay, seeds }: TestOutcome): string | undefined {
+/**
+ * The line that sums up a run's random faults and operations. It is omitted for a replay, and for a
+ * `--seeds` range that passed, whose result is that of only one seed.
+ */
+function randomRunSummaryLine({ result, replay, seeds }: TestOutcome): string | undefined {
   const isOfManyRuns = seeds !== undefined && seeds.last > seeds.first && !result.failure;
   if (result.random === undefined || replay.ticket !== undefined || isOfManyRuns) return undefined;
   return randomActivityLine(result.random);
 }
 
-/** Of a test that passed, only the names, because the summary tells about each rule. A replay has no summary. */
+/**
+ * Notes on the rules that warned in a test. A passed test gets only their names, because the
+ * summary has the details. A replay has no summary, so it gets the full notes.
+ */
 function ruleNotesOf(
   { result, replay }: TestOutcome,
   about: Implementation | undefined,
@@ -390,7 +411,7 @@ function ruleNotesOf(
   return rules === undefined ? [] : [`warned: ${rules.join(', ')}`];
 }
 
-/** The path of the request that was to be followed. */
+/** The lines that show what happened to the request named by `--request`. */
 function requestLines(path: RequestPath, room: number, style: Style): string[] {
   const lines = renderPath(path, room, style);
   return lines.length > 0
@@ -406,7 +427,7 @@ function outputLines(result: TestResult, width: number): string[] {
 
 /** All diagnostics of a file, with an empty line after each. */
 export function diagnosticLines(
-  parsed: Diagnosed,
+  parsed: FileWithDiagnostics,
   refusals: readonly string[],
   options: Pick<TextReporterOptions, 'engine' | 'style'> & { readonly width: number },
 ): string[] {
@@ -425,16 +446,19 @@ export function diagnosticLines(
 
 /** Draws the events of one test as they come. */
 interface TraceDrawing {
-  /** The lines that are complete. */
+  /** Adds events, and returns the lines that are now complete. */
   take(events: readonly TraceEvent[]): string[];
-  /** The remaining lines, at the end. */
+  /** Returns the remaining lines when the test has ended. */
   flush(): string[];
 }
 
-/** Narrower lines are not indented. */
-const INDENT_FROM = 60;
+/** The smallest output width at which trace lines are indented. */
+const INDENT_WIDTH_MIN = 60;
 
-/** The drawing for an output. */
+/**
+ * Chooses how to draw a trace: as `form` says, or else as columns on a terminal and lines
+ * elsewhere.
+ */
 function traceDrawing(
   { nodes, learners }: TraceStart,
   form: TraceForm | undefined,
@@ -447,7 +471,7 @@ function traceDrawing(
 }
 
 function linesOf(width: number, style: Style): TraceDrawing {
-  const indent = width < INDENT_FROM ? '' : '    ';
+  const indent = width < INDENT_WIDTH_MIN ? '' : '    ';
   const stream = new EventStream(style, width - indent.length);
   return {
     take: (events) =>

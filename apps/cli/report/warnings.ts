@@ -1,4 +1,5 @@
-// Rules that broke without failing a run, each once for all runs. Those that guard safety come first.
+// Rule warnings: violations that did not fail a run. Each rule is reported once for all runs, and
+// the rules that guard safety come first.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { isFailingEvidence, type RuleWarning, waiverProblem } from '../../../sim/index.ts';
@@ -15,19 +16,22 @@ import {
 /** A rule, how many runs it warned in, and one of them as an example. */
 export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
   readonly runs: number;
-  /** The number of the example. */
+  /** The number of the example run. */
   readonly index: number;
-  /** The rules that would fail the example first. */
+  /**
+   * The rules that warned before this one in the example run. They must be waived to make that run
+   * fail by this rule.
+   */
   readonly after: readonly string[];
 }
 
-/** What a summary says about such a rule. */
+/** A rule's warning as a summary shows it. */
 export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
-  /** Makes the example fail by this rule. With `onlyWarns`, it repeats the example. */
+  /** A command that makes the example fail by this rule or, with `onlyWarns`, just repeats it. */
   readonly command: string;
 }
 
-/** The warnings of the run with a number. Those of a skipped one do not count. */
+/** The warnings of run number `index`, each with a count of 1. A skipped run has none. */
 export function countedWarnings(result: TestResult, index: number): CountedWarning[] {
   const warnings = result.skipped === undefined ? (result.warnings ?? []) : [];
   return warnings.map(({ tick: _tick, ...warning }, at) => {
@@ -41,7 +45,10 @@ export function countedWarnings(result: TestResult, index: number): CountedWarni
   });
 }
 
-/** Each rule once, with its plainest example. The result does not depend on how the runs were grouped. */
+/**
+ * Merges warnings by rule, keeping the example that needs the fewest waivers. The result does not
+ * depend on how the runs were batched.
+ */
 export function joinedWarnings<Counted extends CountedWarning>(all: readonly Counted[]): Counted[] {
   const joined = new Map<string, Counted>();
   for (const warning of all.toSorted(
@@ -58,7 +65,7 @@ export function joinedWarnings<Counted extends CountedWarning>(all: readonly Cou
   );
 }
 
-/** `replay` repeats the example. */
+/** Adds the command that reproduces a warning. `replay` identifies the example run. */
 export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarning {
   const { property, rule, evidence, guardsSafety, message, runs, after, onlyWarns } = warning;
   const shown = { property, rule, evidence, guardsSafety, message, runs };
@@ -71,8 +78,11 @@ export function shownWarning(warning: CountedWarning, replay: Replay): ShownWarn
   return { ...shown, command };
 }
 
-/** The warnings that guard safety, the others that can fail, and the rest, each with a title. Leaves out an empty part. */
-export function warningParts(all: readonly ShownWarning[] = []) {
+/**
+ * Splits warnings into titled groups: rules that guard safety, other rules that can fail a run, and
+ * rules that only warn. Empty groups are left out.
+ */
+export function warningGroups(all: readonly ShownWarning[] = []) {
   const safety = all.filter(({ guardsSafety }) => guardsSafety);
   const others = all.filter(({ guardsSafety, onlyWarns }) => !guardsSafety && !onlyWarns);
   const rest = all.filter(({ guardsSafety, onlyWarns }) => !guardsSafety && onlyWarns);
@@ -87,13 +97,13 @@ export function warningText({ rule, evidence, runs, message }: ShownWarning): st
   return `${rule} (${evidence}) in ${counted(runs, 'run')}: ${message}`;
 }
 
-/** For people, with an empty line after each part. */
+/** The warnings for the text report, with an empty line after each group. */
 export function warningLines(
   all: readonly ShownWarning[] | undefined,
   style: Style,
   width: number,
 ): string[] {
-  return warningParts(all).flatMap(({ title, warnings }) => [
+  return warningGroups(all).flatMap(({ title, warnings }) => [
     ...wrappedWithHangingIndent(
       `${title}, each with a command ${warnings[0].onlyWarns ? 'that shows it' : 'that makes it fail'}:`,
       width,
@@ -108,7 +118,7 @@ export function warningLines(
   ]);
 }
 
-/** One sentence for each, for reports that have no sections. */
+/** One sentence per warning, for reports that have no sections. */
 export function warningSentences(all: readonly ShownWarning[] = []): string[] {
   return all.map(
     (warning) =>
@@ -116,7 +126,7 @@ export function warningSentences(all: readonly ShownWarning[] = []): string[] {
   );
 }
 
-/** What its command is for. */
+/** The words that introduce a warning's command. */
 export function commandLabel({ onlyWarns }: ShownWarning): string {
   return onlyWarns ? 'to see it' : 'to make it fail';
 }

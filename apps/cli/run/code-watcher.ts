@@ -1,5 +1,6 @@
-// `--watch`: follows the project file and the adapter's code. An event is only a reason to look: the files decide whether
-// something has changed, so what a build writes starts no run.
+// `--watch`: watches the project file and the adapter's code. A file system event only triggers a
+// comparison of the watched files' sizes and times, so the other files that a build writes start no
+// run.
 
 import { dirname, resolve, sep } from 'node:path';
 import { isDynamicPattern } from 'tinyglobby';
@@ -7,20 +8,22 @@ import type { TestTargetOptions } from '../../../sim/view/index.ts';
 import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/code/checksums.ts';
 import { librariesIn, sourcePathsOf } from '../../system/code/code.ts';
 import { filesAmong, programsIn } from '../../system/code/named-files.ts';
-import { exclusionsIn, inclusionsIn, NO_SOURCES } from '../../system/code/sources.ts';
+import { exclusionsIn, inclusionsIn, SKIPPED_FOLDERS } from '../../system/code/sources.ts';
 import { isWithin } from '../../system/code/tree.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
-import { nearestExisting, PlaceWatcher, type WatchListener } from './place-watcher.ts';
+import { nearestExisting, PathWatcher, type WatchListener } from './place-watcher.ts';
 
-/** Where the files of a pattern can be. */
-interface Place {
-  /** The absolute path of its start, up to the first wildcard. */
+/** The directory tree in which the files of a glob pattern can be. */
+interface PatternTree {
+  /** The absolute path of the pattern's fixed prefix, up to its first wildcard. */
   readonly root: string;
-  /** Levels below that. */
+  /** How many levels below `root` the pattern reaches. */
   readonly depth: number;
-  /** Whether it names a hidden folder, or one such as node_modules. */
+  /**
+   * Whether to enter hidden folders and those such as node_modules, because the pattern names one.
+   */
   readonly entersAll: boolean;
-  /** Names that `sources` leaves out everywhere. */
+  /** Folder names that `sources` excludes at every level. */
   readonly skipped?: readonly string[];
 }
 
@@ -29,10 +32,13 @@ export class CodeWatcher {
   private readonly projectFile: readonly string[];
   private readonly onChange: (file: string) => void;
   private tested: TestTargetOptions = {};
-  /** Without a build of ours, the user makes them. */
+  /** The programs in the adapter's command. They are watched only if the project has no `build`. */
   private programs: readonly string[] = [];
-  private readonly watcher: PlaceWatcher;
-  /** Undefined while a run is being prepared. */
+  private readonly watcher: PathWatcher;
+  /**
+   * The size and time of each watched file at the last comparison. Undefined while a run is being
+   * prepared.
+   */
   private stamps: Checksums | undefined;
   private projectStamp: Checksums = {};
 
@@ -40,23 +46,26 @@ export class CodeWatcher {
     this.folder = folder;
     this.projectFile = readsProjectFile ? [PROJECT_FILE] : [];
     this.onChange = onChange;
-    this.watcher = new PlaceWatcher(() => this.compare(), onFailure);
+    this.watcher = new PathWatcher(() => this.compare(), onFailure);
   }
 
-  /** Before the project file is read. */
+  /** Stops reporting changes until `resume`. Call this before the project file is read. */
   pause(): void {
     this.stamps = undefined;
     this.projectStamp = stampsOf(this.projectFile, this.folder);
   }
 
-  /** Resolves when the code of what is tested is watched. Errors: a `UsageError` for the adapter's command. */
+  /**
+   * Starts watching the code of `tested`. Throws a `UsageError` if the adapter's command is
+   * invalid.
+   */
   async follow(tested: TestTargetOptions): Promise<void> {
     const { adapter, project } = tested;
     this.programs = adapter === undefined || project?.build ? [] : programsIn(adapter);
     this.tested = tested;
     const patterns = inclusionsIn(project?.sources ?? []).map(({ value }) => value);
     const files = [...this.projectFile, ...this.programs, ...this.programFiles()];
-    // Such a folder, as in `!**/target`, may hold thousands of files.
+    // Do not watch excluded folders, as in `!**/target`: they may hold thousands of files.
     const skipped = exclusionsIn(project?.sources ?? []).flatMap(
       (pattern) => /^\*\*\/([\w.-]+)(?:\/\*\*)?$/.exec(pattern)?.[1] ?? [],
     );
@@ -66,19 +75,19 @@ export class CodeWatcher {
       ),
     ];
     const places = [
-      ...patterns.map((pattern) => ({ ...placeOf(pattern, this.folder), skipped })),
+      ...patterns.map((pattern) => ({ ...treeOf(pattern, this.folder), skipped })),
       ...libraryFolders.map((root) => ({ root, depth: 1, entersAll: false })),
       ...files.map((file) => ({ root: resolve(this.folder, file), depth: 0, entersAll: true })),
     ];
-    // From the folder above, so that what is deleted and made again stays watched.
+    // Watch from the parent folder, so that a path that is deleted and recreated stays watched.
     const tops = places.map(({ root }) =>
       isWithin(this.folder, root) ? this.folder : nearestExisting(dirname(root)),
     );
-    const ignored = (path: string): boolean => !places.some((one) => mayHold(one, resolve(path)));
+    const ignored = (path: string): boolean => !places.some((one) => mayMatch(one, resolve(path)));
     await this.watcher.watch(tops, ignored, places);
   }
 
-  /** After the build. The project file may have changed since it was read. */
+  /** Reports changes again after the build, including any to the project file since `pause`. */
   resume(): void {
     this.stamps = { ...this.codeStamps(), ...this.projectStamp };
     this.compare();
@@ -106,24 +115,24 @@ export class CodeWatcher {
   }
 }
 
-function placeOf(pattern: string, folder: string): Place {
+function treeOf(pattern: string, folder: string): PatternTree {
   const parts = pattern.split('/');
   const first = parts.findIndex((part) => isDynamicPattern(part));
   const rest = first < 0 ? [] : parts.slice(first);
   const root = resolve(folder, first < 0 ? pattern : [...parts.slice(0, first), ''].join('/'));
-  // A pattern for a folder stands for all that is in it.
+  // A pattern without a file extension names a folder, and so matches everything in it.
   const isDeep = pattern.includes('**') || !/\.(\w+|\{[\w,]+\})$/.test(rest.at(-1) ?? '');
-  const entersAll = rest.some((part) => /(^|[{,])\./.test(part) || NO_SOURCES.includes(part));
+  const entersAll = rest.some((part) => /(^|[{,])\./.test(part) || SKIPPED_FOLDERS.includes(part));
   return { root, depth: isDeep ? Infinity : rest.length, entersAll };
 }
 
-/** Whether a path leads to a place, or may be one of its files. */
-function mayHold({ root, depth, entersAll, skipped = [] }: Place, path: string): boolean {
+/** Whether a path is an ancestor of the tree's root, or may be or contain one of its files. */
+function mayMatch({ root, depth, entersAll, skipped = [] }: PatternTree, path: string): boolean {
   if (isWithin(path, root)) return true;
   if (!isWithin(root, path)) return false;
   const below = path.slice(root.length).split(sep).filter(Boolean);
   if (below.length > depth || (below.length === depth && statsOf(path)?.isDirectory() === true))
     return false;
   if (below.some((name) => skipped.includes(name))) return false;
-  return entersAll || !below.some((name) => name.startsWith('.') || NO_SOURCES.includes(name));
+  return entersAll || !below.some((name) => name.startsWith('.') || SKIPPED_FOLDERS.includes(name));
 }

@@ -1,4 +1,5 @@
-// `whitewater run`: finds the files, opens the outputs, and runs the tests, once or whenever a file changes.
+// `whitewater run`: finds the files, opens the outputs, and runs the tests, either once or whenever
+// a file changes.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import { callSaver } from '../../system/adapter/calls.ts';
@@ -16,29 +17,36 @@ import {
   type TestTargetOptions,
   pickTargetOptions,
 } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import { explain } from '../mistakes.ts';
+import { commandLineWithOptions } from '../command-line.ts';
+import { printErrorForUser } from '../mistakes.ts';
 import { openFile, openReporter } from '../report/create.ts';
 import { cheapFirst } from '../suite/cheap-first.ts';
-import { explainsOnlyFirst } from '../suite/first-failure.ts';
+import { explainsOnlyFirstFailure } from '../suite/first-failure.ts';
 import { remembersFailures, withRememberedFailures } from '../suite/remembered-failures.ts';
 import { LastFailures } from './last-failures.ts';
 import type { RunOptions } from './options.ts';
-import { type RunEnd, runFiles } from './run.ts';
+import { type RunFilesResult, runFiles } from './run.ts';
 import { runInFreshThread } from './second-run.ts';
-import { drawnSeed } from './seed.ts';
+import { resolveSeedOption } from './seed.ts';
 import type { RunTools } from './tools.ts';
 import { requestOf } from './tracing.ts';
-import type { Watched } from './watch.ts';
+import type { WatchedCommand } from './watch.ts';
 
-/** `command` lets `--watch` read the project file again. */
+/**
+ * Runs `whitewater run`. `command` is the parsed command line, which `--watch` needs to apply the
+ * project file again.
+ */
 export async function runCommand(
   paths: readonly string[],
   typed: RunOptions,
   host: Host,
   command?: CommandUnknownOpts,
 ): Promise<ExitStatus> {
-  const options = { ...typed, ...drawnSeed(typed.seed), ...(typed.debugger && { jobs: 1 }) };
+  const options = {
+    ...typed,
+    ...resolveSeedOption(typed.seed),
+    ...(typed.debugger && { jobs: 1 }),
+  };
   const { update, watch, replOnFailure } = options;
   const fileOption =
     (update && '--update') ??
@@ -55,28 +63,29 @@ export async function runCommand(
   for (const [option, typed] of Object.entries(outputs))
     if (typed !== undefined)
       refuseUsersWork(typed, { option, folder: host.folder, writes: 'report' });
-  // Refuses a useless --calls-out before anything is watched.
+  // This call only validates `--calls-out`, so that a mistake is reported before watching begins.
   callSaver(options, host);
   beginStderrFile(options, host.folder);
   if (watch) {
-    // A path that does not exist is a slip. Later, it may have been renamed or deleted for a moment.
+    // Reject a missing path now, as a typo. Later, it may only have been renamed or deleted
+    // briefly.
     await collectFiles(paths, host.folder, { picksTests: true });
     const { watchFiles } = await import('./watch.ts');
-    const { rereaderOf } = await import('./reread-project.ts');
+    const { createProjectRereader } = await import('./reread-project.ts');
     const { seed, isDrawn, isSuite, topics } = options;
     const fixed = { seed, isDrawn, ...(topics && { isSuite, topics }) };
     const lastFailures = new LastFailures();
-    const run: Watched['run'] = (today, ownHost) =>
+    const run: WatchedCommand['run'] = (today, ownHost) =>
       runOnce(paths, { ...today, ...fixed }, ownHost, lastFailures);
-    const reread = command && rereaderOf(command, host);
+    const reread = command && createProjectRereader(command, host);
     return watchFiles({ paths: isSuite ? [] : paths, options, reread, run }, host);
   }
   const { status, failed } = remembersFailures(options)
     ? await withRememberedFailures(host.folder, (last) => runOnce(paths, options, host, last))
     : await runOnce(paths, options, host);
   if (!replOnFailure || failed === undefined) return status;
-  const { openPrompt } = await import('../repl/repl.ts');
-  const opened = await openPrompt(
+  const { runRepl } = await import('../repl/repl.ts');
+  const opened = await runRepl(
     { ...failed, isKnown: true },
     { ...options, seed: failed.seed },
     host,
@@ -89,7 +98,7 @@ async function runOnce(
   options: RunOptions,
   host: Host,
   lastFailures?: LastFailures,
-): Promise<RunEnd> {
+): Promise<RunFilesResult> {
   const saveCalls = callSaver(options, host);
   const found = paths.includes('-')
     ? await filesOrInput(paths, host)
@@ -102,22 +111,25 @@ async function runOnce(
   );
   const engine = engineOf(modules);
   const awaitsFirst =
-    options.bail ?? options.watch ?? explainsOnlyFirst(options, engine.implementation);
-  const files = options.isSuite && awaitsFirst ? cheapFirst(found) : found;
+    options.bail ?? options.watch ?? explainsOnlyFirstFailure(options, engine.implementation);
+  const files = options.isSuite && awaitsFirst ? cheapFirst(found, engine.implementation) : found;
   const shrink: RunTools['shrink'] = async (test, seed) => {
     const { shrinkFailure } = await import('./shrink-failure.ts');
     return shrinkFailure(test, seed, { modules, host, tested: options });
   };
   const keepPage = await pageKeeper(options, engine, host);
-  // Time at a breakpoint is no reason to show progress.
+  // With `--debugger`, freeze the clock, so that time at a breakpoint brings up no progress bar.
   const progress = await createProgress(options.debugger ? { ...host, now: () => 0 } : host);
   const overviews = [];
   if (options.html !== undefined) {
     const { OverviewReporter } = await import('../overview/of-tests.ts');
-    const command = typedLine(commandLine(paths, options, pickTargetOptions(options)), {
-      strict: options.strict,
-      checkDeterminism: options.checkDeterminism,
-    });
+    const command = commandLineWithOptions(
+      commandLine(paths, options, pickTargetOptions(options)),
+      {
+        strict: options.strict,
+        checkDeterminism: options.checkDeterminism,
+      },
+    );
     overviews.push(new OverviewReporter(options.html, { options, engine, host, command }));
   }
   const { reporter, close } = openReporter(options, engine, host, ...overviews);
@@ -131,8 +143,8 @@ async function runOnce(
     shrink,
     keepPage,
     lastFailures,
-    // The listed bugs are still accepted. But their scenarios are not rerun, because those runs
-    // would hit the breakpoints too.
+    // With `--debugger`, known bugs are still accepted, but their scenarios are not rerun, because
+    // those runs would hit the breakpoints too.
     known: options.debugger ? undefined : modules.known,
     raft: modules.raft,
     commandWith: (tested: TestTargetOptions) => commandLine(paths, options, tested),
@@ -140,7 +152,8 @@ async function runOnce(
   };
   try {
     const end = await runFiles(files, options, { ...tools, traceFile: traced?.output });
-    if (end.mistake !== undefined) await explain(end.mistake, (text) => host.err.write(text));
+    if (end.mistake !== undefined)
+      await printErrorForUser(end.mistake, (text) => host.err.write(text));
     const { notable } = end;
     if (notable !== undefined) {
       const { test, seed } = notable;
@@ -156,7 +169,7 @@ async function runOnce(
   }
 }
 
-/** The command that runs the same tests. */
+/** The command line that runs the same tests, with the options in `tested`. */
 function commandLine(
   paths: readonly string[],
   options: RunOptions,
@@ -164,7 +177,7 @@ function commandLine(
 ): string {
   const { topics, grep, seed, seeds } = options;
   const words = topics === undefined ? ['run', ...paths] : ['suite', ...topics];
-  return typedLine([commandName(), ...words.map(shellQuoted)].join(' '), {
+  return commandLineWithOptions([commandName(), ...words.map(shellQuoted)].join(' '), {
     grep,
     seed: seed === '1' ? undefined : seed,
     seeds: seeds && `${seeds.first}..${seeds.last}`,

@@ -1,13 +1,12 @@
-// Two runs of one test, compared; when they differ, the first event that does.
+// `--check-determinism`: runs a test twice, and finds the first event at which the runs differ.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
 import type { Engine, RunSettings } from '../../system/engine-loader.ts';
 import { executeTest } from '../../system/execute.ts';
-import type { Difference } from '../report/reporter.ts';
+import type { RunDivergence } from '../report/reporter.ts';
 import type { ComparedRun, SecondRun } from './second-run.ts';
 
-/** What a comparison needs. */
 export interface DeterminismCheck {
   readonly engine: Engine;
   readonly secondRun: SecondRun;
@@ -15,12 +14,15 @@ export interface DeterminismCheck {
   readonly signal: AbortSignal;
 }
 
-/** Runs the test a second time; what differs from `first`, or undefined. */
+/**
+ * Runs the test a second time. Returns how that run differs from `first`, or undefined if it does
+ * not.
+ */
 export async function checkDeterminism(
   test: TestCase,
   first: TestResult,
   check: DeterminismCheck,
-): Promise<Difference | undefined> {
+): Promise<RunDivergence | undefined> {
   const { secondRun, settings, signal } = check;
   const order = { path: test.file, sources: test.sources, index: test.index, suite: test.suite };
   const second = await secondRun(order, { ...settings, trace: false }, signal);
@@ -35,7 +37,8 @@ export async function checkDeterminism(
 }
 
 function eventsOf({ trace, failure }: ComparedRun): readonly TraceEvent[] {
-  // A library's log may have real times and addresses, which change no run.
+  // Ignore the library's log lines: they may hold real times and addresses, and do not affect the
+  // run.
   return (trace ?? failure?.events ?? []).filter(({ said }) => said === undefined);
 }
 
@@ -45,8 +48,8 @@ function isSame(first: ComparedRun, second: ComparedRun): boolean {
   );
 }
 
-/** Two runs that should be one, in words: the first events that differ, or the results if there are none. */
-export function describeDifference(first: ComparedRun, second: ComparedRun): Difference {
+/** Describes how two runs differ: by their first different events, or else by their results. */
+export function describeDifference(first: ComparedRun, second: ComparedRun): RunDivergence {
   const [events, others] = [eventsOf(first), eventsOf(second)];
   const longer = events.length > others.length ? events : others;
   const event = longer.find((_, at) => eventText(events[at]) !== eventText(others[at]));

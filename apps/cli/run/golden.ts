@@ -1,23 +1,25 @@
-// `--update`: the lines under `show` are rewritten to what it printed.
+// `--update`: rewrites golden lines, the expected output below a `show` statement, to what the
+// statement printed.
 
 import type { GoldenUpdate } from '../../../dsl/index.ts';
 import { UsageError } from '../../system/exit.ts';
 
 /**
- * A text with its golden lines replaced. Line endings are kept. Throws a `UsageError` when two runs want
- * different lines in one place, as the values of a `for` may.
+ * Returns a file's text with the expected output of its `show` statements replaced, keeping its
+ * line endings. Throws a `UsageError` if one `show` prints different lines in two runs, as it may
+ * for the values of a `for`.
  */
 export function applyGolden(file: string, text: string, updates: readonly GoldenUpdate[]): string {
   const ending = text.includes('\r\n') ? '\r\n' : '\n';
   const lines = text.split(/\r\n|\n/);
-  for (const update of fromTheBottom(file, updates)) {
+  for (const update of lastLineFirst(file, updates)) {
     lines.splice(update.from - 1, Math.max(0, update.to - update.from + 1), ...update.lines);
   }
   const joined = lines.join(ending);
   return joined.endsWith(ending) ? joined : joined + ending;
 }
 
-function fromTheBottom(file: string, updates: readonly GoldenUpdate[]): GoldenUpdate[] {
+function lastLineFirst(file: string, updates: readonly GoldenUpdate[]): GoldenUpdate[] {
   const places = new Map<number, GoldenUpdate>();
   for (const update of updates) {
     const other = places.get(update.from);

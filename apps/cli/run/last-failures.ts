@@ -6,7 +6,10 @@ import { isFailure, type TestOutcome } from '../report/reporter.ts';
 export type TestName = Pick<TestCase, 'file' | 'name'>;
 
 export class LastFailures {
-  /** Names by file. An edit moves the lines of tests more often than it renames them. */
+  /**
+   * Test names by file. Tests are identified by name, because edits often change their line
+   * numbers.
+   */
   private readonly names = new Map<string, Set<string>>();
 
   constructor(earlier: readonly TestName[] = []) {

@@ -1,19 +1,26 @@
-// `--watch`: every test gets its verdict before any cause is searched for, since the next edit may come first.
+// `--watch`: defers the cause searches until every test has its verdict, because the next edit may
+// make them needless.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
-import { explainTest } from '../../system/execute.ts';
+import { withFailureCause } from '../../system/execute.ts';
 import { announce } from '../report/announce.ts';
 import type { TestOutcome } from '../report/reporter.ts';
-import { searchedFor } from '../suite/test-task.ts';
+import { testForCauseSearch } from '../suite/test-task.ts';
 import type { RunOptions } from './options.ts';
 import type { RunTools } from './tools.ts';
 
-/** Further failures are only counted until their reports come. */
+/**
+ * The most failures whose headlines are printed at once. Later ones are only counted until their
+ * reports come.
+ */
 const ANNOUNCED_MAX = 10;
 
-/** A trace, a page, a series of seeds and `--update` each need the whole report of a test before the next one runs. */
-export function hasLaterCauses(options: RunOptions): boolean {
+/**
+ * Whether cause searches are deferred. They are not with a trace, `--html`, `--seeds` or
+ * `--update`, which need a test's whole report before the next test runs.
+ */
+export function defersCauses(options: RunOptions): boolean {
   const { watch, cause, trace, traceForm, traceOut, request, html, seeds, update } = options;
   const needsOrder = [trace, traceForm, traceOut, request, html, seeds, update].some(
     (option) => option !== undefined,
@@ -21,22 +28,20 @@ export function hasLaterCauses(options: RunOptions): boolean {
   return watch === true && cause !== false && !needsOrder;
 }
 
-export class LaterCauses {
+export class DeferredCauses {
   private readonly tools: RunTools;
   private readonly isReported: boolean;
   private readonly announced = new Set<TestCase>();
   private readonly deferred = new WeakSet<TestResult>();
   private readonly held: (readonly [TestOutcome, TestCase])[] = [];
 
-  /**
-   * `isReported`: whether each failure gets its report at once, so that it needs no announcement.
-   */
+  /** `isReported` is true if each failure is reported at once, and so needs no announcement. */
   constructor(tools: RunTools, isReported: boolean) {
     this.tools = tools;
     this.isReported = isReported;
   }
 
-  /** Says once that a test has failed. */
+  /** Prints the headline of a test's failure, at most once per test. */
   announce(test: TestCase, { failure }: TestResult): void {
     if (failure === undefined || this.isReported || this.announced.has(test)) return;
     this.announced.add(test);
@@ -44,20 +49,27 @@ export class LaterCauses {
       announce(failure, this.tools.host, this.tools.progress);
   }
 
-  /** Takes the place of the search. */
+  /** Announces a failure, and marks its cause search for later. Returns `result` unchanged. */
   defer(test: TestCase, result: TestResult): TestResult {
     this.announce(test, result);
     this.deferred.add(result);
     return result;
   }
 
-  /** Whether the report of an outcome waits for `explained`. */
+  /**
+   * If the search for this outcome's cause was deferred, keeps the outcome for `explained` and
+   * returns true. Otherwise it returns false.
+   */
   hold(outcome: TestOutcome, test: TestCase): boolean {
     if (this.deferred.has(outcome.result)) this.held.push([outcome, test]);
     return this.deferred.has(outcome.result);
   }
 
-  /** The outcomes that wait, with their causes unless the run is interrupted. `tests`: how many have run. */
+  /**
+   * Searches for the cause of each outcome that `hold` kept, and yields the outcome with its cause.
+   * After an interruption, the outcomes come without causes. `tests` is the number of tests that
+   * ran.
+   */
   async *explained(tests: number): AsyncGenerator<readonly [TestOutcome, TestCase]> {
     const { engine, host, progress } = this.tools;
     const { length } = this.held;
@@ -68,8 +80,8 @@ export class LaterCauses {
       host.err.write(`${count}searching for ${causes} (the next edit cancels this)\n`);
     }
     for (const [outcome, test] of this.held) {
-      const searched = searchedFor(test, outcome.result);
-      const result = await explainTest(
+      const searched = testForCauseSearch(test, outcome.result);
+      const result = await withFailureCause(
         engine,
         searched,
         outcome.result,

@@ -1,4 +1,5 @@
-// The scenario of a known bug that now ends in an unlisted, user-visible failure is reported like any failed test.
+// Reports a known bug's scenario like any failed test if it now ends in a user-visible failure that
+// is not in the list of known bugs.
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
@@ -12,16 +13,19 @@ import { shippedNameOf } from '../../system/known/suite-tests.ts';
 import { isFailure, type TestOutcome } from '../report/reporter.ts';
 import { loadFile } from './load.ts';
 
-interface Tools {
+interface KnownBugRerunContext {
   readonly known: KnownFindings;
   readonly engine: Engine;
   readonly host: Host;
   readonly tested: TestTargetOptions;
 }
 
-/** Leaves out the tests whose failure the command has `reported`. */
-export async function listedFailures(
-  { known, engine, host, tested }: Tools,
+/**
+ * Reruns the known bugs' scenarios that now fail in a way that their list does not accept, and
+ * returns the outcomes. Tests that are already in `reported` are left out.
+ */
+export async function newFailuresOfKnownBugs(
+  { known, engine, host, tested }: KnownBugRerunContext,
   reported: readonly TestResult[] = [],
 ): Promise<(TestOutcome & { readonly test: TestCase })[]> {
   const outcomes = [];

@@ -1,4 +1,4 @@
-// What `run` and `replay` can be asked for.
+// The options of `run` and `replay`.
 
 import type { EngineOptions } from '../../system/engine-loader.ts';
 
@@ -10,7 +10,7 @@ export type ReporterName = (typeof REPORTERS)[number];
 export const FUZZ_REPORTERS = ['text', 'json', 'markdown'] as const;
 export type FuzzReporterName = (typeof FUZZ_REPORTERS)[number];
 
-/** Forms in which people see a trace. */
+/** The values of `--trace-form`. */
 export const TRACE_FORMS = ['columns', 'lines'] as const;
 export type TraceForm = (typeof TRACE_FORMS)[number];
 
@@ -25,7 +25,7 @@ export interface TraceOptions {
   readonly request?: string | undefined;
 }
 
-/** Seeds that are whole numbers, both ends included. */
+/** An inclusive range of integer seeds. */
 export interface SeedRange {
   readonly first: number;
   readonly last: number;
@@ -33,7 +33,7 @@ export interface SeedRange {
 
 export interface RunOptions extends TraceOptions, EngineOptions {
   readonly seed: string;
-  /** Whether the seed was drawn, so that the report must name it. */
+  /** Whether the seed came from `--seed random`, so that the report must name it. */
   readonly isDrawn?: boolean;
   /** Run each test with these seeds instead, until one fails. */
   readonly seeds?: SeedRange | undefined;
@@ -41,7 +41,7 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly isSuite?: true | undefined;
   /** The topics of the suite that were typed. */
   readonly topics?: readonly string[];
-  /** Threads. Default: one for each core in the suite, and otherwise 1. */
+  /** The number of threads. The default is one per core for `suite`, and 1 for `run`. */
   readonly jobs?: number | undefined;
   readonly grep?: string | undefined;
   readonly bail?: true | undefined;
@@ -50,7 +50,7 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly reporter?: ReporterName | undefined;
   /** Where the report goes; standard output if undefined. */
   readonly output?: string | undefined;
-  /** A folder for the pages of failures. */
+  /** The folder for the HTML overview and the viewers of failures. */
   readonly html?: string | undefined;
   /** List the rules as on, waived or off. */
   readonly coverage?: true | undefined;
@@ -60,6 +60,6 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly strict?: true | undefined;
   readonly checkDeterminism?: true | undefined;
   readonly watch?: true | undefined;
-  /** Open the prompt at the first failure. Nothing is run after it. */
+  /** Open the REPL at the first failure. No further tests run. */
   readonly replOnFailure?: true | undefined;
 }

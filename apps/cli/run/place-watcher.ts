@@ -1,18 +1,22 @@
-// `--watch`: says when to look at the files again. The system's events make that prompt. A timer makes
-// it certain, because events end without notice when a folder is deleted or replaced.
+// `--watch`: decides when to compare the files again. File system events make that prompt. Polling
+// makes it reliable, because events stop silently when a folder is deleted or replaced.
 
 import { dirname } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { statsOf } from '../../system/code/checksums.ts';
 import { UsageError } from '../../system/exit.ts';
 
-/** The pause between two looks without an event: at least `ms`, and `factor` times as long as a look. */
-const PAUSE = { ms: 1_000, factor: 20 };
-/** Milliseconds in which events are collected for one look. */
-const EVENTS_MS = 20;
+/**
+ * The polling interval: at least `ms`, and at least `factor` times as long as the last scan took.
+ */
+const POLL_INTERVAL = { ms: 1_000, factor: 20 };
+/** How long events are collected before one scan, in milliseconds. */
+const EVENT_BATCH_MS = 20;
 
-/** By the code of an error: the limit that was reached, and how to raise it. */
-const LIMITS: Readonly<Partial<Record<string, readonly [string, string]>>> = {
+/**
+ * For each error code of a file watcher: the system limit that was reached, and how to raise it.
+ */
+const WATCH_LIMIT_HINTS: Readonly<Partial<Record<string, readonly [string, string]>>> = {
   ENOSPC: [
     'file watchers (fs.inotify.max_user_watches)',
     'sudo sysctl fs.inotify.max_user_watches=524288',
@@ -27,7 +31,7 @@ export interface WatchListener {
   readonly onFailure: (error: unknown) => void;
 }
 
-export class PlaceWatcher {
+export class PathWatcher {
   private readonly look: () => void;
   private readonly onFailure: WatchListener['onFailure'];
   private watcher: FSWatcher | undefined;
@@ -38,31 +42,34 @@ export class PlaceWatcher {
   constructor(look: () => void, onFailure: WatchListener['onFailure']) {
     this.look = look;
     this.onFailure = onFailure;
-    this.lookIn(PAUSE.ms);
+    this.scheduleScan(POLL_INTERVAL.ms);
   }
 
-  /** Resolves when these places are watched instead of the earlier ones. `filter`: the data behind `ignored`. */
+  /**
+   * Watches `places` instead of the earlier paths, and resolves when ready. `filter` is the data
+   * that `ignored` depends on: if neither it nor the paths changed, the old watcher is kept.
+   */
   async watch(
     places: readonly string[],
     ignored: (path: string) => boolean,
     filter?: unknown,
   ): Promise<void> {
-    const watched = JSON.stringify([places, places.map(identityOf), filter]);
+    const watched = JSON.stringify([places, places.map(inodeOf), filter]);
     if (watched === this.watched) return;
     this.watched = watched;
     await this.watcher?.close();
     if (places.length === 0) return;
     const watcher = watch([...new Set(places)], { ignoreInitial: true, ignored });
     this.watcher = watcher;
-    watcher.on('error', (error) => this.hearError(error as NodeJS.ErrnoException));
+    watcher.on('error', (error) => this.handleError(error as NodeJS.ErrnoException));
     watcher.on('all', () => {
-      if (!this.isDue) this.lookIn(EVENTS_MS);
+      if (!this.isDue) this.scheduleScan(EVENT_BATCH_MS);
       this.isDue = true;
     });
-    // A place that vanishes right now is never ready.
+    // Use a timeout, because the watcher never becomes ready if a path vanishes right now.
     await new Promise<void>((ready) => {
       watcher.once('ready', ready);
-      setTimeout(ready, PAUSE.ms).unref();
+      setTimeout(ready, POLL_INTERVAL.ms).unref();
     });
   }
 
@@ -71,23 +78,28 @@ export class PlaceWatcher {
     clearTimeout(this.timer);
   }
 
-  private lookIn(ms: number): void {
+  private scheduleScan(ms: number): void {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
       this.isDue = false;
       const began = performance.now();
       try {
         this.look();
-        this.lookIn(Math.max(PAUSE.ms, PAUSE.factor * (performance.now() - began)));
+        this.scheduleScan(
+          Math.max(POLL_INTERVAL.ms, POLL_INTERVAL.factor * (performance.now() - began)),
+        );
       } catch (error) {
         this.onFailure(error);
       }
     }, ms);
   }
 
-  /** Other errors are about single folders, such as somebody else's, which are left to the timer. */
-  private hearError({ code = '' }: NodeJS.ErrnoException): void {
-    const limit = LIMITS[code];
+  /**
+   * Fails if a system limit was reached. Other errors concern single folders, such as another
+   * user's, which polling still covers.
+   */
+  private handleError({ code = '' }: NodeJS.ErrnoException): void {
+    const limit = WATCH_LIMIT_HINTS[code];
     if (limit === undefined) return;
     const problem = `cannot watch for changes: the system has reached its limit of ${limit[0]}`;
     const hint = `end other programs that watch files, or raise the limit: ${limit[1]}`;
@@ -95,14 +107,14 @@ export class PlaceWatcher {
   }
 }
 
-/** The path itself, or for a glob the nearest folder that exists. */
+/** The path itself if it exists, or else its nearest existing ancestor, as for a glob. */
 export function nearestExisting(path: string): string {
   let place = path;
   while (statsOf(place) === undefined && dirname(place) !== place) place = dirname(place);
   return place;
 }
 
-/** Changes when a file or folder is deleted or replaced. */
-export function identityOf(path: string): number | undefined {
+/** The inode number of a path, which changes when the file or folder is deleted or replaced. */
+export function inodeOf(path: string): number | undefined {
   return statsOf(path)?.ino;
 }

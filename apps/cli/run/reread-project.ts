@@ -7,10 +7,13 @@ import { hasProjectFile, PROJECT_FILE } from '../../system/project-file.ts';
 import { useProjectFile } from '../project-options.ts';
 import type { RunOptions } from './options.ts';
 
-/** Returns the options with today's project file. Errors: a `UsageError` for a mistake in it. */
-export type Reread = () => RunOptions;
+/**
+ * Returns the options after rereading the project file. Throws a `UsageError` if the file is
+ * invalid.
+ */
+export type ProjectRereader = () => RunOptions;
 
-export function rereaderOf(command: CommandUnknownOpts, host: Host): Reread {
+export function createProjectRereader(command: CommandUnknownOpts, host: Host): ProjectRereader {
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === 'cli';
   const isChosen = ['adapter', 'builtIn', 'bug'].some(isTyped);
   let hadFile = hasProjectFile(host.folder);

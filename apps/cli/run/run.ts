@@ -2,42 +2,55 @@
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
-import { isSilent, SILENCE, SILENT_RUNS_MAX } from '../../system/execute.ts';
+import { isSilent, SILENT_ADAPTER_MESSAGE, SILENT_RUNS_MAX } from '../../system/execute.ts';
 import { EXIT, type ExitStatus, noTests, UsageError } from '../../system/exit.ts';
 import type { FoundFile } from '../../system/files/collect.ts';
-import { breathe } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/host.ts';
 import { whileShowing } from '../../system/progress.ts';
 import { commandName, grouped, pickTargetOptions } from '../../../sim/view/index.ts';
-import { TestCauses } from '../causes/tests.ts';
+import { FailuresByCause } from '../causes/tests.ts';
 import type { CommonCause } from '../report/common-cause.ts';
 import { tooManyInconclusive } from '../report/inconclusive.ts';
-import { idleWaiverNotes, leftOutNotes, shippedListNotes } from '../report/option-notes.ts';
-import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
-import { Lookahead } from '../suite/lookahead.ts';
-import { isInSuite, placeOf, Score, suiteGaps } from '../suite/score.ts';
-import { listedFailures } from './listed-failures.ts';
-import { hasErrors, listOf, type Loaded, type LoadedFile, loadFile, pickTests } from './load.ts';
+import { unusedWaiverNotes, nonSuiteFileNotes, shippedListNotes } from '../report/option-notes.ts';
+import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
+import { TestRunsInThreads } from '../suite/lookahead.ts';
+import { isInSuite, placeOf, SuiteScore, suiteGaps } from '../suite/score.ts';
+import { newFailuresOfKnownBugs } from './listed-failures.ts';
+import {
+  hasErrors,
+  testListLines,
+  type FileLoadResult,
+  type LoadedFile,
+  loadFile,
+  pickTests,
+} from './load.ts';
 import type { RunOptions } from './options.ts';
-import { Tally } from './tally.ts';
+import { ResultTotals } from './tally.ts';
 import { TestRunner } from './test-runner.ts';
 import type { RunTools } from './tools.ts';
-import { rewriteGolden, withUnshown } from './update.ts';
+import { rewriteGolden, withNotRewrittenNote } from './update.ts';
 import { atStage, CORE, DEFAULT_EDITION } from '../../../sim/index.ts';
 import { stageAdvice } from '../report/suggested-stage.ts';
 
-/** Rounds of running and rewriting after which `--update` gives up: a failing check may hide a `show`. */
+/**
+ * The most rounds of running and rewriting for `--update`. Several are needed, because a failing
+ * check ends the test before a later `show` prints its output.
+ */
 const UPDATE_ROUNDS_MAX = 100;
 
-/** How a run ended. */
-export interface RunEnd {
+/** The result of running all files once. */
+export interface RunFilesResult {
   readonly status: ExitStatus;
-  /** What is wrong with the command, such as a line without a test. */
+  /** The error in the command line, if any, such as a `FILE:LINE` at which there is no test. */
   readonly mistake: UsageError | undefined;
   /** Absolute paths of all files that were read by `use`. */
   readonly used: readonly string[];
-  /** The first test that did not pass, and where it stands. */
+  /** The first test that did not pass, with its file. */
   readonly failed: FailedTest | undefined;
-  /** That test, or else the last one that ran. */
+  /**
+   * The first test that did not pass, or else the last test that ran. `--calls-out` saves its
+   * calls.
+   */
   readonly notable?: { readonly test: TestCase; readonly seed: string } | undefined;
 }
 
@@ -45,63 +58,69 @@ export interface RunEnd {
 export interface FailedTest {
   readonly file: FoundFile;
   readonly text: string;
-  /** Its place among the tests of the file. */
+  /** The test's offset among the tests of the file. */
   readonly test: number;
-  /** The seed that it ran with, unless it has a `seed` line. */
+  /** The command's seed for the failed run. A `seed` line in the test overrides it. */
   readonly seed: string;
 }
 
-/** Runs the tests of some files. The reporter's document is complete whatever happens. */
+/**
+ * Runs the tests of the files. The reporter's `end` is always called, so its document is complete.
+ */
 export async function runFiles(
   files: readonly FoundFile[],
   options: RunOptions,
   tools: RunTools,
-): Promise<RunEnd> {
-  return new Run(files, options, tools).go();
+): Promise<RunFilesResult> {
+  return new RunOfFiles(files, options, tools).go();
 }
 
-class Run {
+class RunOfFiles {
   private readonly files: readonly FoundFile[];
   private readonly options: RunOptions;
   private readonly tools: RunTools;
-  private readonly tally: Tally;
+  private readonly tally: ResultTotals;
   private readonly runner: TestRunner;
-  private readonly lookahead: Lookahead;
-  /** Files that were read for it, until it is their turn. */
-  private readonly readAhead = new Map<FoundFile, Loaded>();
+  private readonly lookahead: TestRunsInThreads;
   /**
-   * `begun` has the files of the last failures, with undefined for a file that cannot run. `early`
-   * has the tests that failed last time, which have run ahead of their turn.
+   * Files that were read early so that worker threads could run their tests, kept until their turn.
+   */
+  private readonly readAhead = new Map<FoundFile, FileLoadResult>();
+  /**
+   * `early` has the tests that failed last time, which run before all others. `begun` has the files
+   * that were loaded to find those tests; a file that cannot run maps to undefined.
    */
   private readonly begun = new Map<FoundFile, LoadedFile | undefined>();
   private readonly early = new Set<TestCase>();
-  private readonly score: Score;
-  private readonly causes: TestCauses;
+  private readonly score: SuiteScore;
+  private readonly causes: FailuresByCause;
   private readonly used = new Set<string>();
-  /** Tests that `--grep` passed over. */
-  private readonly passedOver: TestCase[] = [];
-  /** Files that were named for the suite, although it has none of their tests. */
+  /** Tests that `--grep` did not match. */
+  private readonly unmatchedByGrep: TestCase[] = [];
+  /** Files on the `suite` command line that have no test of the suite. */
   private readonly leftOut = new Set<string>();
   /** The results of the tests that have failed. */
   private readonly failures: TestResult[] = [];
-  /** The last tests in a row in which the implementation did not answer. */
-  private silent = 0;
+  /**
+   * The number of consecutive tests, up to the latest, in which the implementation did not answer.
+   */
+  private unansweredInARow = 0;
   private usesDefaultEdition = false;
-  private notable: RunEnd['notable'];
+  private notable: RunFilesResult['notable'];
   private failed: FailedTest | undefined;
 
   constructor(files: readonly FoundFile[], options: RunOptions, tools: RunTools) {
     this.files = files;
     this.options = options;
     this.tools = tools;
-    this.tally = new Tally(tools.host);
-    this.causes = new TestCauses(tools.engine);
-    this.score = new Score(this.aboutAt(options.stage));
-    this.lookahead = new Lookahead(options, tools, () => this.allTests());
+    this.tally = new ResultTotals(tools.host);
+    this.causes = new FailuresByCause(tools.engine);
+    this.score = new SuiteScore(this.aboutAt(options.stage));
+    this.lookahead = new TestRunsInThreads(options, tools, () => this.allTests());
     this.runner = new TestRunner(options, tools, this.tally, this.lookahead, files.length);
   }
 
-  async go(): Promise<RunEnd> {
+  async go(): Promise<RunFilesResult> {
     const { reporter, progress, known } = this.tools;
     const { seed, isDrawn = false, bug } = this.options;
     const { implementation } = this.tools.engine;
@@ -124,14 +143,15 @@ class Run {
       commonCause = await (isSlow
         ? whileShowing(progress, state, () => this.commonCause())
         : this.commonCause());
-      if (mistake === undefined || this.tally.tests > 0) await this.endList();
+      if (mistake === undefined || this.tally.tests > 0) await this.finishKnownList();
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       mistake = error;
     } finally {
       await this.lookahead.close();
       progress.hide();
-      if (this.silent >= SILENT_RUNS_MAX) this.tools.host.err.write(`${SILENCE}\n`);
+      if (this.unansweredInARow >= SILENT_RUNS_MAX)
+        this.tools.host.err.write(`${SILENT_ADAPTER_MESSAGE}\n`);
       const counts = this.tally.summary(this.files.length, this.interrupted);
       const suite = this.options.isSuite && this.score.summary();
       if (mistake === undefined) ({ status } = counts);
@@ -145,8 +165,8 @@ class Run {
       const hasRun = this.tally.tests > this.tally.verdicts.skipped;
       const mayBeListed = known === undefined && this.tally.failures > 0;
       const optionNotes = [
-        ...(this.tally.tests > 0 ? leftOutNotes([...this.leftOut]) : []),
-        ...(hasRun ? idleWaiverNotes(this.options.waive ?? [], tolerated.waivers ?? []) : []),
+        ...(this.tally.tests > 0 ? nonSuiteFileNotes([...this.leftOut]) : []),
+        ...(hasRun ? unusedWaiverNotes(this.options.waive ?? [], tolerated.waivers ?? []) : []),
         ...(mayBeListed ? shippedListNotes(implementation, this.tools.host.folder) : []),
       ];
       reporter.end({
@@ -186,7 +206,10 @@ class Run {
     }
   }
 
-  /** `--update` runs a file as a whole. */
+  /**
+   * Runs first the tests that failed last time. Not with `--update`, which runs each file as a
+   * whole.
+   */
   private async runLastFailures(): Promise<void> {
     const { lastFailures } = this.tools;
     if (lastFailures === undefined || this.options.update) return;
@@ -226,24 +249,31 @@ class Run {
     return atStage(this.tools.engine.implementation ?? CORE.about, stage);
   }
 
-  /** Saves the list of known bugs if that is wanted, and reports its scenarios that have come to fail. */
-  private async endList(): Promise<void> {
+  /**
+   * Saves the list of known bugs for `--update-known`, and reports the list's scenarios that now
+   * fail in an unlisted way.
+   */
+  private async finishKnownList(): Promise<void> {
     const { known, engine, host } = this.tools;
     const { updateKnown, isSuite, topics, grep, json, reporter } = this.options;
     if (known === undefined) return;
     if (updateKnown && !this.interrupted) known.save(topics?.length === 0 && grep === undefined);
     if (this.stopped) return;
-    // Programs of 0.6.0 find every stale case in the JSON of `run`.
+    // For compatibility with 0.6.0: if the list of known bugs has format version 1, the JSON of
+    // `run` must name every stale case, so all of the list's scenarios are rerun.
     const isPromised = known.version === 1 && (json === true || reporter === 'json');
     if (isSuite || isPromised) await known.verify(host.interrupted);
     const tools = { known, engine, host, tested: this.options };
-    for (const outcome of await listedFailures(tools, this.failures)) this.report(outcome);
+    for (const outcome of await newFailuresOfKnownBugs(tools, this.failures)) this.report(outcome);
   }
 
   private async commonCause(): Promise<CommonCause | undefined> {
     const { raft, commandWith, host } = this.tools;
-    // One failure is reason enough to check the adapter of a server, also after `--bail`.
-    const isOver = raft?.about.server ? this.interrupted || this.silent > 0 : this.stopped;
+    // For a server, one failure is enough to look for a fault in its adapter, so this search also
+    // runs after `--bail` has stopped the tests.
+    const isOver = raft?.about.server
+      ? this.interrupted || this.unansweredInARow > 0
+      : this.stopped;
     if (commandWith === undefined || isOver) return undefined;
     const total = this.tally.tests - this.tally.verdicts.skipped;
     const [tested, signal] = [pickTargetOptions(this.options), host.interrupted];
@@ -265,13 +295,14 @@ class Run {
 
   private get stopped(): boolean {
     const { bail, replOnFailure } = this.options;
-    if (this.silent >= SILENT_RUNS_MAX) return true;
+    if (this.unansweredInARow >= SILENT_RUNS_MAX) return true;
     return this.interrupted || ((bail ?? replOnFailure ?? false) && this.tally.failures > 0);
   }
 
   /**
-   * The tests from the current file on, except those that run ahead of their turn. A file with a
-   * mistake is reported when it is its turn.
+   * Yields, file by file, the tests that worker threads may run in advance: those from the current
+   * file on that have not run early. A file with errors is skipped here, and reported when the run
+   * reaches it.
    */
   private async *allTests(): AsyncGenerator<TestCase[]> {
     const { engine, host } = this.tools;
@@ -290,7 +321,7 @@ class Run {
       } catch (error) {
         if (!(error instanceof UsageError)) throw error;
       }
-      await breathe();
+      await yieldToEventLoop();
     }
   }
 
@@ -333,7 +364,7 @@ class Run {
       const { scenario } = placeOf(picked[0], this.tools.host.folder);
       for (const named of topics) if (named.split(':')[0] === scenario) this.leftOut.add(named);
     }
-    if (tests.length === 0) this.passedOver.push(...loaded.parsed.tests.filter(isOffered));
+    if (tests.length === 0) this.unmatchedByGrep.push(...loaded.parsed.tests.filter(isOffered));
     return tests;
   }
 
@@ -352,7 +383,7 @@ class Run {
         const { file, parsed } = loaded;
         const { seed, skipped } = outcome.result;
         if (skipped === undefined) {
-          this.silent = isSilent(outcome.result) ? this.silent + 1 : 0;
+          this.unansweredInARow = isSilent(outcome.result) ? this.unansweredInARow + 1 : 0;
           if (this.failed === undefined) this.notable = { test, seed };
         }
         if (isFailure(outcome))
@@ -364,7 +395,7 @@ class Run {
           };
         let { replay } = outcome;
         try {
-          if (!isAccepted(outcome))
+          if (!failedOnlyByKnownBug(outcome))
             replay = (await this.tools.keepPage?.({ ...outcome, test })) ?? replay;
         } finally {
           const suite = isSuite && placeOf(test, this.tools.host.folder);
@@ -394,7 +425,10 @@ class Run {
     if (this.tools.known !== undefined && isFailure(outcome)) this.failures.push(outcome.result);
   }
 
-  /** Runs a file and rewrites its golden lines until they fit. Then reports its tests. */
+  /**
+   * For `--update`: runs a file and rewrites the expected output of its `show` statements until it
+   * matches. Then reports the file's tests.
+   */
   private async updateFile(first: LoadedFile): Promise<void> {
     let loaded = first;
     for (let round = 1; ; round += 1) {
@@ -403,7 +437,7 @@ class Run {
       const updates = outcomes.flatMap(({ result }) => result.golden);
       const finished = updates.length === 0 || round === UPDATE_ROUNDS_MAX || this.interrupted;
       if (finished) {
-        for (const outcome of outcomes) this.report(withUnshown(outcome));
+        for (const outcome of outcomes) this.report(withNotRewrittenNote(outcome));
         return;
       }
       for (const file of rewriteGolden(loaded, updates, this.tools.host.folder))
@@ -414,7 +448,7 @@ class Run {
     }
   }
 
-  /** A run without tests is a mistake in the command. */
+  /** A usage error if no test ran, or if all tests were skipped. */
   private nothingRan(): UsageError | undefined {
     const { tests, verdicts } = this.tally;
     if (tests > 0 && verdicts.skipped === tests) {
@@ -422,9 +456,9 @@ class Run {
       return new UsageError(`${all} skipped, so nothing was tested`, 'the report says why');
     }
     if (tests > 0 || this.tally.badFiles > 0 || this.interrupted) return undefined;
-    if (this.passedOver.length > 0) {
+    if (this.unmatchedByGrep.length > 0) {
       const mistake = `no test's name contains ${JSON.stringify(this.options.grep)}`;
-      return new UsageError(mistake, 'the tests are:', ...listOf(this.passedOver));
+      return new UsageError(mistake, 'the tests are:', ...testListLines(this.unmatchedByGrep));
     }
     if (this.options.isSuite) {
       const hint = `name other topics, or run these with ${commandName()} run`;

@@ -1,4 +1,4 @@
-// `--watch`: follows the scenarios, and the files that they use.
+// `--watch`: watches the scenario files, and the files that they import with `use`.
 
 import { relative, resolve } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
@@ -6,7 +6,7 @@ import { changesBetween, type Checksums, stampsOf, statsOf } from '../../system/
 import { UsageError } from '../../system/exit.ts';
 import { pickedLine } from '../../system/files/collect.ts';
 import { shownPath } from '../../system/files/port.ts';
-import { identityOf, nearestExisting, PlaceWatcher, type WatchListener } from './place-watcher.ts';
+import { inodeOf, nearestExisting, PathWatcher, type WatchListener } from './place-watcher.ts';
 
 const SCENARIO = /\.raft$/i;
 
@@ -14,7 +14,7 @@ export class ScenarioWatcher {
   private readonly folder: string;
   private readonly folderIdentity: number | undefined;
   private readonly onChange: WatchListener['onChange'];
-  private readonly watcher: PlaceWatcher;
+  private readonly watcher: PathWatcher;
   /** Absolute paths of files and folders, which may be gone for a while. */
   private readonly roots: readonly string[];
   private readonly used = new Set<string>();
@@ -22,17 +22,17 @@ export class ScenarioWatcher {
 
   constructor(paths: readonly string[], folder: string, { onChange, onFailure }: WatchListener) {
     this.folder = folder;
-    this.folderIdentity = identityOf(folder);
+    this.folderIdentity = inodeOf(folder);
     this.onChange = onChange;
     this.roots = paths.map((typed) => {
       const path = resolve(folder, pickedLine(typed, folder)?.path ?? typed);
       return isDynamicPattern(typed) ? nearestExisting(path) : path;
     });
     this.stamps = stampsOf(this.files(), folder);
-    this.watcher = new PlaceWatcher(() => this.compare(), onFailure);
+    this.watcher = new PathWatcher(() => this.compare(), onFailure);
   }
 
-  /** Resolves when the scenarios are watched, and also these absolute paths. */
+  /** Starts watching the scenarios, and also the absolute paths in `used`. */
   async follow(used: readonly string[] = []): Promise<void> {
     const fresh = used.filter((path) => !this.used.has(path));
     for (const path of fresh) this.used.add(path);
@@ -41,10 +41,13 @@ export class ScenarioWatcher {
     await this.watcher.watch(places, (path) => isIgnored(path, [this.folder, ...this.roots]));
   }
 
-  /** Errors: a `UsageError` if the current folder is gone. */
+  /**
+   * Reports each file that changed since the last call. Throws a `UsageError` if the current folder
+   * was deleted or replaced.
+   */
   compare(): void {
     const { folder, stamps: before } = this;
-    if (identityOf(folder) !== this.folderIdentity) {
+    if (inodeOf(folder) !== this.folderIdentity) {
       const problem = `cannot watch for changes: ${folder} was deleted or replaced`;
       throw new UsageError(problem, 'enter the folder again, and repeat the command');
     }
@@ -68,7 +71,10 @@ export class ScenarioWatcher {
   }
 }
 
-/** The places themselves may lie in a hidden folder. */
+/**
+ * Whether the watcher ignores a path: a file that is no scenario, or a path in node_modules or a
+ * hidden folder. Paths are judged relative to `places`, which may be in a hidden folder themselves.
+ */
 function isIgnored(path: string, places: readonly string[]): boolean {
   const isSkippedIn = (place: string): boolean =>
     /(^|[\\/])(node_modules|\.[^\\/.][^\\/]*)([\\/]|$)/.test(relative(place, path));

@@ -1,20 +1,21 @@
-// The second run of `--check-determinism`: in a new thread, which has nothing in memory that the first one left.
+// The second run of `--check-determinism`. It uses a new thread, so that no state of the first run
+// can affect it.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { RunSettings } from '../../system/engine-loader.ts';
 import type { TestOrder } from '../fuzz/threads/tasks.ts';
 
-/** What runs are compared by. */
+/** The fields of a result by which two runs are compared. */
 export type ComparedRun = Pick<TestResult, 'hash' | 'verdict' | 'ticks' | 'trace' | 'failure'>;
 
-/** Runs a test elsewhere. Returns undefined if it is interrupted. */
+/** Runs a test in isolation from its first run. Resolves to undefined if it is interrupted. */
 export type SecondRun = (
   order: Pick<TestOrder, 'path' | 'sources' | 'index' | 'suite'>,
   settings: RunSettings,
   signal: AbortSignal,
 ) => Promise<ComparedRun | undefined>;
 
-/** Rejects if the thread fails. */
+/** Runs a test in a new worker thread. Rejects if the thread fails or hangs. */
 export const runInFreshThread: SecondRun = async (order, { seed, trace, tested = {} }, signal) => {
   const { THREADS } = await import('../fuzz/threads/workers.ts');
   if (signal.aborted) return undefined;

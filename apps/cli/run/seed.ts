@@ -1,16 +1,19 @@
-// Seeds on the command line: any text, as in a `seed` line, but for what is more likely a slip.
+// Validates `--seed`. Any text is a seed, as in a `seed` line, unless it is probably a typo.
 
 import { randomInt } from 'node:crypto';
 import { nearest } from '../../../dsl/index.ts';
 import { UsageError } from '../../system/exit.ts';
 
 /** The seed that was typed, or a new one for `random`. Throws a `UsageError`. */
-export function drawnSeed(typed: string): { readonly seed: string; readonly isDrawn: boolean } {
+export function resolveSeedOption(typed: string): {
+  readonly seed: string;
+  readonly isDrawn: boolean;
+} {
   if (typed.toLowerCase() === 'random') {
     return { seed: String(randomInt(1, 1_000_000_000)), isDrawn: true };
   }
   const shown = JSON.stringify(typed);
-  // A `seed` line has no way to write these, so the run could not be saved.
+  // A `seed` line cannot contain these control characters, so the run could not be saved.
   const isUnwritable = /(?![\t\n\r])\p{Cc}/u.test(typed);
   if (isUnwritable || typed.trim() === '' || /^-(?![0-9]+$)/.test(typed)) {
     throw new UsageError(

@@ -17,14 +17,20 @@ import {
   type TestTargetOptions,
   pickTargetOptions,
 } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
+import { commandLineWithOptions } from '../command-line.ts';
 import type { ShrunkFailure } from '../report/reporter.ts';
 import { shrinkWatcher } from '../shrink-watcher.ts';
 
-/** Hidden, so that a search for tests does not find these files and shrink them again. */
+/**
+ * The folder for shrunk tests. It is hidden, so that `run` does not find them and shrink them
+ * again.
+ */
 const FOLDER = 'whitewater-out/.seeds';
 
-/** The smallest test that fails like this one does with a seed. Undefined if there is nothing to shrink. */
+/**
+ * Shrinks a test that fails with `seed`, and saves the result. Undefined if there is nothing to
+ * shrink.
+ */
 export async function shrinkFailure(
   test: TestCase,
   seed: string,
@@ -41,20 +47,22 @@ export async function shrinkFailure(
   const { before } = shrunk;
   const text = withRemarks(shrunk.text, shrunk);
   const found = { before, after: statementsIn(text), text };
-  // Different tests never overwrite each other.
+  // The file name includes a hash of the text, so that different tests never overwrite each other.
   const mark = createHash('sha256').update(text).digest('hex').slice(0, 8);
   const folder = new FailureFolder(FOLDER, host.folder);
   const name = folder.freeName(`${parse(test.file).name.replace(/[^\w-]/g, '')}-${mark}.raft`);
   const problem = save(folder, name, text);
   if (problem !== undefined) return { ...found, problem };
   const file = `${FOLDER}/${name}`;
-  const command = typedLine(`${commandName()} run ${shellQuoted(file)}`, {
+  const command = commandLineWithOptions(`${commandName()} run ${shellQuoted(file)}`, {
     ...pickTargetOptions(tested),
   });
   return { ...found, file, command };
 }
 
-/** A folder without permission must not cost the report. */
+/**
+ * Saves a file, and returns the problem instead of throwing, so that the report is still printed.
+ */
 function save(folder: FailureFolder, name: string, text: string): string | undefined {
   try {
     return folder.save(name, text);

@@ -1,11 +1,14 @@
-// `run --strict`, in small pieces, so that signals are heard and progress is seen.
+// Makes the reruns of `run --strict` in slices, so that signals are handled and progress is shown.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { breathe } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/host.ts';
 import { inSlices } from '../../system/time-slices.ts';
 
-/** Makes the reruns of a strict run. Returns undefined if the signal stopped them. */
-export async function finishReruns(
+/**
+ * Reruns a test with lines left out, as `--strict` asks, and returns the result. Returns undefined
+ * if the signal stopped the reruns.
+ */
+export async function runStrictReruns(
   reruns: Generator<undefined, TestResult>,
   signal: AbortSignal,
   progress: () => void,
@@ -18,7 +21,7 @@ export async function finishReruns(
   });
   while (!signal.aborted && !slice()) {
     progress();
-    await breathe();
+    await yieldToEventLoop();
   }
   return result;
 }

@@ -1,16 +1,19 @@
 // `run --seeds`: one test with one seed after the other, until one fails.
 
 import type { TestResult } from '../../../dsl/index.ts';
-import { breathe } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/host.ts';
 import { counted, grouped } from '../../../sim/view/index.ts';
-import { isAccepted, isFailure, type TestOutcome } from '../report/reporter.ts';
+import { failedOnlyByKnownBug, isFailure, type TestOutcome } from '../report/reporter.ts';
 import type { SeedRange } from './options.ts';
 
-/** The most kinds of notes that are kept of one test. */
+/** The most distinct notes that are kept for one test. */
 const NOTES_MAX = 20;
 
-/** Notes that differ only in their numbers: the first, its seed, and how many seeds had one. */
-type Notes = Map<string, { readonly text: string; readonly seed: string; count: number }>;
+/**
+ * Notes, grouped if they differ only in their numbers. Each group has its first text, that text's
+ * seed, and the number of seeds with such a note.
+ */
+type NoteGroups = Map<string, { readonly text: string; readonly seed: string; count: number }>;
 
 /**
  * Runs the seeds in order, and returns the first outcome that is a failure or a skip of the whole
@@ -18,11 +21,11 @@ type Notes = Map<string, { readonly text: string; readonly seed: string; count: 
  * with the notes of all seeds. Memory does not grow with the number of seeds. A test of the suite
  * is inconclusive only if it is inconclusive with every seed.
  */
-export async function sweep(
+export async function runSeedRange(
   { first, last }: SeedRange,
   runWith: (seed: number) => Promise<TestOutcome>,
 ): Promise<TestOutcome> {
-  const notes: Notes = new Map();
+  const notes: NoteGroups = new Map();
   let accepted: TestOutcome | undefined;
   let lastPass: TestOutcome | undefined;
   let passed = 0;
@@ -31,7 +34,7 @@ export async function sweep(
     const { result } = outcome;
     if (isFailure(outcome) || isSkippedAsWhole(result))
       return { ...outcome, seeds: { first, last: seed, passed } };
-    if (isAccepted(outcome)) accepted ??= outcome;
+    if (failedOnlyByKnownBug(outcome)) accepted ??= outcome;
     else if (result.verdict === 'passed') {
       passed += 1;
       lastPass = outcome;
@@ -49,16 +52,19 @@ export async function sweep(
         seeds: { first, last, passed },
       };
     }
-    await breathe();
+    await yieldToEventLoop();
   }
 }
 
-/** A run that could not continue says nothing about other seeds. */
+/**
+ * Whether a test was skipped before it began. A run that was skipped midway says nothing about
+ * other seeds.
+ */
 export function isSkippedAsWhole({ skipped }: TestResult): boolean {
   return skipped !== undefined && skipped.tick === undefined;
 }
 
-function addNotes(notes: Notes, { notes: own, seed, skipped }: TestResult): void {
+function addNotes(notes: NoteGroups, { notes: own, seed, skipped }: TestResult): void {
   const texts = skipped ? [`skipped, because ${skipped.reason}`, ...own] : own;
   const kinds = new Map(texts.map((text) => [text.replace(/(?<!line \d*)\d+/g, ''), text]));
   for (const [kind, text] of kinds) {

@@ -18,21 +18,21 @@ import { type Replay, usedWaivers } from '../../../sim/view/index.ts';
 import { EXIT, type ExitStatus } from '../../system/exit.ts';
 import type { Host } from '../../system/host.ts';
 import {
-  type Account,
+  type ResultCaveats,
   type CountedGap,
   countedGaps,
   countedWaivers,
   joinedGaps,
   joinedWaivers,
 } from '../report/account.ts';
-import { isUndecided } from '../report/inconclusive.ts';
+import { countsAsInconclusive } from '../report/inconclusive.ts';
 import {
-  isAccepted,
+  failedOnlyByKnownBug,
   type RunSummary,
   type CaseCoverage,
   type TestOutcome,
 } from '../report/reporter.ts';
-import { unrefuted } from '../report/suggested-stage.ts';
+import { unrefutedStageSuggestion } from '../report/suggested-stage.ts';
 import {
   type CountedWarning,
   countedWarnings,
@@ -40,8 +40,8 @@ import {
   shownWarning,
 } from '../report/warnings.ts';
 
-/** Counts while a run goes on. */
-export class Tally {
+/** The running totals of one `run` or `suite` command. */
+export class ResultTotals {
   readonly verdicts: Record<Verdict, number> = {
     passed: 0,
     failed: 0,
@@ -52,35 +52,38 @@ export class Tally {
     interrupted: 0,
   };
   readonly updated = new Set<string>();
-  /** By entry of the known bugs: the runs that showed it. */
+  /** The number of runs that showed each known bug, by the bug's entry in the list. */
   readonly seen: Record<number, number> = {};
   private gaps: readonly CountedGap[] = [];
   private waived: RuleCounts['waived'] = {};
   private warnings: readonly (CountedWarning & { readonly replay: Replay })[] = [];
-  /** Runs that were not skipped. */
+  /** The number of runs that were not skipped. */
   private runs = 0;
   private accepted = 0;
-  /** Of all runs. A test can have a stage of its own. */
+  /** The stages of all runs so far. A test can have a stage of its own. */
   private readonly stages = new Set<Stage | undefined>();
-  /** The cases of the protocol that any run was in. */
+  /** The ids of the protocol cases that any run reached. */
   private readonly cases = new Set<string>();
   private readonly suggestions: StageSuggestion[] = [];
   /** Whether any run applied a write. */
   appliedWrite = false;
-  /** By report: the skipped tests that need only that. */
+  /**
+   * For each kind of data that the adapter does not report: the number of skipped tests that lack
+   * nothing else.
+   */
   private readonly unlocked: Partial<Record<AdapterReport, number>> = {};
-  /** Tests of the suite that are inconclusive, and do not fail by that. */
+  /** The number of inconclusive tests of the suite that do not count as failures. */
   inconclusive = 0;
   badFiles = 0;
   different = 0;
   notRun = 0;
   filesNotReached = 0;
-  /** Whether a test broke by a mistake of ours rather than by a limit. */
-  private ours = false;
+  /** Whether a test was `broken` by an internal error, rather than by a limit of the language. */
+  private hasInternalError = false;
   private readonly now: () => number;
   private readonly started: number;
 
-  /** `now`: milliseconds, to say how long the run took. */
+  /** `now` is a clock in milliseconds, which times the command. */
   constructor({ now }: Pick<Host, 'now'>) {
     this.now = now;
     this.started = now();
@@ -104,15 +107,17 @@ export class Tally {
     const { result, difference } = outcome;
     const step = result.skipped?.runsWith;
     if (step !== undefined) this.unlocked[step] = (this.unlocked[step] ?? 0) + 1;
-    if (isAccepted(outcome)) {
+    if (failedOnlyByKnownBug(outcome)) {
       this.accepted += 1;
       return;
     }
-    if (isUndecided(outcome)) this.inconclusive += 1;
+    if (countsAsInconclusive(outcome)) this.inconclusive += 1;
     else this.verdicts[result.verdict] += 1;
     if (difference !== undefined) this.different += 1;
-    // A limit of the language is the file's mistake and breaks no property; an assertion of ours is one.
-    if (result.verdict === 'broken' && result.failure?.property !== undefined) this.ours = true;
+    // A `broken` result has two causes. If it names a property, an assertion in Whitewater failed.
+    // If not, the test exceeded a limit of the language, which is the file's mistake.
+    if (result.verdict === 'broken' && result.failure?.property !== undefined)
+      this.hasInternalError = true;
   }
 
   get tests(): number {
@@ -120,14 +125,14 @@ export class Tally {
     return Object.values(this.verdicts).reduce((sum, count) => sum + count, others);
   }
 
-  /** The stage of all runs, if they have the same. */
+  /** The stage of all runs, or undefined if their stages differ. */
   get stage(): Stage | undefined {
     return this.stages.size === 1 ? [...this.stages][0] : undefined;
   }
 
-  /** The first that a failure has, and no run refutes. */
+  /** The first stage that a failure suggests and that no other run refutes. */
   get suggestedStage(): StageSuggestion | undefined {
-    return this.suggestions.find((one) => unrefuted(one, this));
+    return this.suggestions.find((one) => unrefutedStageSuggestion(one, this));
   }
 
   get failures(): number {
@@ -151,12 +156,12 @@ export class Tally {
     };
   }
 
-  nextStepOn(about = CORE.about): Account['nextStep'] {
+  nextStepOn(about = CORE.about): ResultCaveats['nextStep'] {
     return suggestNextReport(about, this.unlocked);
   }
 
-  /** What the runs went on past. */
-  toleratedOn(about = CORE.about): Pick<Account, 'ruleWarnings' | 'waivers'> {
+  /** The violations that failed no run: rule warnings and used waivers. */
+  toleratedOn(about = CORE.about): Pick<ResultCaveats, 'ruleWarnings' | 'waivers'> {
     return {
       ruleWarnings: this.warnings.map((one) => shownWarning(one, one.replay)),
       waivers: usedWaivers(this.waived, about.waivers),
@@ -181,11 +186,14 @@ export class Tally {
     };
   }
 
-  /** The worst that happened decides; a run that was stopped says nothing about the rest. */
+  /**
+   * The exit status for the worst result. An interruption comes first, because the tests that did
+   * not run could have any result.
+   */
   private status(interrupted: boolean): ExitStatus {
     const { verdicts, different, badFiles } = this;
     if (interrupted) return EXIT.interrupted;
-    if (this.ours || different > 0) return EXIT.internal;
+    if (this.hasInternalError || different > 0) return EXIT.internal;
     if (badFiles > 0 || verdicts.broken > 0) return EXIT.usage;
     const failures = verdicts.failed + verdicts.violated + verdicts.stalled;
     return failures > 0 ? EXIT.failed : EXIT.ok;

@@ -1,4 +1,5 @@
-// One test of `run` or `suite`, from its first run to its outcome: with its seeds, known bugs, reruns and cause.
+// Takes one test of `run` or `suite` from its first run to its outcome. That covers its seeds,
+// known bugs, reruns and cause search.
 
 import { resolve } from 'node:path';
 import { dependsOnSuiteLeniency, type TestCase, type TestResult } from '../../../dsl/index.ts';
@@ -6,53 +7,55 @@ import { counted, grouped, printable, replayOf } from '../../../sim/view/index.t
 import type { RunSettings } from '../../system/engine-loader.ts';
 import {
   executeTest,
-  explainTest,
+  withFailureCause,
   isSilent,
   type RunListener,
   runToEnd,
 } from '../../system/execute.ts';
 import { UsageError } from '../../system/exit.ts';
-import { internalMistake } from '../mistakes.ts';
-import { groupOf } from '../causes/tests.ts';
-import { announceAndExplain, reportsBeforeSearch } from '../report/announce.ts';
-import { isAccepted, type TestOutcome } from '../report/reporter.ts';
-import { explainsOnlyFirst, withMismatch } from '../suite/first-failure.ts';
-import type { Lookahead } from '../suite/lookahead.ts';
+import { internalErrorResult } from '../mistakes.ts';
+import { failureGroupKeyOf } from '../causes/tests.ts';
+import { findCauseWithAnnouncement, reportsBeforeCauseSearch } from '../report/announce.ts';
+import { failedOnlyByKnownBug, type TestOutcome } from '../report/reporter.ts';
+import { explainsOnlyFirstFailure, withServerViewMismatch } from '../suite/first-failure.ts';
+import type { TestRunsInThreads } from '../suite/lookahead.ts';
 import { placeOf } from '../suite/score.ts';
-import { searchedFor } from '../suite/test-task.ts';
+import { testForCauseSearch } from '../suite/test-task.ts';
 import { checkDeterminism } from './determinism.ts';
-import { hasLaterCauses, LaterCauses } from './later-causes.ts';
+import { defersCauses, DeferredCauses } from './later-causes.ts';
 import type { LoadedFile } from './load.ts';
 import type { RunOptions } from './options.ts';
-import { finishReruns } from './strict.ts';
-import { sweep } from './sweep.ts';
-import type { Tally } from './tally.ts';
+import { runStrictReruns } from './strict.ts';
+import { runSeedRange } from './sweep.ts';
+import type { ResultTotals } from './tally.ts';
 import type { RunTools } from './tools.ts';
 import { Tracing } from './tracing.ts';
 
-const WAITING_MS = 1_000;
+const PROGRESS_INTERVAL_MS = 1_000;
 
 export class TestRunner {
-  /** With the seed of the last run. */
+  /** The settings for runs. With `--seeds`, the seed changes from run to run. */
   settings: RunSettings;
-  /** With `--seeds`: all runs so far, and the tests that ran once. */
+  /**
+   * With `--seeds`: the number of runs so far, and of tests that a `seed` line pinned to one run.
+   */
   readonly swept = { runs: 0, pinned: 0 };
   /** With `--watch`: the failures whose cause is searched for after the last test. */
-  readonly later: LaterCauses | undefined;
-  /** For the progress bar. */
+  readonly later: DeferredCauses | undefined;
+  /** The number of finished files, for the progress bar. */
   filesDone = 0;
   private hasFailed = false;
   private readonly files: number;
   private readonly options: RunOptions;
   private readonly tools: RunTools;
-  private readonly tally: Tally;
-  private readonly lookahead: Lookahead;
+  private readonly tally: ResultTotals;
+  private readonly lookahead: TestRunsInThreads;
 
   constructor(
     options: RunOptions,
     tools: RunTools,
-    tally: Tally,
-    lookahead: Lookahead,
+    tally: ResultTotals,
+    lookahead: TestRunsInThreads,
     files: number,
   ) {
     this.lookahead = lookahead;
@@ -60,8 +63,8 @@ export class TestRunner {
     this.tools = tools;
     this.tally = tally;
     this.files = files;
-    this.later = hasLaterCauses(options)
-      ? new LaterCauses(tools, reportsBeforeSearch(options))
+    this.later = defersCauses(options)
+      ? new DeferredCauses(tools, reportsBeforeCauseSearch(options))
       : undefined;
     const { seed, trace, traceForm, traceOut, request, bug, adapter, adapterTimeout } = options;
     const isTraced = [trace, traceForm, traceOut, request].some((option) => option !== undefined);
@@ -88,7 +91,8 @@ export class TestRunner {
     const { seeds } = this.options;
     const { progress, shrink } = this.tools;
     const { tests } = loaded.parsed;
-    if (seeds === undefined) return this.strictly(await this.runTest(test, loaded), test, tests);
+    if (seeds === undefined)
+      return this.withStrictCheck(await this.runTest(test, loaded), test, tests);
     const runWith = async (seed: number): Promise<TestOutcome> => {
       this.settings = { ...this.settings, seed: String(seed) };
       const outcome = await this.runTest(test, loaded);
@@ -96,17 +100,18 @@ export class TestRunner {
       if (outcome.result.skipped !== undefined) return outcome;
       this.swept.runs += 1;
       if (test.seed !== null) this.swept.pinned += 1;
-      // The reruns try other seeds themselves, so once is enough.
+      // The reruns of `--strict` try other seeds themselves. So they are needed only for the first
+      // seed, or for a run with a note about a line that tests less than it seems to.
       const isExamined = seed === seeds.first || outcome.result.doubts !== undefined;
-      return isExamined ? this.strictly(outcome, test, tests) : outcome;
+      return isExamined ? this.withStrictCheck(outcome, test, tests) : outcome;
     };
     if (test.seed !== null) return runWith(seeds.first);
-    const outcome = await sweep(seeds, runWith);
+    const outcome = await runSeedRange(seeds, runWith);
     const { failure, seed } = outcome.result;
     if (failure === undefined || failure.doubt !== undefined || this.tools.host.interrupted.aborted)
       return outcome;
-    if (isAccepted(outcome) || isSilent(outcome.result)) return outcome;
-    // A saved scenario would stop at an earlier line.
+    if (failedOnlyByKnownBug(outcome) || isSilent(outcome.result)) return outcome;
+    // Do not shrink: outside the suite, the saved scenario would fail at an earlier line.
     if (dependsOnSuiteLeniency(outcome.result)) return outcome;
     progress.hide();
     return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };
@@ -141,57 +146,62 @@ export class TestRunner {
       result = (await known?.noted(test, result, signal)) ?? result;
       if (known?.match(result, test).isAccepted !== true) {
         turn = this.turnOf(result);
-        if (turn === 'first') result = await withMismatch(result, this.options, this.tools);
+        if (turn === 'first')
+          result = await withServerViewMismatch(result, this.options, this.tools);
         if (turn !== 'later') {
           this.reportFailure(outcomeOf(result), test);
-          result = await this.explained(test, result, turn === 'first');
+          result = await this.withCause(test, result, turn === 'first');
         }
       }
     } catch (error) {
-      // A report that cannot be written is no mistake of ours.
+      // A usage error, such as a report that cannot be written, is not an internal error.
       if (error instanceof UsageError) throw error;
-      result = internalMistake(test, this.settings.seed, error, host);
+      result = internalErrorResult(test, this.settings.seed, error, host);
     }
     const outcome = outcomeOf(result);
     tracing.end(result, outcome.replay, engine);
     return outcome;
   }
 
-  /**
-   * Reports a failure before the search for its cause, unless the report needs more than the run.
-   */
+  /** Reports a failure before the search for its cause, unless an option makes the report wait. */
   private reportFailure(outcome: TestOutcome, test: TestCase): void {
     const { engine, host, progress, reporter } = this.tools;
-    if (outcome.result.failure === undefined || !reportsBeforeSearch(this.options)) return;
+    if (outcome.result.failure === undefined || !reportsBeforeCauseSearch(this.options)) return;
     progress.hide();
     reporter.failing?.({
       ...outcome,
-      group: groupOf(outcome, engine.implementation !== undefined),
+      group: failureGroupKeyOf(outcome, engine.implementation !== undefined),
       suite: this.options.isSuite && placeOf(test, host.folder),
     });
   }
 
   private turnOf({ failure }: TestResult): TestOutcome['turn'] {
-    if (failure === undefined || !explainsOnlyFirst(this.options, this.tools.engine.implementation))
+    if (
+      failure === undefined ||
+      !explainsOnlyFirstFailure(this.options, this.tools.engine.implementation)
+    )
       return undefined;
     const turn = this.hasFailed ? 'later' : 'first';
     this.hasFailed = true;
     return turn;
   }
 
-  /** Runs a test, and again if that changes which known bugs count. */
+  /**
+   * Runs a test. With `--known`, repeats it until the set of known bugs that apply stops changing.
+   */
   private async execute(test: TestCase, listener: RunListener): Promise<TestResult> {
     const { engine, host, known } = this.tools;
     const { settings } = this;
     const signal = host.interrupted;
-    // With a list of known bugs, a failure is not announced early, because the list may yet accept
-    // it.
+    // With a list of known bugs, a failure is not announced early, because it may turn out to be
+    // known.
     const failed = (result: TestResult): void => {
       if (known === undefined) this.later?.announce(test, result);
     };
     const run = async (): Promise<TestResult> => {
-      // A thread gives no news until its test has ended.
-      const timer = setInterval(() => listener.progress?.(0), WAITING_MS);
+      // A worker thread reports nothing until its test has ended, so a timer updates the progress
+      // bar.
+      const timer = setInterval(() => listener.progress?.(0), PROGRESS_INTERVAL_MS);
       const result = await this.lookahead
         .resultOf(test, settings.seed)
         .finally(() => clearInterval(timer));
@@ -203,21 +213,26 @@ export class TestRunner {
     if (known === undefined) return run();
     if (this.options.updateKnown) {
       let result;
-      // Once a rule is known, the run goes further, and may find more.
+      // With `--update-known`, each new violation is added to the known bugs. The next run then
+      // continues past it, and may find more.
       do result = await run();
       while (known.add(test, result));
       known.prune(test, result);
       return result;
     }
     if (!settings.trace) return known.settled(run, signal);
-    // A trace cannot be taken back.
+    // A printed trace cannot be taken back, so first find out in untraced runs which known bugs
+    // apply.
     const start = () => engine.start(test, { ...settings, trace: false });
     await known.settled(() => runToEnd(start(), signal, {}), signal);
     return run();
   }
 
-  /** A failure with its cause. The suite may have hundreds, which its progress line counts instead of naming them. */
-  private async explained(
+  /**
+   * Adds the cause to a failed result. The suite may have hundreds of failures, so it counts them
+   * in the progress line instead of announcing each search.
+   */
+  private async withCause(
     test: TestCase,
     result: TestResult,
     isFirst: boolean,
@@ -226,20 +241,22 @@ export class TestRunner {
     if (this.later !== undefined && !isFirst) return this.later.defer(test, result);
     const { engine, host, progress } = this.tools;
     const { isSuite, json, output, reporter = json ? 'json' : 'text' } = this.options;
-    const searched = searchedFor(test, result);
+    const searched = testForCauseSearch(test, result);
     const isAnnounced = !isSuite || (isFirst && this.later === undefined);
     if (isAnnounced && (reporter === 'text' || output !== undefined)) {
-      const isReported = reportsBeforeSearch(this.options);
-      return announceAndExplain(engine, searched, result, { host, progress, isReported });
+      const isReported = reportsBeforeCauseSearch(this.options);
+      return findCauseWithAnnouncement(engine, searched, result, { host, progress, isReported });
     }
     return (
       this.lookahead.examinedOf(result) ??
-      explainTest(engine, searched, result, host.interrupted, progress)
+      withFailureCause(engine, searched, result, host.interrupted, progress)
     );
   }
 
-  /** With `--strict`, examines a pass. */
-  private async strictly(
+  /**
+   * With `--strict`, reruns a passed test with lines left out, to find lines that have no effect.
+   */
+  private async withStrictCheck(
     outcome: TestOutcome,
     test: TestCase,
     all: readonly TestCase[],
@@ -254,7 +271,7 @@ export class TestRunner {
       );
     const strict =
       this.lookahead.examinedOf(result) ??
-      (await finishReruns(engine.strictResult(test, all, result), host.interrupted, show));
+      (await runStrictReruns(engine.strictResult(test, all, result), host.interrupted, show));
     return {
       ...outcome,
       result: strict ?? { ...result, verdict: 'interrupted' },
@@ -262,7 +279,10 @@ export class TestRunner {
     };
   }
 
-  /** Hears the events of a running test if they are wanted, and otherwise how far it is. */
+  /**
+   * The listener for a running test: it forwards events if a trace is wanted, or else shows
+   * progress.
+   */
   private listenerOf(test: TestCase, tracing: Tracing): RunListener {
     const { host, progress } = this.tools;
     const { seeds } = this.options;

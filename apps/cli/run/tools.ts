@@ -1,4 +1,4 @@
-// What `run` and `suite` work with. Tests bring their own.
+// The dependencies of `run` and `suite`. Whitewater's own tests pass in substitutes.
 
 import type { TestCase } from '../../../dsl/index.ts';
 import type { RaftFactory } from '../../../sim/index.ts';
@@ -20,16 +20,19 @@ export interface RunTools {
   readonly secondRun: SecondRun;
   /** Shrinks what `--seeds` finds. */
   readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
-  /** With `--adapter`. */
+  /** The implementation behind `--adapter`; undefined for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
-  /** This command with other options. Without it, no common cause is looked for. */
+  /**
+   * Builds the current command line with other options. Without it, no common cause is searched
+   * for.
+   */
   readonly commandWith?: (tested: TestTargetOptions) => string;
-  /** With `--known`. */
+  /** The list of known bugs from `--known`. */
   readonly known?: KnownFindings | undefined;
-  /** With `--html`. */
+  /** With `--html`: writes the viewer for a failed test. */
   readonly keepPage?: KeepPage | undefined;
-  /** With `--watch`, and with `suite --bail`. */
+  /** With `--watch` or `suite --bail`: the tests that failed last time, which run first. */
   readonly lastFailures?: LastFailures | undefined;
-  /** Where `--trace-out` goes. */
+  /** The open file of `--trace-out`. */
   readonly traceFile?: Output | undefined;
 }

@@ -1,4 +1,5 @@
-// Where the events of a running test go: to the reporter, to the file of `--trace-out`, and to the path of a request.
+// Sends the events of a running test to the reporter, to the file of `--trace-out`, and to the
+// tracker of `--request`.
 
 import { clusterSetup, type TestCase, type TestResult } from '../../../dsl/index.ts';
 import { RequestPath, requestNamed, type TraceEvent } from '../../../sim/index.ts';
@@ -18,9 +19,9 @@ import {
 import type { Reporter } from '../report/reporter.ts';
 import type { TraceOptions } from './options.ts';
 
-/** The events of one test. */
+/** Distributes the trace events of one test. */
 export class Tracing {
-  /** The request to follow, if there is one. */
+  /** The path of the request that `--request` names, if any. */
   readonly path: RequestPath | undefined;
   private readonly test: TestCase;
   private readonly isPrinted: boolean;
@@ -29,7 +30,7 @@ export class Tracing {
   private start: TraceStart | undefined;
   private events = 0;
 
-  /** `file`: that of `--trace-out`. */
+  /** `file` is the output of `--trace-out`. */
   constructor(test: TestCase, options: TraceOptions, reporter: Reporter, file?: Output) {
     this.test = test;
     this.isPrinted = options.trace === true || options.traceForm !== undefined;
@@ -39,7 +40,7 @@ export class Tracing {
     this.path = request && new RequestPath(request);
   }
 
-  /** Hears the events of the running test. A slow reader of the report makes it wait. */
+  /** A listener for the running test's events. The test waits while the report's output is full. */
   listener({ out }: Pick<Host, 'out'>): RunListener {
     return {
       events: (events, run) => {
@@ -49,7 +50,7 @@ export class Tracing {
     };
   }
 
-  /** Takes the next events of the test; there may be none. */
+  /** Handles the next batch of events, which may be empty. */
   private take(events: readonly TraceEvent[], { seed, nodes }: RunningTest): void {
     if (this.start === undefined) {
       const { file, name: test } = this.test;
@@ -63,7 +64,10 @@ export class Tracing {
     for (const event of events) this.path?.take(event);
   }
 
-  /** Adds a last line to the file, which shows that nothing is missing, and has the rest of what `view` shows. */
+  /**
+   * Writes the trace file's last line, which marks the trace as complete, and has the other data
+   * that `view` needs.
+   */
   end({ verdict, ticks, hash, failure }: TestResult, replay: Replay, engine: Engine): void {
     if (this.file === undefined) return;
     const { sources, file, line, index } = this.test;
@@ -87,7 +91,7 @@ export class Tracing {
   }
 }
 
-/** The request to follow. Errors: a `UsageError` if no request can have this name. */
+/** Parses the name given with `--request`. Throws a `UsageError` if it is not a valid name. */
 export function requestOf({ request: name }: TraceOptions): ReturnType<typeof requestNamed> {
   if (name === undefined) return undefined;
   const request = requestNamed(name);

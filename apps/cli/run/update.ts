@@ -3,12 +3,15 @@
 import { resolve } from 'node:path';
 import type { GoldenUpdate } from '../../../dsl/index.ts';
 import { replaceFile } from '../../system/files/replace.ts';
-import { behindLinks } from '../../system/files/target.ts';
+import { followLinks } from '../../system/files/target.ts';
 import type { TestOutcome } from '../report/reporter.ts';
 import { applyGolden } from './golden.ts';
 import type { LoadedFile } from './load.ts';
 
-/** Yields each file once it is written. Errors: a `UsageError` if one cannot be. */
+/**
+ * Rewrites the expected output of `show` statements, and yields each file once it is written.
+ * Throws a `UsageError` if a file cannot be written.
+ */
 export function* rewriteGolden(
   { parsed, file: named }: LoadedFile,
   updates: readonly GoldenUpdate[],
@@ -19,14 +22,17 @@ export function* rewriteGolden(
     if (text === undefined) continue;
     const own = updates.filter((update) => update.file === file);
     const path = resolve(folder, file);
-    // The user has named the test's file, but not the files that it uses.
-    replaceFile(path === named.path ? behindLinks(path) : path, applyGolden(file, text, own), file);
+    // Follow a symbolic link only for the file that the user named, not for the files that it uses.
+    replaceFile(path === named.path ? followLinks(path) : path, applyGolden(file, text, own), file);
     yield file;
   }
 }
 
-/** Says which golden lines were not rewritten, since the test ended before them. */
-export function withUnshown(outcome: TestOutcome): TestOutcome {
+/**
+ * Adds a note to the outcome that lists the `show` statements whose expected output was not
+ * rewritten, because the test ended before them.
+ */
+export function withNotRewrittenNote(outcome: TestOutcome): TestOutcome {
   const { result } = outcome;
   if (result.unshown.length === 0) return outcome;
   const lines = `${result.unshown.length === 1 ? 'line' : 'lines'} ${result.unshown.join(', ')}`;

@@ -1,57 +1,61 @@
-// `--watch`: builds and runs again whenever a scenario, the adapter's code or the project file changes.
+// `--watch`: rebuilds and reruns whenever a scenario, the adapter's code or the project file
+// changes.
 
 import { EventEmitter, once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { printable } from '../../../sim/view/index.ts';
-import { unnoticedNote } from '../../system/code/code.ts';
+import { untrackedLibraryNote } from '../../system/code/code.ts';
 import { EXIT, type ExitStatus, UsageError } from '../../system/exit.ts';
 import type { Host, Output } from '../../system/host.ts';
 import { PROJECT_FILE } from '../../system/project-file.ts';
-import { builtCode } from '../build-first.ts';
-import { explain } from '../mistakes.ts';
+import { buildAndTrackCode } from '../build-first.ts';
+import { printErrorForUser } from '../mistakes.ts';
 import { CodeWatcher } from './code-watcher.ts';
 import type { RunOptions } from './options.ts';
-import type { Reread } from './reread-project.ts';
+import type { ProjectRereader } from './reread-project.ts';
 import { ScenarioWatcher } from './scenario-watcher.ts';
 
 /** Milliseconds of quiet after a change before the next run: editors write in several steps. */
-const QUIET_MS = 60;
+const DEBOUNCE_MS = 60;
 
-export interface Watched {
-  /** Those of the user's scenarios. */
+export interface WatchedCommand {
+  /** The paths of the user's scenarios. */
   readonly paths: readonly string[];
   readonly options: RunOptions;
   /** Reads the project file again. Undefined if the caller has passed no parsed command line. */
-  readonly reread: Reread | undefined;
-  /** One run; what it read. */
+  readonly reread: ProjectRereader | undefined;
+  /** Runs the tests once, and returns the files that `use` lines read. */
   readonly run: (options: RunOptions, host: Host) => Promise<{ readonly used: readonly string[] }>;
 }
 
-/** Runs, waits for a change, runs again, until the user ends it. A change cancels the run that is under way. */
-export function watchFiles(watched: Watched, host: Host): Promise<ExitStatus> {
-  return new Watch(watched, host).go();
+/**
+ * Runs the tests, and runs them again after each change, until the user interrupts. A change
+ * cancels the current run.
+ */
+export function watchFiles(watched: WatchedCommand, host: Host): Promise<ExitStatus> {
+  return new WatchLoop(watched, host).go();
 }
 
-class Watch {
-  private readonly watched: Watched;
+class WatchLoop {
+  private readonly watched: WatchedCommand;
   private readonly host: Host;
   private readonly code: CodeWatcher;
   private readonly changed = new Set<string>();
   private readonly events = new EventEmitter();
-  /** Aborted with the reason why watching cannot go on. */
+  /** Aborted, with the error as its reason, if watching cannot continue. */
   private readonly failed = new AbortController();
   private outdated = new AbortController();
   private note: string | undefined;
   private isFirst = true;
 
-  constructor(watched: Watched, host: Host) {
+  constructor(watched: WatchedCommand, host: Host) {
     this.watched = watched;
     const interrupted = AbortSignal.any([host.interrupted, this.failed.signal]);
-    // Each run builds, however long ago the command began.
+    // Clear `startedMs`, so that every run builds, however long ago the command began.
     this.host = { ...host, interrupted, startedMs: undefined };
     const readsProjectFile = watched.reread !== undefined;
     this.code = new CodeWatcher(host.folder, readsProjectFile, {
-      onChange: (file) => this.hear(file),
+      onChange: (file) => this.noteChange(file),
       onFailure: (error) => this.failed.abort(error),
     });
   }
@@ -60,26 +64,27 @@ class Watch {
     const { changed, host } = this;
     const { paths, options } = this.watched;
     const { interrupted: signal } = host;
-    // `--update` writes scenarios itself.
-    const onChange = (file: string): void => this.hear(file, options.update !== true);
+    // `--update` writes scenarios itself, so a changed scenario must not cancel its run.
+    const onChange = (file: string): void => this.noteChange(file, options.update !== true);
     const onFailure = (error: unknown): void => this.failed.abort(error);
     const scenarios = new ScenarioWatcher(paths, host.folder, { onChange, onFailure });
     try {
       await scenarios.follow();
       while (!signal.aborted) {
-        // This run covers every change so far.
+        // The next run covers every change so far, so record the files' current state and empty the
+        // list of changes.
         scenarios.compare();
         changed.clear();
         this.outdated = new AbortController();
-        await scenarios.follow(await this.runForgiving());
+        await scenarios.follow(await this.runAndReportErrors());
         if (signal.aborted) break;
         if (changed.size === 0) {
           host.err.write('waiting for changes; Ctrl-C ends\n');
-          // Rejects when the signal comes.
+          // `once` rejects if the command is interrupted, which also ends the wait.
           await once(this.events, 'change', { signal }).catch(() => undefined);
         }
-        await setTimeout(QUIET_MS, undefined, { signal }).catch(() => undefined);
-        if (!signal.aborted) host.err.write(ruleOf([...changed], host));
+        await setTimeout(DEBOUNCE_MS, undefined, { signal }).catch(() => undefined);
+        if (!signal.aborted) host.err.write(separatorLine([...changed], host));
       }
     } finally {
       await Promise.all([scenarios.close(), this.code.close()]);
@@ -88,14 +93,17 @@ class Watch {
     return EXIT.interrupted;
   }
 
-  private hear(file: string, cancels = true): void {
+  private noteChange(file: string, cancels = true): void {
     this.changed.add(file);
     if (cancels) this.outdated.abort();
     this.events.emit('change');
   }
 
-  /** Reports a mistake in a file, a path or a build, and goes on. A mistake of ours ends the command. */
-  private async runForgiving(): Promise<readonly string[]> {
+  /**
+   * Builds and runs once. A usage error, such as a failed build, is reported and watching goes on.
+   * An internal error ends the command.
+   */
+  private async runAndReportErrors(): Promise<readonly string[]> {
     const { host } = this;
     try {
       const { options, codeChanged } = await this.prepare();
@@ -104,12 +112,15 @@ class Watch {
       return (await this.watched.run(options, ownHost)).used;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
-      if (!host.interrupted.aborted) await explain(error, (text) => host.err.write(text));
+      if (!host.interrupted.aborted) await printErrorForUser(error, (text) => host.err.write(text));
       return [];
     }
   }
 
-  /** An edit does not cancel a build, which would have to begin again from nothing. */
+  /**
+   * Rereads the project file, and builds. An edit does not cancel the build, which would have to
+   * start from scratch.
+   */
   private async prepare(): Promise<{ options: RunOptions; codeChanged: Host['codeChanged'] }> {
     const { code, host, watched } = this;
     code.pause();
@@ -119,12 +130,12 @@ class Watch {
       this.isFirst = false;
       await code.follow(options);
       this.noteUnwatched(options);
-      built = await builtCode(options, host);
+      built = await buildAndTrackCode(options, host);
     } finally {
       code.resume();
     }
     const { codeChanged } = built;
-    for (const { file } of codeChanged() ?? []) this.hear(file);
+    for (const { file } of codeChanged() ?? []) this.noteChange(file);
     return { options, codeChanged };
   }
 
@@ -136,14 +147,17 @@ class Watch {
 
   private unwatchedNote(options: RunOptions): string | undefined {
     if (options.adapter === undefined || options.project?.sources !== undefined)
-      return unnoticedNote('--watch', options, this.host.folder);
+      return untrackedLibraryNote('--watch', options, this.host.folder);
     const files = this.code.programFiles().join(', ');
     const watched = files === '' ? 'none' : `only ${files}`;
     return `note: of the adapter’s code, ${watched} is watched; list it as "sources" in ${PROJECT_FILE}`;
   }
 }
 
-/** The host of one run. Once that is outdated, people get no more of its report, but a document for programs is completed. */
+/**
+ * The `Host` for one run, which `outdated` interrupts. From then on, text output is muted, but a
+ * machine-readable report is still completed.
+ */
 function hostUntil(outdated: AbortSignal, { json, reporter }: RunOptions, host: Host): Host {
   const muted = (output: Output): Output => ({
     ...output,
@@ -158,8 +172,8 @@ function hostUntil(outdated: AbortSignal, { json, reporter }: RunOptions, host: 
   };
 }
 
-/** The rule between two runs: when, and for which files. */
-function ruleOf([first = '', ...others]: readonly string[], host: Host): string {
+/** The separator line between two runs, with the time and the changed files. */
+function separatorLine([first = '', ...others]: readonly string[], host: Host): string {
   const time = new Date().toTimeString().slice(0, 8);
   const more = others.length > 0 ? ` and ${others.length} more` : '';
   const text = `── ${time}  ${printable(first)}${more} changed `;

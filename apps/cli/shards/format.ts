@@ -9,13 +9,13 @@ import type {
   FixedEntry,
   KnownSummary,
   StaleCase,
-  OpenEntry,
-  Update,
+  UnresolvedEntry,
+  KnownListUpdate,
 } from '../../system/known/summary.ts';
 import { packageVersion } from '../../system/version.ts';
-import type { Reach } from '../fuzz/coverage.ts';
-import { checksumOf, sorted } from '../fuzz/progress/progress-file.ts';
-import { EndingSchema, IdentitySchema, SearchSchema } from '../fuzz/schemas.ts';
+import type { ReachableCoverage } from '../fuzz/coverage.ts';
+import { checksumOf, withSortedKeys } from '../fuzz/progress/progress-file.ts';
+import { SessionResultsSchema, RaftIdentitySchema, RunnerSettingsSchema } from '../fuzz/schemas.ts';
 import { contradictionIn } from '../fuzz/summary.ts';
 import {
   checker,
@@ -33,34 +33,34 @@ const FORMAT = { format: 'whitewater shard', version: 1 } as const;
 
 const ShardNumber = Type.Integer({ minimum: 1, maximum: SHARDS_MAX });
 
-const WholeSchema = closed({
-  ...SearchSchema.properties,
-  identity: IdentitySchema,
+const ShardedSessionSchema = closed({
+  ...RunnerSettingsSchema.properties,
+  identity: RaftIdentitySchema,
   runs: Count,
   shards: ShardNumber,
-  /** Candidates for each bug; 0 for `--no-shrink`. */
+  /** How many candidates shrinking may try for each bug. 0 for `--no-shrink`. */
   shrinkRuns: Count,
 });
 
 /** What all shards of a fuzz session have in common. */
-export type Whole = Data<typeof WholeSchema>;
+export type ShardedSession = Data<typeof ShardedSessionSchema>;
 
 const OpenEntries = Type.Optional(
   Type.Array(
     closed({ entry: Count, reason: Text, why: Text } satisfies FieldsOf<
-      Omit<OpenEntry, 'command'>
+      Omit<UnresolvedEntry, 'command'>
     >),
   ),
 );
 
 const ShardFileSchema = closed({
-  whole: WholeSchema,
+  whole: ShardedSessionSchema,
   index: ShardNumber,
   /** A checksum of the project's `sources`, if it has them. */
   sources: optional(Text),
-  /** The same for the libraries outside its folder. Absent before 1.0.0. */
+  /** A checksum of the libraries outside the project's folder. Absent before 1.0.0. */
   libraries: optional(Text),
-  ...EndingSchema.properties,
+  ...SessionResultsSchema.properties,
   reach: closed({
     situations: Type.Array(oneOf(SITUATIONS.map(({ id }) => id))),
     faults: Type.Array(oneOf(RANDOM_FAULTS)),
@@ -71,7 +71,7 @@ const ShardFileSchema = closed({
     nextStep: optional(
       closed({ report: oneOf(ADAPTER_REPORTS), rules: Type.Integer({ minimum: 0 }) }),
     ),
-  } satisfies FieldsOf<Reach>),
+  } satisfies FieldsOf<ReachableCoverage>),
   known: optional(
     closed({
       file: Text,
@@ -114,7 +114,7 @@ const ShardFileSchema = closed({
       undecided: OpenEntries,
       rates: Type.Optional(RatesSchema),
       whyUnrated: Type.Optional(Text),
-    } satisfies FieldsOf<Omit<KnownSummary, keyof Update | 'risen' | 'ratesCommand'>>),
+    } satisfies FieldsOf<Omit<KnownSummary, keyof KnownListUpdate | 'risen' | 'ratesCommand'>>),
   ),
 });
 
@@ -123,14 +123,14 @@ export type ShardFile = Data<typeof ShardFileSchema>;
 const problemIn = checker(ShardFileSchema);
 
 export function shardFileText(file: ShardFile): string {
-  return `${JSON.stringify({ ...FORMAT, checksum: checksumOf(file, sorted), ...file })}\n`;
+  return `${JSON.stringify({ ...FORMAT, checksum: checksumOf(file, withSortedKeys), ...file })}\n`;
 }
 
-/** Errors: a `UsageError` that says what is wrong with the file. */
+/** Parses and validates a shard's file. Errors: a `UsageError` that says what is wrong with it. */
 export function readShardFile(text: string, shown: string): ShardFile {
   const damaged = (why: string): UsageError =>
     new UsageError(`${shown} is cut off or damaged: ${why}`, 'copy it again, or repeat its shard');
-  const data = parsed(text);
+  const data = parseJsonObject(text);
   if (data === undefined) throw damaged('it is not complete JSON');
   const { format, version, checksum, ...rest } = data;
   if (format !== FORMAT.format) {
@@ -143,7 +143,7 @@ export function readShardFile(text: string, shown: string): ShardFile {
     );
   }
   if (version !== FORMAT.version) throw damaged('it has no version');
-  if (checksum !== checksumOf(rest, sorted)) throw damaged('its checksum is wrong');
+  if (checksum !== checksumOf(rest, withSortedKeys)) throw damaged('its checksum is wrong');
   const file = rest as unknown as ShardFile;
   refuseNewerRelease(file, shown);
   const problem = problemIn(file) ?? contradictionOf(file);
@@ -151,7 +151,7 @@ export function readShardFile(text: string, shown: string): ShardFile {
   return file;
 }
 
-function parsed(text: string): Record<string, unknown> | undefined {
+function parseJsonObject(text: string): Record<string, unknown> | undefined {
   try {
     return { ...(JSON.parse(text) as object) };
   } catch {
@@ -159,8 +159,11 @@ function parsed(text: string): Record<string, unknown> | undefined {
   }
 }
 
-/** Comes before the schema, because a newer release may know other faults and situations. */
-function refuseNewerRelease(file: { whole?: Partial<Whole> }, shown: string): void {
+/**
+ * Throws a `UsageError` if a newer release wrote the shard. Call it before the schema check,
+ * because such a release may know other faults and coverage points.
+ */
+function refuseNewerRelease(file: { whole?: Partial<ShardedSession> }, shown: string): void {
   const [theirs, ours] = [file.whole?.identity?.version, packageVersion()];
   if (typeof theirs !== 'string' || !isNewerVersion(theirs, ours)) return;
   throw new UsageError(

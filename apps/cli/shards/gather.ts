@@ -1,4 +1,5 @@
-// Reads the shards for `merge`, and makes sure that they are all of one fuzz session, each once.
+// Reads the shards for `merge`, and checks that they are complete, belong to one fuzz session, and
+// count once each.
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { UsageError } from '../../system/exit.ts';
@@ -6,49 +7,52 @@ import { readText } from '../../system/files/read.ts';
 import type { Host } from '../../system/host.ts';
 import { findShards, type FoundShards } from '../../system/shards/find.ts';
 import { counted, grouped, printable, type TestTargetOptions } from '../../../sim/view/index.ts';
-import { typedLine } from '../command-line.ts';
-import { fuzzLine } from '../fuzz/options.ts';
+import { commandLineWithOptions } from '../command-line.ts';
+import { fuzzCommandLine } from '../fuzz/options.ts';
 import { identityText } from '../fuzz/subject.ts';
-import { isLast } from '../fuzz/summary.ts';
+import { endsSession } from '../fuzz/summary.ts';
 import { hashText } from '../fuzz/totals.ts';
-import { readShardFile, type ShardFile, type Whole } from './format.ts';
+import { readShardFile, type ShardFile, type ShardedSession } from './format.ts';
 
-/** Missing shards that are named. */
-const NAMED_MAX = 30;
+/** The most missing shards that an error lists. */
+const LISTED_SHARDS_MAX = 30;
 
-type Read = ShardFile & { readonly shown: string };
+type LoadedShard = ShardFile & { readonly shown: string };
 
-export interface Gathered {
-  readonly whole: Whole;
-  /** Those that count, in order: with `--bail`, up to the first that failed. */
+export interface GatheredShards {
+  readonly whole: ShardedSession;
+  /** The shards that count, in order. With `--bail`, they end at the first shard that failed. */
   readonly shards: readonly ShardFile[];
-  /** Also the others. */
+  /** Every shard that was read, including those that do not count. */
   readonly all: readonly ShardFile[];
   readonly warnings: readonly string[];
 }
 
-/** Errors: a `UsageError` if a shard is missing, damaged, or of another fuzz session. */
+/**
+ * Finds and reads the shards at `paths`. Errors: a `UsageError` if a shard is missing, damaged, or
+ * of another fuzz session.
+ */
 export async function gatherShards(
   paths: readonly string[],
   host: Host,
   tested: TestTargetOptions,
-): Promise<Gathered> {
+): Promise<GatheredShards> {
   const found = await findShards(paths, host.folder);
-  const all = found.finished.map(({ path, shown }): Read => {
+  const all = found.finished.map(({ path, shown }): LoadedShard => {
     const read = readText(path, shown);
     if (!read.ok) throw new UsageError(read.problem, 'copy it again, or repeat its shard');
     return { ...readShardFile(read.text, shown), shown };
   });
   const first = all.at(0);
-  if (first === undefined) throw new UsageError('no shard has ended', ...causesOf(found));
+  if (first === undefined) throw new UsageError('no shard has ended', ...missingShardHints(found));
   const { whole } = first;
-  const byIndex = new Map<number, Read>();
+  const byIndex = new Map<number, LoadedShard>();
   const warnings = [...found.problems];
   for (const shard of all) {
     refuseOtherSession(first, shard);
     const same = byIndex.get(shard.index);
     if (same === undefined) byIndex.set(shard.index, shard);
-    else warnings.push(repetition(same, shard));
+    else warnings.push(duplicateShardText(same, shard));
   }
   refuseOtherCode(all, 'sources');
   refuseOtherCode(all, 'libraries');
@@ -57,7 +61,7 @@ export async function gatherShards(
   for (let index = 1; index <= whole.shards; index += 1) {
     const shard = byIndex.get(index);
     if (shard === undefined) missing.push(index);
-    else if (shards.push(shard) > 0 && isLast(shard.summary, whole.bail)) break;
+    else if (shards.push(shard) > 0 && endsSession(shard.summary, whole.bail)) break;
   }
   if (missing.length > 0) throw missingShards(missing, whole, found, tested);
   for (const warning of warnings) host.err.write(`warning: ${printable(warning)}\n`);
@@ -65,14 +69,14 @@ export async function gatherShards(
 }
 
 /** The options of `fuzz` that made a fuzz session, except those that name programs and files. */
-export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) {
+export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: ShardedSession) {
   const { profile, seed, overrides, edition, coverage, audit, failOn, waive, stage } = session;
   const { pace, unrestricted, branches: _branches, ...numbers } = overrides;
   const { tests } = session;
   return {
     ...{ profile, seed, runs, edition, stage, pace, unrestricted },
     ...(tests && { files: tests.files, suite: tests.suite || undefined, edition: tests.edition }),
-    // Without the option, an adapter decides.
+    // Spell out the default, because without `--fail-on` the adapter would decide.
     failOn: failOn ?? (session.implementation === undefined ? undefined : ('convention' as const)),
     waive,
     ...Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, String(value)])),
@@ -84,7 +88,7 @@ export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Whole) 
 }
 
 /** Stand-ins for the options that a shard does not record. */
-export function placeholdersOf({ campaign: { implementation, bug, known } }: Whole) {
+export function placeholdersOf({ campaign: { implementation, bug, known } }: ShardedSession) {
   return {
     ...(implementation !== undefined && { adapter: 'COMMAND' }),
     ...(bug !== null && { bug: 'FOLDER' }),
@@ -92,8 +96,8 @@ export function placeholdersOf({ campaign: { implementation, bug, known } }: Who
   };
 }
 
-function refuseOtherSession(first: Read, other: Read): void {
-  const [ours, theirs] = [first, other].map(({ whole }) => factsOf(whole));
+function refuseOtherSession(first: LoadedShard, other: LoadedShard): void {
+  const [ours, theirs] = [first, other].map(({ whole }) => comparableSettingsOf(whole));
   const name = [...ours.keys(), ...theirs.keys()].find((key) => ours.get(key) !== theirs.get(key));
   if (name === undefined) return;
   const [one, two] = [ours, theirs].map((facts) => facts.get(name) ?? `no ${name}`);
@@ -103,27 +107,30 @@ function refuseOtherSession(first: Read, other: Read): void {
   );
 }
 
-/** What a shard has a checksum of, in words. */
-export const OTHER_CODE = {
+/** How messages describe a mismatch in each of a shard's code checksums. */
+export const CODE_MISMATCH_WORDS = {
   sources: 'other sources',
   libraries: 'other sources of a library outside the folder',
 };
 
-function refuseOtherCode(all: readonly Read[], part: keyof typeof OTHER_CODE): void {
+function refuseOtherCode(
+  all: readonly LoadedShard[],
+  part: keyof typeof CODE_MISMATCH_WORDS,
+): void {
   const [first, ...others] = all.filter((shard) => shard[part] !== undefined);
   const other = others.find((shard) => shard[part] !== first[part]);
   if (other === undefined) return;
   throw new UsageError(
-    `${other.shown} was made from ${OTHER_CODE[part]} than ${first.shown}`,
+    `${other.shown} was made from ${CODE_MISMATCH_WORDS[part]} than ${first.shown}`,
     'repeat the older shard with today’s code',
   );
 }
 
-/** Each setting in words, by its name. */
-function factsOf(whole: Whole): Map<string, string> {
+/** The session's settings as text, by name, for comparing shards. */
+function comparableSettingsOf(whole: ShardedSession): Map<string, string> {
   const { known, tests, failOn = 'convention' } = whole.campaign;
   const options = Object.entries({ ...optionsOf(whole), files: undefined, failOn })
-    .map(([name, value]) => typedLine('', { [name]: value }).trim())
+    .map(([name, value]) => commandLineWithOptions('', { [name]: value }).trim())
     .filter((words) => words !== '')
     .map((words) => [words.split(' ')[0], words] as const);
   return new Map([
@@ -135,7 +142,7 @@ function factsOf(whole: Whole): Map<string, string> {
   ]);
 }
 
-function repetition(one: Read, other: Read): string {
+function duplicateShardText(one: LoadedShard, other: LoadedShard): string {
   const shard = `shard ${one.index}/${one.whole.shards}`;
   const [first, second] = [one, other].map(({ summary }) => hashText(summary.totals));
   const isSame = first === second && one.summary.different.length >= other.summary.different.length;
@@ -149,12 +156,15 @@ function repetition(one: Read, other: Read): string {
 
 function missingShards(
   missing: readonly number[],
-  whole: Whole,
+  whole: ShardedSession,
   found: FoundShards,
   { project, builtIn }: TestTargetOptions,
 ): UsageError {
-  const named = missing.slice(0, NAMED_MAX).map((index) => `${index}/${whole.shards}`);
-  const more = missing.length > NAMED_MAX ? ` and ${grouped(missing.length - NAMED_MAX)} more` : '';
+  const named = missing.slice(0, LISTED_SHARDS_MAX).map((index) => `${index}/${whole.shards}`);
+  const more =
+    missing.length > LISTED_SHARDS_MAX
+      ? ` and ${grouped(missing.length - LISTED_SHARDS_MAX)} more`
+      : '';
   const needed = placeholdersOf(whole);
   const isOfProject = project !== undefined && needed.adapter !== undefined;
   const tested = isOfProject
@@ -165,12 +175,12 @@ function missingShards(
     missing.length === 1
       ? `shard ${named[0]} is missing`
       : `shards ${named.join(', ')}${more} are missing`,
-    `add the folder of each, or make it: ${fuzzLine(options)}`,
-    ...causesOf(found),
+    `add the folder of each, or make it: ${fuzzCommandLine(options)}`,
+    ...missingShardHints(found),
   );
 }
 
-function causesOf({ unfinished, problems }: FoundShards): string[] {
+function missingShardHints({ unfinished, problems }: FoundShards): string[] {
   const cut = (file: string): string =>
     `the shard of ${file} was cut off; repeat its command with the same --out, and it continues`;
   return [...unfinished.map(cut), ...problems];

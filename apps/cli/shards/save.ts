@@ -2,28 +2,31 @@
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { printable } from '../../../sim/view/index.ts';
-import { unnoticedNote } from '../../system/code/code.ts';
+import { untrackedLibraryNote } from '../../system/code/code.ts';
 import { SHARD_ENDING } from '../../system/shards/find.ts';
-import type { Tools } from '../fuzz/run-session.ts';
-import type { Ending } from '../fuzz/schemas.ts';
-import { identityOf, portable, type Subject } from '../fuzz/subject.ts';
+import type { SessionContext } from '../fuzz/run-session.ts';
+import type { SessionResults } from '../fuzz/schemas.ts';
+import { identityOf, portableSession, type Subject } from '../fuzz/subject.ts';
 import { shardFileText } from './format.ts';
 import type { Shard } from '../fuzz/shard.ts';
 
-/** The function that saves a shard. An older file of it is removed now, so that it cannot stand in for this one. */
+/**
+ * Returns the function that saves a shard. It first removes the shard's older file, which could
+ * otherwise be mistaken for the result of this command.
+ */
 export async function shardSaver(
   { index, count }: Shard,
   subject: Subject,
-  { session, options, folder, examiner, host }: Omit<Tools, 'journal' | 'runner'>,
-): Promise<(ending: Ending) => string> {
+  { session, options, folder, examiner, host }: Omit<SessionContext, 'progressStore' | 'runner'>,
+): Promise<(ending: SessionResults) => string> {
   const { bail = false, runs, shrink, shrinkRuns = BUDGET_RUNS } = options;
   const whole = {
-    ...{ campaign: portable(session), bail, identity: await identityOf(subject) },
+    ...{ campaign: portableSession(session), bail, identity: await identityOf(subject) },
     ...{ runs, shards: count, shrinkRuns: shrink === false ? 0 : shrinkRuns },
   };
   const name = `${folder.stem}${SHARD_ENDING}`;
   folder.remove(name);
-  const note = unnoticedNote('`merge`', options, host.folder);
+  const note = untrackedLibraryNote('`merge`', options, host.folder);
   if (note !== undefined) host.err.write(`${printable(note)}\n`);
   return (ending) => {
     const shown = examiner.knownSummary(ending.summary.totals);

@@ -1,9 +1,12 @@
-// Waits for what a thread has run in advance.
+// Waits for the result of a run that a worker thread makes in advance.
 
-import { breathe } from '../../system/host.ts';
+import { yieldToEventLoop } from '../../system/host.ts';
 
-/** Undefined once the signal has come. That ends the wait, because a thread that waits for its adapter is late to see it. */
-export async function answerOf<Answer>(
+/**
+ * Resolves to the thread's answer, or to undefined as soon as `signal` is aborted. It does not wait
+ * for the thread then, because a thread that is blocked on its adapter notices the signal late.
+ */
+export async function awaitThreadAnswer<Answer>(
   asked: Promise<Answer | undefined>,
   signal: AbortSignal,
 ): Promise<Answer | undefined> {
@@ -13,8 +16,9 @@ export async function answerOf<Answer>(
     signal.addEventListener('abort', abort, { once: true });
     void asked.then(resolve).finally(() => signal.removeEventListener('abort', abort));
   });
-  // Ctrl-C also ends the adapter of a thread, which is no finding. The first turn may end before signals are read.
-  await breathe();
-  await breathe();
+  // Ctrl-C also kills the thread's adapter, which must not be reported as a failure. Yield twice,
+  // because the first turn of the event loop may end before signals are delivered.
+  await yieldToEventLoop();
+  await yieldToEventLoop();
   return signal.aborted ? undefined : answer;
 }

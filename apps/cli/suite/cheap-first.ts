@@ -1,25 +1,40 @@
-// The order of the suite with `--bail`, with `--watch` and on a server, where an author waits for the first failure.
+// Orders the suite with the cheapest files first. This applies with `--bail`, with `--watch` and on
+// a server, where the user waits for the first failure.
 
 import { readFileSync } from 'node:fs';
+import { type Implementation, isServer } from '../../../sim/index.ts';
 import type { FoundFile } from '../../system/files/collect.ts';
 
 const TICKS_PER_LINE = 4;
 const TICKS_PER_TIMEOUT = 20;
 /** A tick with random faults and clients costs as much as this many quiet ones. */
-const RANDOM_TICK = 5;
+const RANDOM_TICK_COST = 5;
+/**
+ * Matches single-node scenarios, which run last on a server. Many servers never elect a leader
+ * alone; that matters least, so it must not be their first failure.
+ */
+const SINGLE_NODE_CLUSTER = /^cluster of 1\b/m;
 
-export function cheapFirst(files: readonly FoundFile[]): FoundFile[] {
+export function cheapFirst(files: readonly FoundFile[], about?: Implementation): FoundFile[] {
+  const isOfServer = about !== undefined && isServer(about);
   return files
-    .map((file) => ({ file, cost: costOf(readFileSync(file.path, 'utf8')) }))
-    .sort((one, other) => one.cost - other.cost)
+    .map((file) => {
+      const text = readFileSync(file.path, 'utf8');
+      return {
+        file,
+        isLast: isOfServer && SINGLE_NODE_CLUSTER.test(text),
+        cost: estimatedTicksOf(text),
+      };
+    })
+    .sort((one, other) => Number(one.isLast) - Number(other.isLast) || one.cost - other.cost)
     .map(({ file }) => file);
 }
 
 /**
- * Estimates the ticks of a bundled scenario. Those files are formatted, so their words suffice; parsing
- * all of them would delay the first test.
+ * Estimates the ticks of a bundled scenario from the words in its text. That works because those
+ * files are formatted, and parsing all of them would delay the first test.
  */
-export function costOf(text: string): number {
+export function estimatedTicksOf(text: string): number {
   let cost = 0;
   let rounds = 1;
   for (const line of text.split('\n')) {
@@ -27,7 +42,7 @@ export function costOf(text: string): number {
     const count = Number(second) || 0;
     if (verb === 'repeat') rounds = count;
     else if (verb === 'end') rounds = 1;
-    else if (verb === 'run') cost += RANDOM_TICK * (Number(third) || 0);
+    else if (verb === 'run') cost += RANDOM_TICK_COST * (Number(third) || 0);
     else if (verb === 'tick' && count > 0)
       cost += rounds * count * (third === 'timeouts' ? TICKS_PER_TIMEOUT : 1);
     else if (verb !== '' && verb !== '#') cost += rounds * TICKS_PER_LINE;

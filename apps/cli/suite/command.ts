@@ -12,7 +12,10 @@ import type { RunOptions } from '../run/options.ts';
 
 const SCENARIO = /\/[\w-]+\.raft(:\d+)?$/;
 
-/** Runs some topics, or all. `commit/figure-8.raft:4` is one test of a topic. Errors: a `UsageError` for an unknown one. */
+/**
+ * Runs the given topics, or all. A topic can also be a file or a test, as in
+ * `commit/figure-8.raft:4`. Throws a `UsageError` for an unknown topic.
+ */
 export async function suiteCommand(
   topics: readonly string[],
   options: RunOptions,

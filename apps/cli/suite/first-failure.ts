@@ -6,29 +6,39 @@ import { type Implementation, isServer } from '../../../sim/index.ts';
 import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
 
-/** Programs that read the report on an adapter of 1.0 still get the cause of each failure. */
-export function explainsOnlyFirst(options: RunOptions, about: Implementation | undefined): boolean {
+/**
+ * Whether the suite searches only for the first failure's cause, as it does on a server. With a
+ * server's adapter from release 1.0, machine-readable reports still get the cause of every failure.
+ */
+export function explainsOnlyFirstFailure(
+  options: RunOptions,
+  about: Implementation | undefined,
+): boolean {
   const { isSuite, json, reporter = json ? 'json' : 'text' } = options;
   if (isSuite !== true || about === undefined) return false;
   return about.server !== undefined || (isServer(about) && reporter === 'text');
 }
 
-/** The result with a first reason that points at the adapter, if that does not agree with its server. */
-export async function withMismatch(
+/**
+ * If a server's adapter fails a conformance check, adds that as the first reason of the failure.
+ */
+export async function withServerViewMismatch(
   result: TestResult,
   { stage }: RunOptions,
   { raft, engine, host }: RunTools,
 ): Promise<TestResult> {
   const { failure } = result;
   if (failure === undefined || raft?.about.server === undefined || !engine.findCause) return result;
-  const { adapterOf, findMismatch } = await import('../causes/declarations.ts');
+  const { adapterOf, findServerViewMismatch } = await import('../causes/declarations.ts');
   const adapter = adapterOf(raft);
-  // That check looks for the no-op on the disk, so it would misread a server that stores too little.
+  // After a durability failure, skip the conformance check of `fixed.noOp`. That check looks for a
+  // new leader's no-op entry on the disk, so it would misjudge a server that stores too little.
   const isOfDisk =
     failure.finding?.property === 'durable-promises' ||
     failure.finding?.property === 'commit-durability';
   const checks = isOfDisk ? [] : ['fixed.noOp'];
-  const mismatch = adapter && (await findMismatch(adapter, stage, host.interrupted, ...checks));
+  const mismatch =
+    adapter && (await findServerViewMismatch(adapter, stage, host.interrupted, ...checks));
   if (mismatch === undefined) return result;
   const { name, seen, advice } = mismatch;
   const text = `check the adapter first, because \`check-adapter\` fails at ${name}: ${seen}${advice ? `; ${advice}` : ''}`;

@@ -1,28 +1,36 @@
-// The suite verifies a case of the list when a test meets it, and the other cases at its end. Threads run
-// those scenarios too, because they have compiled the simulator, and the command has not.
+// Reruns the scenarios in the list of known bugs in worker threads, to see whether each bug still
+// occurs. The suite reruns a scenario when a test hits its bug, and the other scenarios at the end.
+// The threads are faster at that, because they have already compiled the simulator, and the main
+// thread has not.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
 import type { ScenarioRun } from '../../system/known/scenarios.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
-import { answerOf } from './answer.ts';
+import { awaitThreadAnswer } from './answer.ts';
 import { toPlain } from './plain-test.ts';
 
-export class ListAhead {
+export class KnownBugRunsInThreads {
   private readonly workers: Workers;
   private readonly asked = new Map<string, Promise<TestResult | undefined>>();
-  /** Undefined once those runs are asked for. */
+  /**
+   * Returns the runs of known bugs' scenarios that are still to be made. It is unset once `askRest`
+   * has requested them.
+   */
   private openRuns: (() => readonly ScenarioRun[]) | undefined;
 
   constructor(known: KnownFindings, workers: Workers, signal: AbortSignal) {
     this.workers = workers;
     this.openRuns = known.runAhead((run) =>
-      // The list repeats a run to see whether a crash comes again.
-      answerOf(this.ask(run), signal).finally(() => this.asked.delete(keyOf(run))),
+      // Forget the result once it is used, because the same run may be requested again to see
+      // whether a crash recurs.
+      awaitThreadAnswer(this.ask(run), signal).finally(() => this.asked.delete(keyOf(run))),
     );
   }
 
-  /** Has the scenarios of the cases that are not verified yet run in advance. */
+  /**
+   * Asks the threads, in advance, to run every known bug's scenario that has not been rerun yet.
+   */
   askRest(): void {
     for (const run of this.openRuns?.() ?? []) void this.ask(run);
     this.openRuns = undefined;

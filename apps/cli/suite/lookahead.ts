@@ -1,7 +1,7 @@
-// `--jobs` of `suite` and `run`. The command goes through its tests one by one, with any number of
-// jobs. Threads only run the coming tests in advance. The command takes a result if it was made
-// with the known bugs that count by then, and otherwise runs the test itself. So the report and the
-// list do not depend on the number of jobs, or on what becomes of a thread.
+// `--jobs` of `suite` and `run`. The main thread always goes through the tests one by one, and
+// worker threads only run upcoming tests in advance. The main thread uses such a result if it was
+// made with the known bugs that apply by then, and otherwise runs the test itself. So the report
+// and the list of known bugs depend neither on the number of jobs nor on a thread's failure.
 
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
@@ -9,34 +9,41 @@ import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { pickTargetOptions } from '../../../sim/view/index.ts';
 import { knownIn } from '../../system/engine-loader.ts';
 import type { Workers } from '../fuzz/threads/workers.ts';
-import { hasLaterCauses } from '../run/later-causes.ts';
+import { defersCauses } from '../run/later-causes.ts';
 import type { RunOptions } from '../run/options.ts';
 import type { RunTools } from '../run/tools.ts';
 import { isSkippedAsWhole } from '../run/sweep.ts';
-import { answerOf } from './answer.ts';
-import { explainsOnlyFirst } from './first-failure.ts';
-import { ListAhead } from './list-ahead.ts';
+import { awaitThreadAnswer } from './answer.ts';
+import { explainsOnlyFirstFailure } from './first-failure.ts';
+import { KnownBugRunsInThreads } from './list-ahead.ts';
 import { toPlain } from './plain-test.ts';
-import type { SuiteAnswer, SuiteOrder } from './test-task.ts';
+import type { TestRunResponse, TestRunRequest } from './test-task.ts';
 
-/** Without `--jobs`, threads start after so many milliseconds. Each compiles the simulator again, and starts its own adapter. */
-const DELAY_MS = { library: 500, builtIn: 5_000 };
-/** Results that may wait behind a slow test, for each job. */
-const WAITING_MAX = 64;
+/**
+ * Without `--jobs`, threads start only after this delay, because each has to compile the simulator
+ * again and start its own adapter.
+ */
+const THREAD_START_DELAY_MS = { library: 500, builtIn: 5_000 };
+/**
+ * The most finished results per thread that may wait while an earlier, slow test is still running.
+ */
+const WAITING_RESULTS_MAX = 64;
 
-/** A run: the place of its test, and of its seed among those of `--seeds`. */
-interface Place {
+/**
+ * Identifies a run by the offset of its test, and the offset of its seed in the `--seeds` range.
+ */
+interface RunPosition {
   readonly test: number;
   readonly round: number;
 }
 
-interface RequestedRun extends Place {
+interface RequestedRun extends RunPosition {
   readonly inputs: string;
-  /** Undefined if the thread gave none. */
-  readonly answer: Promise<SuiteAnswer | undefined>;
+  /** The thread's answer, which is undefined if the thread failed or was stopped. */
+  readonly answer: Promise<TestRunResponse | undefined>;
 }
 
-export class Lookahead {
+export class TestRunsInThreads {
   private readonly options: RunOptions;
   private readonly tools: RunTools;
   private readonly jobs: number;
@@ -45,40 +52,47 @@ export class Lookahead {
   private readonly examined = new WeakMap<TestResult, TestResult>();
   private readonly tests: TestCase[] = [];
   private workers: Workers | undefined;
-  /** In the order of the runs, from the current one on. */
+  /** The runs that were sent to threads, in order, from the current run on. */
   private asked: RequestedRun[] = [];
-  private next: Place = { test: 0, round: 0 };
+  private next: RunPosition = { test: 0, round: 0 };
   private unanswered = 0;
-  /** Undefined until all tests are read. */
-  private list: ListAhead | undefined;
+  /** Runs the scenarios of known bugs in advance. Undefined until all tests are read. */
+  private list: KnownBugRunsInThreads | undefined;
   private isClosed = false;
 
-  constructor(options: RunOptions, tools: RunTools, allTests: Lookahead['allTests']) {
+  constructor(options: RunOptions, tools: RunTools, allTests: TestRunsInThreads['allTests']) {
     this.options = options;
     this.tools = tools;
     this.allTests = allTests;
-    this.jobs = jobsFor(options);
+    this.jobs = threadCountFor(options);
     const isLong = options.adapter !== undefined || options.seeds !== undefined;
-    const delay = options.jobs !== undefined ? 0 : DELAY_MS[isLong ? 'library' : 'builtIn'];
+    const delay =
+      options.jobs !== undefined ? 0 : THREAD_START_DELAY_MS[isLong ? 'library' : 'builtIn'];
     this.startsAt = tools.host.now() + delay;
   }
 
-  /** The result of a run. Undefined if the caller must make it. Tests and seeds come in their order. */
+  /**
+   * The result that a thread computed for a run, or undefined if the caller must run the test
+   * itself. Call it in the order of tests and seeds.
+   */
   async resultOf(test: TestCase, seed: string): Promise<TestResult | undefined> {
     const { host } = this.tools;
     const { interrupted } = host;
     if (this.jobs === 1 || host.now() < this.startsAt || interrupted.aborted) return undefined;
     if (this.workers === undefined) await this.start(test, seed);
-    const asked = this.reach(test, seed);
-    if (asked === undefined || asked.inputs !== inputsOf(this.orderOf(test, asked.round)))
+    const asked = this.advanceTo(test, seed);
+    if (asked === undefined || asked.inputs !== runInputsKey(this.orderOf(test, asked.round)))
       return undefined;
-    const answer = await answerOf(asked.answer, interrupted);
+    const answer = await awaitThreadAnswer(asked.answer, interrupted);
     if (answer === undefined) return undefined;
     if (answer.examined !== undefined) this.examined.set(answer.result, answer.examined);
     return answer.result;
   }
 
-  /** Such a result with its cause, or after the reruns of `--strict`, if its thread has made that too. */
+  /**
+   * Given a result that `resultOf` returned, returns it with its cause or with the outcome of the
+   * `--strict` reruns. Returns undefined if the thread did neither.
+   */
   examinedOf(result: TestResult): TestResult | undefined {
     return this.examined.get(result);
   }
@@ -89,8 +103,11 @@ export class Lookahead {
     await this.workers?.close();
   }
 
-  /** The command has come to a run, so the threads work from there on. */
-  private reach(test: TestCase, seed: string): RequestedRun | undefined {
+  /**
+   * Moves the lookahead to the run that the main thread has reached, and returns that run's
+   * request.
+   */
+  private advanceTo(test: TestCase, seed: string): RequestedRun | undefined {
     const place = {
       test: this.tests.findIndex(({ file, index }) => file === test.file && index === test.index),
       round: this.options.seeds === undefined ? 0 : Number(seed) - this.options.seeds.first,
@@ -102,12 +119,16 @@ export class Lookahead {
     return this.asked.find((one) => compare(one, place) === 0);
   }
 
-  /** The threads begin with this run while the command reads the later files. */
+  /**
+   * Starts the worker threads. They begin with the given test and seed while the main thread reads
+   * the later files.
+   */
   private async start(test: TestCase, seed: string): Promise<void> {
     const { THREADS } = await import('../fuzz/threads/workers.ts');
     const { host, known } = this.tools;
     const { bug, cause, seeds } = this.options;
-    // Each order has its known bugs.
+    // The threads get no list of known bugs here, because each request to run a test carries its
+    // own.
     const tested = {
       ...pickTargetOptions(this.options),
       known: undefined,
@@ -118,19 +139,22 @@ export class Lookahead {
     this.workers = THREADS.openWorkers(this.jobs, tested, host.interrupted, workload);
     for await (const tests of this.allTests()) {
       this.tests.push(...tests);
-      this.reach(test, seed);
+      this.advanceTo(test, seed);
     }
-    // Only the suite verifies the whole list.
+    // Only `suite` reruns the scenarios of all known bugs.
     if (known !== undefined && this.options.isSuite)
-      this.list = new ListAhead(known, this.workers, host.interrupted);
+      this.list = new KnownBugRunsInThreads(known, this.workers, host.interrupted);
   }
 
-  /** Each thread has a second order waiting, because the command may be busy when it answers the first. */
+  /**
+   * Keeps two requests per thread in flight, because the main thread may be busy when a thread
+   * answers the first.
+   */
   private askMore(): void {
     const { workers, tests, jobs, options, tools } = this;
     if (workers === undefined || this.isClosed || tools.host.interrupted.aborted) return;
     const hasRoom = (): boolean =>
-      this.unanswered < 2 * jobs && this.asked.length < WAITING_MAX * jobs;
+      this.unanswered < 2 * jobs && this.asked.length < WAITING_RESULTS_MAX * jobs;
     while (this.next.test < tests.length && (this.asked.length === 0 || hasRoom())) {
       const place = this.next;
       const test = tests[place.test];
@@ -142,7 +166,7 @@ export class Lookahead {
       const order = this.orderOf(test, place.round);
       this.asked.push({
         ...place,
-        inputs: inputsOf(order),
+        inputs: runInputsKey(order),
         answer: this.ask(workers, { ...order, test: toPlain(test) }, place),
       });
     }
@@ -151,14 +175,14 @@ export class Lookahead {
 
   private async ask(
     workers: Workers,
-    order: SuiteOrder,
-    { test }: Place,
-  ): Promise<SuiteAnswer | undefined> {
+    order: TestRunRequest,
+    { test }: RunPosition,
+  ): Promise<TestRunResponse | undefined> {
     this.unanswered += 1;
     const answered = await workers.ask('suiteTest', order);
     this.unanswered -= 1;
     const answer = answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
-    // A series of seeds ends if its test is skipped, or at its first new failure.
+    // A test's range of seeds ends if the test is skipped, or at its first new failure.
     const endsSeries =
       answer !== undefined &&
       (isSkippedAsWhole(answer.result) || answer.examined?.failure !== undefined);
@@ -167,20 +191,21 @@ export class Lookahead {
     return answer;
   }
 
-  private orderOf(test: TestCase, round: number): Omit<SuiteOrder, 'test'> {
+  private orderOf(test: TestCase, round: number): Omit<TestRunRequest, 'test'> {
     const { known, host } = this.tools;
     const { seed, seeds, isSuite, strict = false, updateKnown = false } = this.options;
     return {
       seed: seeds === undefined ? seed : String(seeds.first + round),
       suite: isSuite && (known?.inSuite(test).suite ?? { knownLines: [] }),
-      // Verifying a case only adds the name of its test, which must not outdate a run.
+      // Blank the test's name in each known bug. Rerunning a known bug's scenario only fills in
+      // that name, which must not invalidate a run that was made in advance.
       known:
         known && knownIn(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
-      // What the list is about to accept needs no cause.
+      // Skip the cause search for a failure that the list of known bugs is about to accept.
       explains:
         !updateKnown &&
-        !explainsOnlyFirst(this.options, this.tools.engine.implementation) &&
-        !hasLaterCauses(this.options) &&
+        !explainsOnlyFirstFailure(this.options, this.tools.engine.implementation) &&
+        !defersCauses(this.options) &&
         known?.isScenario(test) !== true,
       isStrict: strict && !updateKnown && round === 0,
       coverage: isSuite === true && this.options.coverage === true,
@@ -188,8 +213,11 @@ export class Lookahead {
   }
 }
 
-/** Traces and the adapter's standard error are written while a test runs, and `--update` changes the tests. */
-function jobsFor(options: RunOptions): number {
+/**
+ * The number of threads. It is 1 with a trace or `--stderr-out`, which are written while a test
+ * runs, and with `--update`, which changes the tests.
+ */
+function threadCountFor(options: RunOptions): number {
   const { trace, traceForm, traceOut, request, stderrOut, update } = options;
   const needsOrder = [trace, traceForm, traceOut, request, stderrOut, update].some(
     (option) => option !== undefined,
@@ -198,13 +226,16 @@ function jobsFor(options: RunOptions): number {
   return options.jobs ?? (options.isSuite ? availableParallelism() : 1);
 }
 
-function compare(one: Place, other: Place): number {
+function compare(one: RunPosition, other: RunPosition): number {
   return one.test - other.test || one.round - other.round;
 }
 
-/** What can change while the suite runs. */
-function inputsOf({ suite, known }: Omit<SuiteOrder, 'test'>): string {
-  // The place of a listed panic is left out. A panic ends its run whether it is known or not, so
-  // that place cannot change the run.
+/**
+ * A key for the inputs of a run that can change during the suite. If it has changed, the result
+ * that was computed in advance is discarded.
+ */
+function runInputsKey({ suite, known }: Omit<TestRunRequest, 'test'>): string {
+  // Leave out where in the code a known panic occurs. A panic ends its run whether it is known or
+  // not, so that location cannot change the run.
   return JSON.stringify([suite, known?.map(({ site: _site, line: _line, ...rest }) => rest)]);
 }

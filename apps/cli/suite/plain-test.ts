@@ -3,7 +3,7 @@
 import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 
 export interface PlainTest extends Omit<TestCase, 'define'> {
-  /** By the names that the test calls. */
+  /** The `define` blocks that the test calls, by name. */
   readonly definitions: ReadonlyMap<string, ReturnType<TestCase['define']>>;
 }
 

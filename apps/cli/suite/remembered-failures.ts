@@ -1,5 +1,5 @@
-// `suite --bail` keeps its failures in a file, so that the next one can begin with them. They only
-// decide an order, so a file that cannot be read or written is no error.
+// `suite --bail` stores its failures in a file, so that the next command can run them first. The
+// file only affects the order, so a failure to read or write it is no error.
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,27 +11,35 @@ import type { RunOptions } from '../run/options.ts';
 const FILE = join('whitewater-out', '.last-failures.json');
 const TYPE = 'last-failures';
 
-/** Reports for programs, and what `--update-known` lists, must not depend on earlier commands. */
+/**
+ * Whether the last failures are stored and run first. Not for machine-readable reports or
+ * `--update-known`, whose output must not depend on earlier commands.
+ */
 export function remembersFailures(options: RunOptions): boolean {
   const { isSuite, bail, updateKnown, json, reporter = json ? 'json' : 'text' } = options;
   return isSuite === true && bail === true && updateKnown !== true && reporter === 'text';
 }
 
-/** Runs some tests with the failures of the last time, and stores what became of them. */
+/**
+ * Calls `run` with the stored failures of the last command, and stores the updated list afterwards.
+ */
 export async function withRememberedFailures<Result>(
   folder: string,
   run: (failures: LastFailures) => Promise<Result>,
 ): Promise<Result> {
   const path = join(folder, FILE);
-  const stored = existsSync(path) ? testsIn(path) : [];
+  const stored = existsSync(path) ? readStoredFailures(path) : [];
   const failures = new LastFailures(stored);
   const result = await run(failures);
   if (stored !== undefined) store(path, failures.all);
   return result;
 }
 
-/** Undefined if the file is not ours, and must stay as it is. */
-function testsIn(path: string): TestName[] | undefined {
+/**
+ * Reads the stored failures. Undefined if Whitewater did not write the file, which must then be
+ * kept.
+ */
+function readStoredFailures(path: string): TestName[] | undefined {
   try {
     const { type, tests } = JSON.parse(readFileSync(path, 'utf8')) as {
       type: unknown;
@@ -49,6 +57,6 @@ function store(path: string, tests: readonly TestName[]): void {
     makeFolder(dirname(path));
     replaceFile(path, `${JSON.stringify({ type: TYPE, tests })}\n`, FILE);
   } catch {
-    // The next command then has the usual order.
+    // If the file cannot be written, the next command just uses the usual order.
   }
 }

@@ -15,9 +15,9 @@ import {
   type Lack,
   ADAPTER_REPORTS,
 } from '../../../sim/index.ts';
-import { type CountedGap, isMissedAim, isWholeTest } from '../report/account.ts';
+import { type CountedGap, isMissedAim, isSkippedTestGap } from '../report/account.ts';
 import {
-  isAccepted,
+  failedOnlyByKnownBug,
   isFailure,
   type SuitePlace,
   type SuiteSummary,
@@ -27,29 +27,32 @@ import {
 
 const NO_TESTS = { passed: 0, failed: 0, known: 0, skipped: 0, inconclusive: 0 };
 
-/** Whether a scenario that ships holds for every implementation. */
+/** Whether a bundled test applies to every implementation, and not only to the built-in Raft. */
 export function isInSuite({ needs }: TestCase): boolean {
   return needs.every(({ text }) => text.toLowerCase() !== 'core');
 }
 
-/** Lines that are `for core` are no part of the suite, so nothing is missing without them. */
+/**
+ * Removes from the list of what was not checked the `for core` lines, which apply only to the
+ * built-in Raft and so are not part of the suite.
+ */
 export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
   return gaps.filter(({ code }) => !code.endsWith('/for-core'));
 }
 
-/** The remarks of the `aim for` lines that timed out. */
+/** The remarks about `aim for` lines that timed out, and about faults that affected nothing. */
 export function missedAimsOf({ gaps = [] }: TestResult): string[] {
   return gaps.filter(isMissedAim).map(({ text }) => text);
 }
 
-/** `folder` is the one that the test's path starts from. */
+/** A test's topic and file in the suite. The test's path is relative to `folder`. */
 export function placeOf({ file, source }: TestCase, folder: string): SuitePlace {
   const [topic = '', name = ''] = resolve(folder, file).split(sep).slice(-2);
   return { topic, scenario: `${topic}/${name}`, source };
 }
 
-/** Counts while the suite runs. */
-export class Score {
+/** Counts the suite's results by topic, and the features that skipped tests need. */
+export class SuiteScore {
   private readonly about: Implementation | undefined;
   private readonly topics = new Map<string, TopicScore>();
   private readonly failures: SuiteSummary['failures'][number][] = [];
@@ -104,18 +107,21 @@ export class Score {
     return { topics: [...this.topics.values()], failures, inconclusive, missedAims, lacks };
   }
 
-  /** All that the text of a test shows, or else what the run met. */
+  /**
+   * Returns the features that a skipped test needs and the implementation lacks: all that the
+   * test's text requires, or else the one that stopped its run.
+   */
   private lacksOf(test: TestCase, { result: { gaps = [], skipped } }: TestOutcome): Lack[] {
     const written =
       this.about === undefined ? [] : [...missingFeaturesFor(test, this.about, test.plan)];
     if (written.length > 0 || skipped === undefined) return written;
     return gaps
-      .filter(isWholeTest)
+      .filter(isSkippedTestGap)
       .map(({ code }) => ({ code: code.slice('test/'.length), reason: skipped.reason }));
   }
 }
 
-/** Nothing unlocks a test that needs what the adapter cannot give. */
+/** Whether a change to the adapter could provide the feature that `code` names. */
 function canUnlock(code: string, about: Implementation): boolean {
   if (
     about.server === undefined &&
@@ -126,7 +132,7 @@ function canUnlock(code: string, about: Implementation): boolean {
 }
 
 function columnOf(outcome: TestOutcome): Exclude<keyof TopicScore, 'topic'> {
-  if (isAccepted(outcome)) return 'known';
+  if (failedOnlyByKnownBug(outcome)) return 'known';
   if (isFailure(outcome)) return 'failed';
   if (isInconclusive(outcome.result)) return 'inconclusive';
   return outcome.result.verdict === 'skipped' ? 'skipped' : 'passed';

@@ -111,8 +111,14 @@ check('a switch turns a line off, and both runs stay', async (page) => {
 check('the editor reports errors, completes and helps', async (page) => {
   await visit(page, await linkTo(PASSING));
   await press(page, 'e', 'ControlOrMeta+End');
-  await page.keyboard.type('isol');
-  await page.getByRole('option', { name: 'isolate', exact: true }).click();
+  await page.keyboard.type('iso');
+  await page.getByRole('option', { name: 'isolate', exact: true }).waitFor();
+  await page.keyboard.type('l');
+  // After each key, the open list is disabled and ignores clicks until it has been updated.
+  await page
+    .locator('.cm-tooltip-autocomplete:not(.cm-tooltip-autocomplete-disabled)')
+    .getByRole('option', { name: 'isolate', exact: true })
+    .click();
   await sees(page, '.aside', 'isolate NODE');
   await page.keyboard.type(' 7');
   await sees(page, '.problems', /error in line 5.*7/);

@@ -9,9 +9,9 @@ import {
   problemInResult,
 } from '../../../apps/cli/fleet/jobs.ts';
 import { makeRuns } from '../../../apps/cli/fuzz/runs.ts';
-import type { Range, Summary } from '../../../apps/cli/fuzz/schemas.ts';
-import { joined } from '../../../apps/cli/fuzz/summary.ts';
-import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
+import type { RunRange, RangeSummary } from '../../../apps/cli/fuzz/schemas.ts';
+import { joinedSummaries } from '../../../apps/cli/fuzz/summary.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
 import { Address } from '../../../apps/system/queue/address.ts';
 import type { JobOutcome } from '../../../apps/system/queue/dispatcher.ts';
 import { folderWith, whitewater } from '../surroundings.ts';
@@ -26,14 +26,14 @@ const HEAD: JobHead = {
 };
 const JOB = { ...HEAD, range: { from: 4, to: 8 } };
 
-const resultFor = ({ from, to }: Range) => ({
+const resultFor = ({ from, to }: RunRange) => ({
   version: 1,
-  summary: { totals: { ...NOTHING, runs: to - from }, different: [] },
+  summary: { totals: { ...EMPTY_TOTALS, runs: to - from }, different: [] },
 });
 
 /** A fleet that takes all jobs at once, and dies with all of them if one has a poisoned run. */
 async function sessionWith(runs: number, poisoned: readonly number[]) {
-  let taken: { range: Range; resolve: (outcome: JobOutcome) => void }[] = [];
+  let taken: { range: RunRange; resolve: (outcome: JobOutcome) => void }[] = [];
   let widest = 0;
   const work = (): void => {
     const isDead = taken.some(({ range }) =>
@@ -49,10 +49,13 @@ async function sessionWith(runs: number, poisoned: readonly number[]) {
       if (taken.push({ range: (job as typeof JOB).range, resolve }) === 1) setImmediate(work);
     });
   const runner = new FleetRunner({ ask, withdraw: () => undefined, workers: new Map() }, HEAD, 'a');
-  let sum: Summary = { totals: NOTHING, different: [] };
+  let sum: RangeSummary = { totals: EMPTY_TOTALS, different: [] };
   const { signal } = new AbortController();
   const order = { runner, signal, bail: false, totals: () => sum.totals, isOver: () => false };
-  await makeRuns({ ...order, range: { from: 0, to: runs } }, (made) => (sum = joined(sum, made)));
+  await makeRuns(
+    { ...order, range: { from: 0, to: runs } },
+    (made) => (sum = joinedSummaries(sum, made)),
+  );
   return { ...sum.totals, widest };
 }
 

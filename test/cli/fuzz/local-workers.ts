@@ -8,7 +8,7 @@ import {
   type TaskRequest,
   doTask,
   type OrderOf,
-  type Setup,
+  type FuzzSetup,
   type TaskName,
   THREADS,
   type Workers,
@@ -30,7 +30,7 @@ export type Before = <Name extends TaskName>(
 ) => Answered<AnswerOf<Name>> | undefined | void;
 
 /** Workers in this thread. With `isFresh`, each group has its own modules, like real threads. */
-export function localSetup(before: Before = () => undefined, isFresh = false): Setup {
+export function localSetup(before: Before = () => undefined, isFresh = false): FuzzSetup {
   const load = (tested: TestTargetOptions): Promise<Modules> => {
     const key = JSON.stringify([tested.bug, (tested as { cause?: boolean }).cause]);
     const known = loaded.get(key) ?? loadModules(tested);
@@ -107,7 +107,7 @@ export interface Done {
 export async function campaign(
   host: CapturedHost,
   options: Partial<Parameters<typeof fuzzCommand>[0]>,
-  setup: Setup = localSetup(),
+  setup: FuzzSetup = localSetup(),
 ): Promise<Done> {
   const typed = { profile: 'everything', seed: '1', out: 'found', jobs: 2, ...options };
   const status = await fuzzCommand(typed, host, setup);

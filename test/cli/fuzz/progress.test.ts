@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { readProgress } from '../../../apps/cli/fuzz/progress/read-progress.ts';
-import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
 
 const RUN = {
   ...{ index: 1, ticket: '0.5.0:everything:1.1:5b2e', verdict: 'broken', property: 'broken' },
@@ -21,7 +21,7 @@ const read = (totals: object): unknown =>
   readProgress(JSON.stringify({ ...REST, totals })).progress;
 
 test('totals that 0.5.0 did not store are empty', () => {
-  expect(read(TOTALS)).toEqual({ ...REST, edition: '0.5', totals: { ...NOTHING, ...TOTALS } });
+  expect(read(TOTALS)).toEqual({ ...REST, edition: '0.5', totals: { ...EMPTY_TOTALS, ...TOTALS } });
 });
 
 test.each([

@@ -132,17 +132,18 @@ test.each(['sources', 'libraries'])('shards of other %s are not merged', async (
   const shard = (index: number) =>
     whitewater(folder, [...FUZZ, '--shard', `${index}/2`, '--out', `s${index}`]);
   const merge = () => whitewater(folder, ['merge', 's1', 's2', '--no-cause']);
-  const refused = async (): Promise<void> => {
+  const refused = async (comparedWith: RegExp): Promise<void> => {
     const { status, err } = await merge();
     expect(err).toContain('other sources');
+    expect(err).toMatch(comparedWith);
     expect(status).toBe(2);
   };
   await shard(1);
   edit(place, file, 'new');
   await shard(2);
-  await refused();
+  await refused(/than s1.*shard\.json/);
   await shard(1);
   expect((await merge()).out).toContain('4 runs');
   edit(place, file, 'newer');
-  await refused();
+  await refused(/than this project/);
 });

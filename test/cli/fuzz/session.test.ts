@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { missingIn } from '../../../apps/cli/fuzz/coverage.ts';
-import { NOTHING } from '../../../apps/cli/fuzz/totals.ts';
+import { missingCoverageIn } from '../../../apps/cli/fuzz/coverage.ts';
+import { EMPTY_TOTALS } from '../../../apps/cli/fuzz/totals.ts';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
 import { Coverage, signatureOf, SITUATIONS } from '../../../sim/index.ts';
 import { folderWith, hostIn } from '../surroundings.ts';
@@ -228,23 +228,23 @@ describe('a campaign with invalid files or folders', () => {
 test('a campaign that must reach every situation fails if one never occurs', () => {
   const whole = {
     version: '0',
-    edition: '0.9',
+    edition: '1.2',
     seed: '1',
     profile: 'everything',
     overrides: {},
   } as const;
   const settings = { ...whole, coverage: true, audit: false, bug: null };
-  const totals = { ...NOTHING, runs: 1_000, coverage: new Coverage(1_000).toJSON() };
-  expect(missingIn(settings, { ...totals, runs: 999 }).reason).toBe('below 1,000 runs');
-  expect(missingIn(settings, totals)).toEqual({
+  const totals = { ...EMPTY_TOTALS, runs: 1_000, coverage: new Coverage(1_000).toJSON() };
+  expect(missingCoverageIn(settings, { ...totals, runs: 999 }).reason).toBe('below 1,000 runs');
+  expect(missingCoverageIn(settings, totals)).toEqual({
     missing: SITUATIONS.map(({ id }) => id),
     missingFaults: RANDOM_FAULTS.filter((fault) => fault !== 'own-operations'),
     reason: null,
   });
-  expect(missingIn({ ...settings, profile: 'clients' }, totals).reason).toMatchInlineSnapshot(
-    `"with the profile clients"`,
-  );
-  const fewer = missingIn({ ...settings, overrides: { nodes: 3 } }, totals);
+  expect(
+    missingCoverageIn({ ...settings, profile: 'clients' }, totals).reason,
+  ).toMatchInlineSnapshot(`"with the profile clients"`);
+  const fewer = missingCoverageIn({ ...settings, overrides: { nodes: 3 } }, totals);
   expect(fewer.reason).toContain('--nodes');
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isBrief, usefulJobs } from '../../../apps/cli/fuzz/threads/useful-jobs.ts';
+import { isBriefSession, usefulJobs } from '../../../apps/cli/fuzz/threads/useful-jobs.ts';
 
 const work = (runs: number, jobs: number, more = {}) => ({
   ...{ jobs, range: { from: 0, to: runs }, timeMs: Infinity, overrides: {} },
@@ -25,5 +25,5 @@ it.each([
   ['one of many runs is not', work(4_000, 2), false],
   ['nor one of a minute', work(Infinity, 2, { timeMs: 60_000 }), false],
 ])('%s', (_, given, expected) => {
-  expect(isBrief(given)).toBe(expected);
+  expect(isBriefSession(given)).toBe(expected);
 });

@@ -7,7 +7,7 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { loadModules } from '../../../apps/system/engine-loader.ts';
 import { FORMAT, type KnownCase, type KnownFile } from '../../../apps/system/known/format.ts';
-import { formerLines, presentForms } from '../../../apps/system/known/former-lines.ts';
+import { formerLines, currentPatternsOfLine } from '../../../apps/system/known/former-lines.ts';
 import { KnownFindings } from '../../../apps/system/known/list.ts';
 import { movedFinding } from '../../../apps/system/known/moved.ts';
 import { long, slow } from '../../setup/tier.ts';
@@ -79,7 +79,7 @@ test('a wrong acknowledgement can become a truncation, and nothing else', () => 
 test('the second of two equal lines can become the first, and a refusal stays', () => {
   const line = { property: 'statement', rule: 'check 2.votedFor is 0', after: [] };
   const listed = { ...line, facts: ['occurrence-2', 'refused'] };
-  expect(presentForms('elections/one-vote-per-term.raft', listed)).toEqual([
+  expect(currentPatternsOfLine('elections/one-vote-per-term.raft', listed)).toEqual([
     listed,
     { ...line, facts: ['refused'] },
   ]);

@@ -1,7 +1,11 @@
 // The three answers of a recheck, on runs whose results are given.
 
 import { expect, test } from 'vitest';
-import { recheck, runsToRuleOut, type Suspect } from '../../../apps/system/failures/recheck.ts';
+import {
+  recheck,
+  runsToRuleOut,
+  type BugToRecheck,
+} from '../../../apps/system/failures/recheck.ts';
 import type { Failure, TestResult } from '../../../dsl/index.ts';
 import { type Finding, type Implementation, World } from '../../../sim/index.ts';
 
@@ -24,7 +28,7 @@ const STALL = failing({ property: 'convergence', rule: 'no-leader' }, { inFinalC
 /** `runs`: by `SCENARIO SEED`, or by scenario, the runs that do not simply pass. */
 async function ask(
   runs: Record<string, Partial<TestResult> | string>,
-  changed: Partial<Suspect<string>> = {},
+  changed: Partial<BugToRecheck<string>> = {},
 ) {
   const made: string[] = [];
   const answer = await recheck<string>({
@@ -111,8 +115,10 @@ test('after Ctrl-C, not even a failure counts', async () => {
 test('if all scenarios need their seed, a fix takes a search that is long enough', async () => {
   const rate = { count: 5, runs: 1000 };
   const needed = runsToRuleOut(rate);
-  const answerAfter = async (search: Suspect<string>['search'], needsSeed = (_: string) => true) =>
-    (await ask({}, { search, needsSeed })).answer;
+  const answerAfter = async (
+    search: BugToRecheck<string>['search'],
+    needsSeed = (_: string) => true,
+  ) => (await ask({}, { search, needsSeed })).answer;
   expect(needed).toBe(1155);
   expect(await answerAfter({ runs: needed, rate })).toBe('fixed');
   expect(await answerAfter({ runs: needed - 1, rate })).toBe('cannot-tell');

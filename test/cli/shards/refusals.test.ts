@@ -81,6 +81,17 @@ async function oneShard(options: Options = CLEAN) {
   return { folder, text, file, mergeWith };
 }
 
+test.each(['sources', 'libraries'])('two shards with other %s are refused', async (part) => {
+  const { folder, file } = await oneShard({ ...CLEAN, runs: 1 });
+  const [name] = Object.keys(filesIn(folder, 's1')).filter((one) => one.endsWith('.json'));
+  const withSum = (sum: string): string => shardFileText({ ...file, [part]: sum });
+  const both = folderWith({ [`a/${name}`]: withSum('1'), [`b/${name}`]: withSum('2') });
+  const { status, err } = await merge(both, ['a', 'b']);
+  expect(status).toBe(2);
+  expect(err).toMatch(/ b.\S+ was made from other sources .*than a.\S+\n/);
+  expect(err.includes('of a library')).toBe(part === 'libraries');
+});
+
 slow.test('a merge with another implementation than that of the shards is refused', async () => {
   const { folder } = await oneShard();
   expect((await merge(folder, ['s1'], { bug })).err).toMatchInlineSnapshot(`

@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { explain } from '../../../apps/cli/mistakes.ts';
+import { printErrorForUser } from '../../../apps/cli/mistakes.ts';
 import { mergeCommand, type TypedMergeOptions } from '../../../apps/cli/shards/merge.ts';
 import { campaign, type Done, localSetup, objectsIn } from '../fuzz/local-workers.ts';
 import { hostIn } from '../surroundings.ts';
@@ -31,7 +31,7 @@ export async function merge(
 ): Promise<Done> {
   const host = hostIn(folder);
   const status = await mergeCommand(paths, { out: 'found', ...options }, host, setup).catch(
-    (error: unknown) => explain(error, (text) => host.err.write(text)),
+    (error: unknown) => printErrorForUser(error, (text) => host.err.write(text)),
   );
   return { status, out: host.out.text(), err: host.err.text() };
 }

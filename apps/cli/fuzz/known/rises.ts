@@ -1,43 +1,56 @@
-// A fuzz session against the rates of its list of known bugs: what has become more frequent, with an example of each.
+// Compares a fuzz session with the rates in its list of known bugs, and gives an example of each
+// signature that has become more frequent.
 
 import { allotShrinkBudgets, BUDGET_RUNS } from '../../../../fuzz/index.ts';
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
 import { commandName, traceCommandLine, pickTargetOptions } from '../../../../sim/view/index.ts';
 import { withRemarks } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
-import { largeRisesIn, type Rise, type Sample } from '../../../system/known/rates.ts';
+import { largeRisesIn, type RateRise, type SignatureCounts } from '../../../system/known/rates.ts';
 import type { KnownSummary, ShownRise } from '../../../system/known/summary.ts';
-import { typedLine } from '../../command-line.ts';
-import type { Tools } from '../run-session.ts';
+import { commandLineWithOptions } from '../../command-line.ts';
+import type { SessionContext } from '../run-session.ts';
 import type { FuzzSession, Totals } from '../schemas.ts';
 import { filesOf, replayIdIn } from '../session.ts';
 
-/** What decides how often a bug shows. The seed and the number of runs do not. */
-export function kindOf(session: FuzzSession): Pick<Sample, 'edition' | 'options'> {
+/**
+ * The edition and options of a fuzz session, which decide how often a bug shows. The seed and the
+ * number of runs do not.
+ */
+export function rateSettingsOf(session: FuzzSession): Pick<SignatureCounts, 'edition' | 'options'> {
   const { edition, profile, overrides, failOn, waive } = session;
-  return { edition, options: typedLine('', { profile, ...overrides, failOn, waive }).trim() };
+  return {
+    edition,
+    options: commandLineWithOptions('', { profile, ...overrides, failOn, waive }).trim(),
+  };
 }
 
-/** Undefined if an earlier version made some of the runs, or if they are not random, and so have no rates. */
-export function sampleOf(session: FuzzSession, { runs, signatures }: Totals): Sample | undefined {
+/**
+ * The session's signature counts. Undefined if an earlier version made some of the runs, or if the
+ * runs are not random and so have no rates.
+ */
+export function signatureCountsOf(
+  session: FuzzSession,
+  { runs, signatures }: Totals,
+): SignatureCounts | undefined {
   if (session.tests !== undefined) return undefined;
-  return signatures && { ...kindOf(session), runs, signatures };
+  return signatures && { ...rateSettingsOf(session), runs, signatures };
 }
 
 /**
  * Why a fuzz session could not be compared with recorded rates, and the command that records some.
  * A shard's file must not store that command, because it names a program to run.
  */
-export function unratedIn(
+export function missingRatesNote(
   known: KnownSummary,
   totals: Totals,
-  { session, options, examiner }: Tools,
+  { session, options, examiner }: SessionContext,
 ): Pick<KnownSummary, 'whyUnrated' | 'ratesCommand'> {
   const isUncounted = known.rates && totals.runs > 0 && totals.signatures === undefined;
   const whyUnrated = isUncounted ? 'an earlier version made some of these runs' : known.whyUnrated;
   if (whyUnrated === undefined) return {};
   const { edition, profile, overrides, failOn = options.failOn, waive, implementation } = session;
-  const ratesCommand = typedLine(`${commandName()} fuzz`, {
+  const ratesCommand = commandLineWithOptions(`${commandName()} fuzz`, {
     ...pickTargetOptions(options),
     ...{ edition, profile, ...overrides, failOn, waive },
     adapter: options.adapter ?? (implementation && 'COMMAND'),
@@ -47,28 +60,31 @@ export function unratedIn(
   return { whyUnrated, ratesCommand };
 }
 
-export async function risesOf(totals: Totals, tools: Tools): Promise<ShownRise[]> {
-  const sample = sampleOf(tools.session, totals);
+export async function rateRisesOf(totals: Totals, context: SessionContext): Promise<ShownRise[]> {
+  const sample = signatureCountsOf(context.session, totals);
   if (sample === undefined) return [];
   const shown: ShownRise[] = [];
-  const rises = largeRisesIn(sample, tools.examiner.rates);
-  // The sizes of their runs are not known yet, so each gets the same share.
+  const rises = largeRisesIn(sample, context.examiner.rates);
+  // Each signature that became more frequent gets an example run. The sizes of those runs are not
+  // known yet, so each gets the same budget for shrinking.
   const works = allotShrinkBudgets(
     totals,
     rises.map(() => ({ ticks: 0, statements: 0 })),
   );
   for (const [at, rise] of rises.entries())
-    shown.push(await withExample(rise, sample.signatures[rise.signature].first, works[at], tools));
+    shown.push(
+      await withExample(rise, sample.signatures[rise.signature].first, works[at], context),
+    );
   return shown;
 }
 
 async function withExample(
-  rise: Rise,
+  rise: RateRise,
   index: number,
   work: number,
-  tools: Tools,
+  context: SessionContext,
 ): Promise<ShownRise> {
-  const { session, options, examiner, folder, host } = tools;
+  const { session, options, examiner, folder, host } = context;
   const ticket = replayIdIn(session, index);
   const runs = options.shrink === false ? 0 : options.shrinkRuns;
   const budget = runs === undefined ? { runs: BUDGET_RUNS, work } : { runs };
@@ -79,9 +95,9 @@ async function withExample(
   if (!found) return unsaved;
   const { run, shrunk } = found;
   const names = filesOf(run, session);
-  // One run can be the example of several signatures.
+  // Name the file after the signature, because one run can be the example of several.
   const usual = shrunk === null ? names.plan : names.shrunk;
-  const name = folder.freeName(usual.replace(run.property, nameOf(rise)));
+  const name = folder.freeName(usual.replace(run.property, exampleNameOf(rise)));
   const problem = folder.save(
     name,
     withRemarks(shrunk ?? run.plan ?? '', { key: bugKeyOfSymptom(run) }),
@@ -92,7 +108,7 @@ async function withExample(
   return { ...rise, ticket, command: traceCommandLine({ ...replay, file }), example };
 }
 
-function nameOf({ signature }: Rise): string {
+function exampleNameOf({ signature }: RateRise): string {
   const words = signature.slice(signature.indexOf('/') + 1).match(/[a-z]+/gi) ?? [];
   return ['frequent', ...words].join('-').slice(0, 80);
 }

@@ -3,11 +3,14 @@
 import type { Host } from '../../../system/host.ts';
 import type { KnownFindings } from '../../../system/known/list.ts';
 import { printable, shellQuoted } from '../../../../sim/view/index.ts';
-import { sampleOf } from './rises.ts';
+import { signatureCountsOf } from './rises.ts';
 import type { SavedOutcome } from '../saved/saved.ts';
 import type { FuzzSession, Totals } from '../schemas.ts';
 
-/** Writes the list. Null stands for a failure without a scenario. Returns whether all are known now. */
+/**
+ * Adds the failures to the list, and writes it. Null stands for a failure without a scenario.
+ * Returns whether all failures are known now.
+ */
 export function updateKnown(
   known: KnownFindings,
   failures: readonly (SavedOutcome | null)[],
@@ -17,7 +20,8 @@ export function updateKnown(
   let areAllKnown = !failures.includes(null);
   let goesFurther = false;
   for (const { test, result, sources } of failures.filter((one) => one !== null)) {
-    // The folder of a fuzz session is seldom kept, so the list gets a copy of what a fuzz session can have saved.
+    // A fuzz session's folder is seldom kept, so the list gets a copy of each scenario that a
+    // session could have saved: the first test of a file that uses no other file.
     const text = sources.size === 1 && test.index === 0 ? sources.get(test.file) : undefined;
     const { level, after } = result.failure ?? {};
     if (known.add(test, result, text)) goesFurther ||= level !== 'harm' || after !== undefined;
@@ -28,7 +32,7 @@ export function updateKnown(
       );
     }
   }
-  const sample = sampleOf(session, totals);
+  const sample = signatureCountsOf(session, totals);
   if (sample)
     known.record(
       sample,

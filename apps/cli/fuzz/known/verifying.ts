@@ -1,5 +1,7 @@
-// Threads trust all cases of a list that have not proved stale. Their answer is taken once the cases that it relies on
-// are verified, so it is what they would have answered with a verified list.
+// Wraps workers so that a known bug's scenario is rerun ("verified") only once a result depends on
+// it. Until then, threads assume that the bug is not fixed. A thread's answer is accepted only
+// after the known bugs that it matched are verified, so it equals the answer with a fully verified
+// list.
 
 import type { TestResult } from '../../../../dsl/index.ts';
 import {
@@ -12,9 +14,13 @@ import {
 import type { KnownFindings } from '../../../system/known/list.ts';
 import type { Batch } from '../threads/tasks.ts';
 import type { TaskName, Workers } from '../threads/workers.ts';
-import type { Surveyed } from '../variants/survey-task.ts';
+import type { SurveyAnswer } from '../variants/survey-task.ts';
 
-export function verifying(workers: Workers, known: KnownFindings, signal: AbortSignal): Workers {
+export function withKnownBugVerification(
+  workers: Workers,
+  known: KnownFindings,
+  signal: AbortSignal,
+): Workers {
   return {
     async ask(task, order) {
       for (;;) {
@@ -22,9 +28,9 @@ export function verifying(workers: Workers, known: KnownFindings, signal: AbortS
         const trusted = [...known.patterns];
         const answered = await workers.ask(task, order);
         const findings =
-          answered.kind === 'answer' ? reliedOn(task, answered.answer, known) : 'all';
+          answered.kind === 'answer' ? findingsToVerify(task, answered.answer, known) : 'all';
         await (findings === 'all' ? known.verify(signal) : known.verifyFindings(findings, signal));
-        const found = answered.kind === 'answer' ? foundIn(task, answered.answer) : [];
+        const found = answered.kind === 'answer' ? findingsInAnswer(task, answered.answer) : [];
         if (revision === known.revision && agreeOnPanics(trusted, known.patterns, found))
           return answered;
       }
@@ -34,16 +40,17 @@ export function verifying(workers: Workers, known: KnownFindings, signal: AbortS
   };
 }
 
-function foundIn(task: TaskName, answer: unknown): readonly Finding[] {
+function findingsInAnswer(task: TaskName, answer: unknown): readonly Finding[] {
   if (answer === null) return [];
-  if (task === 'survey') return (answer as Surveyed).findings;
+  if (task === 'survey') return (answer as SurveyAnswer).findings;
   if (task === 'batch') return (answer as Batch).findings ?? [];
   return task === 'test' ? findingsOf(answer as TestResult) : [];
 }
 
 /**
- * Whether two sets of patterns accept the same panics among `found`. Rerunning the scenario of a
- * listed panic gives its pattern a line, which seldom changes what the pattern accepts.
+ * Whether two sets of known-bug patterns accept the same panics among `found`. Rerunning the
+ * scenario of a known panic adds a source line to its pattern, which seldom changes what it
+ * accepts.
  */
 function agreeOnPanics(
   before: readonly KnownPattern[],
@@ -64,10 +71,12 @@ function agreeOnPanics(
 }
 
 /**
- * A new failure needs all cases, because shrinking and the search for its cause try other runs. With `--bail`, the report
- * then does not depend on which later runs other threads have made.
+ * The violations in a thread's answer whose known bugs must be confirmed, by rerunning their
+ * scenarios, before the answer is accepted. A new failure needs `all` known bugs confirmed, because
+ * shrinking and the search for its cause try other runs. With `--bail`, the report then does not
+ * depend on which later runs other threads have made.
  */
-function reliedOn(
+function findingsToVerify(
   task: TaskName,
   answer: unknown,
   known: KnownFindings,
@@ -76,7 +85,7 @@ function reliedOn(
     const { totals, findings = [] } = answer as Batch;
     return totals.failed > 0 ? 'all' : findings;
   }
-  if (task === 'survey') return foundIn(task, answer);
+  if (task === 'survey') return findingsInAnswer(task, answer);
   if (answer !== null && task === 'test') {
     const result = answer as TestResult;
     return result.failure === undefined || known.match(result).isAccepted

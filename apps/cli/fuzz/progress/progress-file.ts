@@ -9,17 +9,21 @@ export const FORMAT = 2;
 
 export function progressText(progress: Progress): string {
   const version = packageVersion();
-  const head = { format: FORMAT, version, checksum: checksumOf([version, progress], sorted) };
+  const head = {
+    format: FORMAT,
+    version,
+    checksum: checksumOf([version, progress], withSortedKeys),
+  };
   return JSON.stringify({ ...head, ...progress });
 }
 
-/** Eight digits that change with the value. */
-export function checksumOf(value: unknown, replacer?: typeof sorted): string {
+/** A checksum of a value's JSON, as eight hexadecimal digits. */
+export function checksumOf(value: unknown, replacer?: typeof withSortedKeys): string {
   return createHash('sha256').update(JSON.stringify(value, replacer)).digest('hex').slice(0, 8);
 }
 
-/** A tool that rewrites JSON may change the order of keys. */
-export function sorted(_key: string, value: unknown): unknown {
+/** A JSON replacer that sorts keys, because a tool that rewrites JSON may change their order. */
+export function withSortedKeys(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -2,16 +2,16 @@
 
 import { Coverage } from '../../../../sim/index.ts';
 import { checker } from '../../schema.ts';
-import { checksumOf, FORMAT, sorted } from './progress-file.ts';
+import { checksumOf, FORMAT, withSortedKeys } from './progress-file.ts';
 import { type Progress, ProgressSchema } from '../schemas.ts';
-import { NOTHING } from '../totals.ts';
+import { EMPTY_TOTALS } from '../totals.ts';
 
-/** The totals that every version has stored. */
+/** The fields of `Totals` that every version has stored. */
 const FIRST_TOTALS = ['runs', 'ticks', 'failed', 'digest', 'bugs', 'coverage', 'faults'];
 
 const problemIn = checker(ProgressSchema);
 
-/** The version that wrote a text, if it says so, and its progress, unless it is damaged. */
+/** Returns the version that wrote the file, if it is stated, and the progress, if it is intact. */
 export function readProgress(text: string): { version?: string; progress?: Progress } {
   try {
     const { format, version, checksum, ...stored } = JSON.parse(text.trim()) as Record<
@@ -20,23 +20,28 @@ export function readProgress(text: string): { version?: string; progress?: Progr
     >;
     const isFirstFormat = (format ?? version ?? checksum ?? stored.edition) === undefined;
     const isWhole =
-      isFirstFormat || (format === FORMAT && checksum === checksumOf([version, stored], sorted));
+      isFirstFormat ||
+      (format === FORMAT && checksum === checksumOf([version, stored], withSortedKeys));
     const totals = { ...(stored.totals as object) };
-    const progress = { edition: '0.5', ...stored, totals: { ...NOTHING, ...totals } } as Progress;
+    const progress = {
+      edition: '0.5',
+      ...stored,
+      totals: { ...EMPTY_TOTALS, ...totals },
+    } as Progress;
     const isSound =
       isWhole &&
       FIRST_TOTALS.every((name) => name in totals) &&
       problemIn(progress) === undefined &&
-      isPossible(progress);
+      isPlausibleProgress(progress);
     return { ...(typeof version === 'string' && { version }), ...(isSound && { progress }) };
   } catch {
     return {};
   }
 }
 
-/** Errors: throws if the coverage is damaged. */
-function isPossible({ totals: { runs, failed, bugs, coverage } }: Progress): boolean {
+/** Whether the totals are plausible. Errors: throws if the coverage is damaged. */
+function isPlausibleProgress({ totals: { runs, failed, bugs, coverage } }: Progress): boolean {
   if (coverage !== null) Coverage.fromJSON(coverage);
-  // The end of a replay id becomes a part of a file's name.
+  // The end of a replay id becomes part of a file name, so it must be a plain word.
   return failed <= runs && bugs.every(({ smallest }) => /:\w+$/.test(smallest.ticket));
 }

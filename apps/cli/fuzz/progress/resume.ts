@@ -1,23 +1,24 @@
-// An interrupted fuzz session continues only with the code that made its runs. Files show most changes. Repeating a few
-// runs also shows those in a dependency, or in a file that nobody has named.
+// An interrupted fuzz session may continue only with the code that made its runs. File checksums
+// reveal most changes. Repeating a few runs also reveals a change in a dependency, or in a file
+// that nobody has listed.
 
 import { counted, printable } from '../../../../sim/view/index.ts';
-import { type Code, differenceOf, unnoticedNote } from '../../../system/code/code.ts';
+import { type Code, differenceOf, untrackedLibraryNote } from '../../../system/code/code.ts';
 import type { Host } from '../../../system/host.ts';
 import { createProgress } from '../../../system/progress.ts';
 import { PROJECT_FILE } from '../../../system/project-file.ts';
 import { packageVersion } from '../../../system/version.ts';
 import type { FuzzOptions } from '../options.ts';
 import { makeRuns } from '../runs.ts';
-import type { FuzzSession, Progress, Sample, Summary } from '../schemas.ts';
+import type { FuzzSession, Progress, HashedRuns, RangeSummary } from '../schemas.ts';
 import { type FuzzSessionFolder, specOf } from '../session.ts';
 import type { VariantSource } from '../summary.ts';
 import { ThreadRunner } from '../threads/thread-runner.ts';
-import { digestOf, NOTHING, sumOf } from '../totals.ts';
+import { digestOf, EMPTY_TOTALS, sumOf } from '../totals.ts';
 import type { Workers } from '../threads/workers.ts';
 
-/** So many runs are enough to repeat. */
-const FEW = 5;
+/** How many finished runs are enough to repeat. */
+const SAMPLE_RUNS = 5;
 
 export interface Resumption {
   readonly progress: Progress;
@@ -33,16 +34,25 @@ export interface Resumption {
 }
 
 /**
- * Adds the runs of `made` to the sample runs that are saved with a session's progress, unless there
- * are enough samples already.
+ * Adds the hash of the runs in `made` to `samples`, unless those cover enough runs already. A
+ * resumed fuzz session repeats the sampled runs, to check that the code has not changed.
  */
-export function withSample(samples: readonly Sample[], from: number, made: Summary): Sample[] {
+export function withSample(
+  samples: readonly HashedRuns[],
+  from: number,
+  made: RangeSummary,
+): HashedRuns[] {
   const { runs, digest } = made.totals;
-  return runsIn(samples) >= FEW ? [...samples] : [...samples, { from, to: from + runs, digest }];
+  return sampledRunCount(samples) >= SAMPLE_RUNS
+    ? [...samples]
+    : [...samples, { from, to: from + runs, digest }];
 }
 
-/** Why the runs of a progress are not those of today's code. Undefined if they are, or if the command is interrupted. */
-export async function whyStale(resumption: Resumption): Promise<string | undefined> {
+/**
+ * Why the saved runs were not made by the current code. Undefined if they were, or if the command
+ * is interrupted.
+ */
+export async function whyProgressIsStale(resumption: Resumption): Promise<string | undefined> {
   const { progress, session, code, options, host, upgradedFrom } = resumption;
   const upgrade =
     upgradedFrom && `since the upgrade from Whitewater ${upgradedFrom} to ${packageVersion()}`;
@@ -52,7 +62,7 @@ export async function whyStale(resumption: Resumption): Promise<string | undefin
     return `its tests have changed, or run differently${upgrade ? `, ${upgrade}` : ''}`;
   const samples = samplesOf(resumption);
   for (const sample of samples) {
-    const digest = await repeated(sample, resumption);
+    const digest = await repeatSampleRuns(sample, resumption);
     if (host.interrupted.aborted) return undefined;
     if (String(digest) === String(sample.digest)) continue;
     const [first, last] = [sample.from, sample.to - 1].map((index) => specOf(session, index).seed);
@@ -61,7 +71,7 @@ export async function whyStale(resumption: Resumption): Promise<string | undefin
   }
   if (options.adapter !== undefined && options.project?.sources === undefined) {
     const files = progress.code === undefined ? [] : Object.keys(code.files);
-    const runs = counted(Math.min(runsIn(samples), progress.totals.runs), 'repeated run');
+    const runs = counted(Math.min(sampledRunCount(samples), progress.totals.runs), 'repeated run');
     const compared = [files.join(', '), runs].filter((part) => part !== '').join(' and ');
     const hint = `to compare all of the code, list it as "sources" in ${PROJECT_FILE}`;
     host.err.write(`note: ${printable(compared)} showed no change; ${hint}\n`);
@@ -69,7 +79,7 @@ export async function whyStale(resumption: Resumption): Promise<string | undefin
   const note =
     code.libraries !== undefined && progress.code?.libraries === undefined
       ? 'note: the finished runs have no checksum of the libraries outside this folder, so a continued session cannot notice every change there; to start again, add --fresh'
-      : options.project && unnoticedNote('a continued session', options, host.folder);
+      : options.project && untrackedLibraryNote('a continued session', options, host.folder);
   if (note !== undefined) host.err.write(`${printable(note)}\n`);
   return undefined;
 }
@@ -79,31 +89,34 @@ export function restartText(why: string, { totals }: Progress, folder: FuzzSessi
   return `this fuzz session starts again, without its ${counted(totals.runs, 'finished run')}, because ${why}${kept}`;
 }
 
-/** Failed runs come first, because a fix changes them. Before 0.9.0, the others have only one hash, of all together. */
-function samplesOf({ progress: { totals, samples = [] }, options }: Resumption): Sample[] {
+/**
+ * The runs to repeat. Failed runs come first, because a fix changes them. Progress from before
+ * 0.9.0 has only one hash for all runs together.
+ */
+function samplesOf({ progress: { totals, samples = [] }, options }: Resumption): HashedRuns[] {
   const failed = totals.bugs
     .map(({ first }) => first)
     // Leave out runs that did not return, or that waited for a timeout.
     .filter(({ finding, verdict }) => finding !== undefined || verdict === 'failed')
-    .slice(0, FEW)
+    .slice(0, SAMPLE_RUNS)
     .map(({ index, hash }) => ({ from: index, to: index + 1, digest: digestOf(index, hash) }));
-  const isCovered = ({ from }: Sample): boolean =>
+  const isCovered = ({ from }: HashedRuns): boolean =>
     samples.some((one) => one.from <= from && from < one.to);
   const known = [...failed.filter((one) => !isCovered(one)), ...samples];
-  if (samples.length > 0 || known.length === FEW) return known;
+  if (samples.length > 0 || known.length === SAMPLE_RUNS) return known;
   const { from } = options.range;
   return [...known, { from, to: from + totals.runs, digest: totals.digest }];
 }
 
-async function repeated(
-  range: Sample,
+async function repeatSampleRuns(
+  range: HashedRuns,
   { session, options, workers, host, variants }: Resumption,
-): Promise<Sample['digest']> {
+): Promise<HashedRuns['digest']> {
   const [bar, signal] = [await createProgress(host), host.interrupted];
   const threads = { workers, auditors: null, jobs: options.jobs, signal, variants };
   const runner = new ThreadRunner({ campaign: session, bail: false }, threads);
-  const wanted = runsIn([range]);
-  let totals = NOTHING;
+  const wanted = sampledRunCount([range]);
+  let totals = EMPTY_TOTALS;
   const order = { runner, range, bail: false, totals: () => totals, isOver: () => false, signal };
   await makeRuns(order, (made) => {
     totals = sumOf(totals, made.totals);
@@ -113,6 +126,6 @@ async function repeated(
   return totals.digest;
 }
 
-function runsIn(samples: readonly Sample[]): number {
+function sampledRunCount(samples: readonly HashedRuns[]): number {
   return samples.reduce((sum, { from, to }) => sum + to - from, 0);
 }

@@ -1,23 +1,23 @@
-// What a fuzz session says on standard error while it works, whatever its reporter: each bug when it is found, and each
-// shrunk scenario that the report cannot show yet.
+// What a fuzz session prints on standard error while it works, with any reporter: each bug when it
+// is found, and each shrunk scenario that the report cannot show yet.
 
 import { counted, wrappedWithHangingIndent, printable } from '../../../../sim/view/index.ts';
 import { partlyShrunk } from '../../../system/failures/remarks.ts';
 import { statementLines } from '../../../system/failures/statements.ts';
 import { type Host, sentenceWidth } from '../../../system/host.ts';
-import { paintFor } from '../../paint.ts';
-import { labelOf } from './bug-text.ts';
+import { textStylesFor } from '../../paint.ts';
+import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzReporter, FuzzSessionHead } from './report.ts';
 import { seedReplayLine } from '../run-seed.ts';
 import type { FailedRun } from '../schemas.ts';
 import { specOf } from '../session.ts';
 
-/** A library whose panics all have other words has as many bugs as runs. */
+/** The most bugs announced per rule. If every panic message differs, each run is a new bug. */
 const BUGS_OF_A_RULE_MAX = 25;
 const STATEMENTS_MAX = 25;
 
-export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter {
-  const style = paintFor(err);
+export function withBugAnnouncements(reporter: FuzzReporter, { err }: Host): FuzzReporter {
+  const style = textStylesFor(err);
   const write = (...lines: string[]): void => err.write(`${lines.join('\n')}\n`);
   const bugsByRule = new Map<string, number>();
   const announced = new Set<string>();
@@ -31,7 +31,7 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
       write(`more bugs break the rule ${printable(rule)}; each is saved in ${printable(head.out)}`);
     if (count > BUGS_OF_A_RULE_MAX) return;
     const spec = specOf(head.session, run.index);
-    const headline = `found in run ${spec.seed}: ${labelOf(run)}`;
+    const headline = `found in run ${spec.seed}: ${headlineWithFacts(run)}`;
     write(
       style.bad(headline),
       `  ${run.origin === undefined ? seedReplayLine(spec, head) : printable(run.origin)}`,
@@ -43,7 +43,7 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
     const all = statementLines(text);
     const shown = all.length > STATEMENTS_MAX ? [...all.slice(0, STATEMENTS_MAX), '…'] : all;
     write(
-      `${partlyShrunk(text) ?? 'shrunk'} to ${counted(all.length, 'statement')} in ${printable(file)}: ${labelOf(smallest)}`,
+      `${partlyShrunk(text) ?? 'shrunk'} to ${counted(all.length, 'statement')} in ${printable(file)}: ${headlineWithFacts(smallest)}`,
       ...wrappedWithHangingIndent(printable(shown.join('; ')), sentenceWidth(err) - 2).map(
         (line) => `  ${line.trim()}`,
       ),
@@ -57,7 +57,7 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
       reporter.begin(given);
     },
     failed(run) {
-      // The shards have said so, and `merge` reports at once.
+      // The shards have already announced their bugs, and `merge` reports at once.
       if (head.merged === undefined) found(run);
       reporter.failed?.(run);
     },
@@ -65,7 +65,7 @@ export function announcing(reporter: FuzzReporter, { err }: Host): FuzzReporter 
       if (head.merged === undefined) shrunk(report);
     },
     block(reports) {
-      // Only the text report prints its blocks as they come.
+      // Announce the shrunk scenarios, unless the reporter prints these bugs at once itself.
       if (head.merged === undefined && !reporter.streams) reports.forEach(shrunk);
       reporter.block?.(reports);
     },

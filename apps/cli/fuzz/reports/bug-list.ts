@@ -1,5 +1,7 @@
-// Bugs in one line each: those that share the block of a smaller one, and all of them in the summary.
+// One-line descriptions of bugs: for those that are listed under a smaller bug of the same rule,
+// and for all bugs in the summary.
 
+import { isTimeout } from '../../../../sim/index.ts';
 import {
   counted,
   indented,
@@ -8,20 +10,22 @@ import {
   type Style,
 } from '../../../../sim/view/index.ts';
 import { bySeverity } from '../../../system/failures/ranking.ts';
-import { labelOf } from './bug-text.ts';
+import { headlineWithFacts } from './bug-text.ts';
 import type { BugReport, FuzzSessionHead } from './report.ts';
 
-const ALSO_MAX = 8;
-const LISTED_MAX = 25;
+const SIMILAR_BUGS_MAX = 8;
+const LISTED_BUGS_MAX = 25;
 
-/** For the end of a block. */
-export function alsoLines(
+/** The `also` lines at the end of a bug's report, which list similar bugs of the same rule. */
+export function similarBugLines(
   others: readonly BugReport[],
   head: FuzzSessionHead,
   style: Style,
 ): string[] {
   const label = style.faint('also'.padEnd(8));
-  return indented(linesOf(others, ALSO_MAX, head, style).map((line) => `${label}${line}`));
+  return indented(
+    oneLinePerBug(others, SIMILAR_BUGS_MAX, head, style).map((line) => `${label}${line}`),
+  );
 }
 
 export function bugListLines(
@@ -29,11 +33,14 @@ export function bugListLines(
   head: FuzzSessionHead,
   style: Style,
 ): string[] {
-  const bugs = blocks.flat().sort((one, other) => bySeverity(one.smallest, other.smallest));
-  return ['Bugs, worst first:', ...indented(linesOf(bugs, LISTED_MAX, head, style))];
+  const bugs = blocks
+    .flat()
+    .filter(({ smallest }) => !isTimeout(smallest))
+    .sort((one, other) => bySeverity(one.smallest, other.smallest));
+  return ['Bugs, worst first:', ...indented(oneLinePerBug(bugs, LISTED_BUGS_MAX, head, style))];
 }
 
-function linesOf(
+function oneLinePerBug(
   bugs: readonly BugReport[],
   most: number,
   { out }: FuzzSessionHead,
@@ -45,7 +52,7 @@ function linesOf(
   const lines = shown.map(({ smallest, known, shrunk, plan }, at) => {
     const file = known ?? shrunk ?? plan;
     const place = file === null ? smallest.ticket : printable(shellQuoted(file));
-    return `${counts[at].padEnd(width)}  ${labelOf(smallest)}  ${style.faint(place)}`;
+    return `${counts[at].padEnd(width)}  ${headlineWithFacts(smallest)}  ${style.faint(place)}`;
   });
   const more = bugs.length - shown.length;
   return more === 0 ? lines : [...lines, `… ${counted(more, 'more bug')} in ${printable(out)}`];

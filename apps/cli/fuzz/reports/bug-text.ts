@@ -1,4 +1,4 @@
-// One bug on a part of a screen: what happened, its shrunk scenario, and what to type next.
+// Renders one bug in less than a screen: what happened, its shrunk scenario, and what to type next.
 
 import type { Failure } from '../../../../dsl/index.ts';
 import { cellsOf, findRule, isAdapterHint } from '../../../../sim/index.ts';
@@ -21,24 +21,30 @@ import type { ReportLook } from '../../report/failure.ts';
 import type { FailedRun } from '../schemas.ts';
 import { isStatement } from '../../../system/failures/statements.ts';
 
-/** Lines for the headline, the story and the facts. With those of a short summary, a bug then has 15 beside its scenario. */
-const PROSE_MAX = 6;
+/**
+ * The most lines for a bug's headline, timeline and facts. With the other lines and a short
+ * summary, a bug's report then takes 15 lines besides its scenario.
+ */
+const PROSE_LINES_MAX = 6;
 const TITLE_MAX = 3;
-/** Only a scenario whose shrinking was cut short has more than `whole` statements. Its `first` ones are shown. */
-const STATEMENTS = { whole: 60, first: 20 };
+/**
+ * A scenario with more than `whole` statements, which only unfinished shrinking leaves, is cut to
+ * its `first` statements.
+ */
+const SHOWN_STATEMENT_LIMITS = { whole: 60, first: 20 };
 
-type Labelled = readonly [label: string, text: string];
+type LabelledText = readonly [label: string, text: string];
 
 export interface ShownBug {
-  /** How its scenario fails; or how its run failed, if the scenario was not run. */
+  /** How the bug's scenario fails, or how its run failed if the scenario was not run. */
   readonly failure: Failure | FailedRun;
-  /** Such as `3 runs`. */
+  /** Short labels for the headline, such as `3 runs`. */
   readonly tags: readonly string[];
-  /** The text of its file, if that is shrunk. */
+  /** The text of the bug's shrunk scenario, if it has one. */
   readonly scenario: string | null;
-  /** These and the commands are copied, so they are never wrapped. */
-  readonly facts?: readonly Labelled[];
-  readonly commands: readonly Labelled[];
+  /** Facts and commands are never wrapped, because users copy them. */
+  readonly facts?: readonly LabelledText[];
+  readonly commands: readonly LabelledText[];
 }
 
 export function bugLines(bug: ShownBug, look: ReportLook): string[] {
@@ -56,14 +62,14 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
     .flatMap((sentence) => wrapped(sentence, columns - 2))
     .flatMap((line) => wrappedWithHangingIndent(line, width));
   const hints = 'span' in failure ? failure.why.filter(isAdapterHint) : [];
-  const room = PROSE_MAX - title.length - facts.length;
+  const room = PROSE_LINES_MAX - title.length - facts.length;
   const label = (text: string): string => style.faint(text.padEnd(8));
   return [
     ...title.map(style.bad),
     ...indented([
       ...firstLines(story, room),
       ...hints.flatMap((hint) => wrapped(hint, columns - 2)),
-      ...('span' in failure ? stepLines(failure, room - story.length, look) : []),
+      ...('span' in failure ? lastTimelineLines(failure, room - story.length, look) : []),
       ...(scenario === null ? [] : ['', ...statementLines(scenario, bug, short, look)]),
       '',
       ...facts.map(([name, text]) => `${label(name)}${printable(text)}`),
@@ -73,17 +79,17 @@ export function bugLines(bug: ShownBug, look: ReportLook): string[] {
 }
 
 /** The last steps of a failure's timeline that fit whole into `room` lines. */
-function stepLines(failure: Failure, room: number, look: ReportLook): string[] {
+function lastTimelineLines(failure: Failure, room: number, look: ReportLook): string[] {
   const { style, columns, width } = look;
   const steps = reportTimelineOf(failure).map(({ tick, text }) => [`tick ${tick}`, text] as const);
   const endings = steps.map((_, from) => renderFacts(steps.slice(from), columns, style, width));
   return endings.find((lines) => lines.length <= room) ?? [];
 }
 
-/** The headline of a run, with what tells its bug from others of that rule. */
-export function labelOf(run: FailedRun): string {
+/** A run's headline, with the facts that distinguish its bug from others of the same rule. */
+export function headlineWithFacts(run: FailedRun): string {
   const { rule, facts = [], site } = run.finding ?? {};
-  // The fact of a panic is its message, which the headline has.
+  // A panic's only fact is its message, which the headline already has.
   const more = rule !== 'crash' ? facts : site === undefined ? [] : [`in ${site}`];
   return `${headlineOf(run)}${more.length === 0 ? '' : printable(` (${more.join(', ')})`)}`;
 }
@@ -93,13 +99,16 @@ function headlineOf({ headline, finding, property, verdict }: FailedRun): string
   return printable(headline ?? findRule(finding?.rule)?.headline ?? plain);
 }
 
-/** Where a library crashed. */
+/** A one-line summary of a crashed library's stack trace, if there is one. */
 function stackOf(failure: Failure | FailedRun): string[] {
   const output = 'span' in failure && failure.finding?.rule === 'crash' ? failure.observed : '';
   return output.includes('\n') ? [printable(`output: ${crashOutputSummary(output)}`)] : [];
 }
 
-/** The nodes and numbers in its message are those of the whole run, and not of its scenario. */
+/**
+ * Summarizes a failure by the message of its random run. The nodes and numbers in that message
+ * refer to the whole run, and not to its shrunk scenario.
+ */
 function shortFormOfRun(run: FailedRun, scenario: string | null): ShortFailureSummary {
   const { message } = run;
   return {
@@ -123,9 +132,10 @@ function statementLines(
     .split(/\r\n|\n|\r/)
     .map((text, at) => ({ line: at + 1, text }))
     .filter(({ text }) => isStatement(text));
-  // After the last statement, failures are reported at `cluster of`.
+  // A failure after the last statement is located at `cluster of`, so no line gets a mark.
   const failed = 'span' in failure && !/^cluster of/i.test(failure.statement) && failure.span.line;
-  const shown = all.length > STATEMENTS.whole ? all.slice(0, STATEMENTS.first) : all;
+  const shown =
+    all.length > SHOWN_STATEMENT_LIMITS.whole ? all.slice(0, SHOWN_STATEMENT_LIMITS.first) : all;
   const rows = shown.map(({ line, text }) => ({
     number: String(line).padStart(3),
     text: printable(text.trimEnd()),
@@ -143,7 +153,7 @@ function statementLines(
   return more === 0 ? lines : [...lines, `     … ${counted(more, 'more statement')}`];
 }
 
-/** If lines are left out, the last one ends in an ellipsis. */
+/** The first `most` lines. If more follow, the last returned line ends in an ellipsis. */
 function firstLines(lines: readonly string[], most: number): string[] {
   if (lines.length <= most) return [...lines];
   return [...lines.slice(0, most - 1), lines[most - 1].replace(/ ?\S+$/u, ' …')];

@@ -1,18 +1,21 @@
-// A fuzz session for the summary of a job: at most 15 lines of Markdown about its worst bug, and a folded account.
+// The Markdown report for a CI job's summary: at most 15 lines about the worst bug, and a collapsed
+// section on what was not checked.
 
 import { EXIT } from '../../../system/exit.ts';
 import type { Host } from '../../../system/host.ts';
 import { counted, grouped } from '../../../../sim/view/index.ts';
-import { risenCount } from '../../report/known-lines.ts';
+import { tooFrequentCountText } from '../../report/known-lines.ts';
 import { escaped } from '../../report/markdown-text.ts';
-import { alsoLine, storyOf } from '../../report/markdown.ts';
+import { alsoFailedLine, failureDescriptionOf } from '../../report/markdown.ts';
 import { summaryPage } from '../../report/summary-page.ts';
+import { PHRASES } from '../../report/phrases.ts';
 import type { BugReport, FuzzReporter } from './report.ts';
 import { failingIn } from '../saved/saved.ts';
+import { timedOutIn, timedOutText } from '../totals.ts';
 import { subjectName } from './subject-name.ts';
 import { momentsText } from '../variants/moments.ts';
 
-/** Markdown on the output, written at the end. */
+/** A reporter that writes its Markdown when the session ends. */
 export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
   const bugs: BugReport[] = [];
   const failing: string[] = [];
@@ -40,27 +43,32 @@ export function markdownReporter(_engine: unknown, host: Host): FuzzReporter {
       const names = others.map(({ shrunk, plan, known, smallest }) => {
         return shrunk ?? plan ?? known ?? smallest.ticket;
       });
-      const found = `${counted(bugs.length, 'bug')} found in ${runs}`;
+      const timedOut = timedOutIn(totals);
+      const found = `${counted(summary.bugs, 'bug')} found in ${runs}`;
       const title = [
         isClean ? `${status === EXIT.ok ? '✓' : '✗'} ${runs} passed` : `✗ ${found}`,
-        ...[risenCount(summary.knownFindings) ?? []].flat(),
-        ...(accepted > 0 ? [`${grouped(accepted)} ended by known bugs`] : []),
-        ...(continued > 0 ? [`${grouped(continued)} went on past known bugs`] : []),
+        ...(timedOut > 0 ? [timedOutText(timedOut)] : []),
+        ...[tooFrequentCountText(summary.knownFindings) ?? []].flat(),
+        ...(accepted > 0 ? [`${grouped(accepted)} ${PHRASES.endedByKnownBugs}`] : []),
+        ...(continued > 0 ? [`${grouped(continued)} ${PHRASES.pastKnownBugs}`] : []),
         ...(skipped > 0 ? [`${grouped(skipped)} skipped`] : []),
         ...(moments ? [momentsText(moments)] : []),
       ].join(', ');
       const blocks = [
-        ...(first === undefined ? [] : linesOf(first)),
-        ...alsoLine([...new Set([...names, ...failing])]),
+        ...(first === undefined ? [] : bugMarkdownLines(first)),
+        ...alsoFailedLine([...new Set([...names, ...failing])]),
       ];
       host.out.write(summaryPage({ title, blocks, account: summary }, host));
     },
   };
 }
 
-/** Without an outcome, because its run did not come back or a merge cannot repeat it, a bug has only its message. */
-function linesOf({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
-  if (outcome !== null) return storyOf(outcome);
+/**
+ * The Markdown lines of one bug. If its scenario was not run, because its worker died or `merge`
+ * cannot run it, they give only the failure's message and where to find the run.
+ */
+function bugMarkdownLines({ outcome, smallest, shrunk, plan, known }: BugReport): string[] {
+  if (outcome !== null) return failureDescriptionOf(outcome);
   const { property, message, ticket, origin } = smallest;
   const file = shrunk ?? plan ?? known;
   return [

@@ -1,4 +1,4 @@
-// The deprecated fields that `fuzz --json` had in 0.1.0, by the type of their line.
+// The deprecated fields that `fuzz --json` had in 0.1.0, by the `type` of their JSON line.
 
 import { currentName, OLD_NAMES, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/index.ts';
 import type { FuzzOptions } from '../options.ts';
@@ -14,6 +14,6 @@ export const OLD_FIELDS = {
     });
     return { kinds: Object.fromEntries(counts), missingKinds };
   },
-  // A run counts only once it has been repeated.
+  // Always 0, because a run now counts only after its determinism check.
   summary: { unaudited: 0 },
 };

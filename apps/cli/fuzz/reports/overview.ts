@@ -1,46 +1,50 @@
-// The overview of `fuzz` and `merge`.
+// The HTML overview page of `fuzz` and `merge`.
 
 import { dirname } from 'node:path';
 import { findRule, SITUATIONS } from '../../../../sim/index.ts';
 import { counted, grouped, reproduceCommandLine, testedName } from '../../../../sim/view/index.ts';
 import { EXIT } from '../../../system/exit.ts';
-import { risenCount } from '../../report/known-lines.ts';
-import type { EarlierFiles } from '../saved/earlier-files.ts';
+import { tooFrequentCountText } from '../../report/known-lines.ts';
+import type { EarlierScenarios } from '../saved/earlier-files.ts';
+import { capitalized, PHRASES } from '../../report/phrases.ts';
 import type { BugReport, FuzzSessionSummary } from './report.ts';
-import type { Tools } from '../run-session.ts';
+import type { SessionContext } from '../run-session.ts';
 import { failingIn, type SavedOutcome } from '../saved/saved.ts';
-import { heldIn } from '../totals.ts';
+import { passedIn, timedOutIn, timedOutText } from '../totals.ts';
 import { shardText } from '../shard.ts';
 import { momentsText } from '../variants/moments.ts';
-import type { Bug, Count, Overview } from '../../overview/model.ts';
+import type { Bug, StatusCount, Overview } from '../../overview/model.ts';
 import { bugOf, rowOf, shrunkCaption, statementsOf } from '../../overview/outcome.ts';
 import { writeOverview } from '../../overview/page.ts';
 
-interface Findings {
+interface OverviewContents {
   readonly reports: readonly BugReport[];
-  readonly saved: EarlierFiles['runs'];
+  readonly saved: EarlierScenarios['runs'];
 }
 
-/** `pages`: the folder of `--html`. Returns the path of the file, if a name was free. Errors: a `UsageError`. */
+/**
+ * Writes the overview into `pages`, the folder of `--html`. Returns its path, or undefined if no
+ * name was free. Errors: a `UsageError`.
+ */
 export function writeSessionOverview(
   pages: string,
   summary: FuzzSessionSummary,
-  findings: Findings,
-  tools: Tools,
+  findings: OverviewContents,
+  context: SessionContext,
 ): string | undefined {
-  return writeOverview(overviewOf(summary, findings, tools), pages, tools.host);
+  return writeOverview(overviewOf(summary, findings, context), pages, context.host);
 }
 
 function overviewOf(
   summary: FuzzSessionSummary,
-  { reports: found, saved }: Findings,
-  tools: Tools,
+  { reports: found, saved }: OverviewContents,
+  context: SessionContext,
 ): Overview {
   const { session, totals, different, runsHere } = summary;
-  const { options, examiner } = tools;
+  const { options, examiner } = context;
   const reports = found.toSorted((one, other) => one.firstRun - other.firstRun);
   const failing = saved.flatMap(({ run }) => failingIn(run));
-  // A bug that an earlier fuzz session has saved is shown by that file.
+  // For each bug that an earlier fuzz session has saved, show the result of that saved scenario.
   const earlier = reports.map(({ known }) => failing.find(({ result }) => result.file === known));
   const unseen = failing.filter((outcome) => !earlier.includes(outcome));
   const shown = [...earlier, ...unseen];
@@ -67,13 +71,13 @@ function overviewOf(
     command: summary.command,
     counts: countsOf(summary),
     problems: [
-      ...(different > 0 ? [`${counted(different, 'run')} not deterministic`] : []),
+      ...(different > 0 ? [`${counted(different, 'run')} ${PHRASES.notDeterministic}`] : []),
       ...saved.flatMap(({ file, run }) =>
         run.kind === 'unreadable' ? `${file} cannot run: ${run.problem}` : [],
       ),
     ],
     bugs: [
-      ...reports.map((report, at) => foundBug(report, report.outcome ?? earlier[at], tools)),
+      ...reports.map((report, at) => foundBug(report, report.outcome ?? earlier[at], context)),
       ...unseen.map(savedBug),
     ],
     tests: saved
@@ -91,44 +95,51 @@ function overviewOf(
 function titleOf(summary: FuzzSessionSummary): string {
   const { totals, bugs, savedFailing, interrupted, status, different, session } = summary;
   const runs = counted(totals.runs, 'run');
-  const passed = heldIn(totals);
+  const passed = passedIn(totals);
   const clean = passed === totals.runs ? `${runs} passed` : `${grouped(passed)} of ${runs} passed`;
-  const risen = risenCount(summary.knownFindings);
+  const risen = tooFrequentCountText(summary.knownFindings);
   const isUncovered =
-    session.coverage && status === EXIT.failed && !risen && bugs + savedFailing === 0;
+    session.coverage && status === EXIT.failed && !risen && totals.failed + savedFailing === 0;
+  const timedOut = timedOutIn(totals);
   return [
     bugs > 0 ? `${counted(bugs, 'bug')} in ${runs}` : clean,
-    ...(savedFailing > 0 ? [`${counted(savedFailing, 'saved scenario')} still failing`] : []),
+    ...(timedOut > 0 ? [timedOutText(timedOut)] : []),
+    ...(savedFailing > 0
+      ? [`${counted(savedFailing, 'saved scenario')} ${PHRASES.stillFailing}`]
+      : []),
     ...(risen ? [risen] : []),
-    ...(different > 0 ? ['not deterministic'] : []),
+    ...(different > 0 ? [PHRASES.notDeterministic] : []),
     ...(isUncovered ? ['but --coverage is incomplete'] : []),
     ...(interrupted ? ['interrupted'] : []),
   ].join(', ');
 }
 
-function countsOf({ totals }: FuzzSessionSummary): Count[] {
-  const counts: Count[] = [
+function countsOf({ totals }: FuzzSessionSummary): StatusCount[] {
+  const counts: StatusCount[] = [
     { status: 'failed', count: totals.failed, label: 'failed' },
-    { status: 'passed', count: heldIn(totals), label: 'passed' },
-    { status: 'known', count: totals.accepted, label: 'ended by known bugs' },
-    { status: 'known', count: totals.continued, label: 'went on past known bugs' },
+    { status: 'passed', count: passedIn(totals), label: 'passed' },
+    { status: 'known', count: totals.accepted, label: PHRASES.endedByKnownBugs },
+    { status: 'known', count: totals.continued, label: PHRASES.pastKnownBugs },
     { status: 'skipped', count: totals.skipped, label: 'skipped' },
   ];
   return counts.filter(({ count }) => count > 0);
 }
 
-/** Without an outcome, because its run did not come back or `merge` has no adapter, a bug has only its message. */
+/**
+ * The overview's entry for a bug that this fuzz session found. If its scenario was not run, because
+ * its worker died or `merge` has no adapter, the failure is described only by its message.
+ */
 function foundBug(
   { runs, firstRun, smallest, shrunk, plan, known }: BugReport,
   outcome: SavedOutcome | undefined,
-  { options, folder, examiner }: Tools,
+  { options, folder, examiner }: SessionContext,
 ): Bug {
   const file = shrunk ?? plan ?? known;
   const text = folder.textOf(file) ?? '';
   const lines = statementsOf(text);
   const replay = { file: file ?? '', seed: null, line: null, name: null, tested: options };
   const rule = smallest.finding?.rule;
-  // Shrinking changes the numbers of nodes, so the message is not about the scenario beside it.
+  // Shrinking renumbers the nodes, so the message does not describe the scenario beside it.
   const story = [`In the whole run: ${smallest.message.split('\n', 1)[0]}`];
   if (examiner.engine === undefined)
     story.push(
@@ -141,10 +152,16 @@ function foundBug(
         ...{ story, rule },
         ...{ scenario: lines, tags: [], steps: [], facts: [] },
         commands:
-          file === null ? [] : [['Run this scenario', reproduceCommandLine(replay)] as const],
+          file === null
+            ? []
+            : [[capitalized(PHRASES.runScenario), reproduceCommandLine(replay)] as const],
       };
   const state =
-    shrunk === null ? (known === null ? 'Not shrunk' : 'Saved earlier') : shrunkCaption(text);
+    shrunk === null
+      ? known === null
+        ? capitalized(PHRASES.notShrunk)
+        : 'Saved earlier'
+      : shrunkCaption(text);
   const recorded =
     smallest.origin === undefined ? { ticket: smallest.ticket } : { file: plan ?? replay.file };
   const whole = reproduceCommandLine({ ...replay, ...recorded });

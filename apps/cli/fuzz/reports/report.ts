@@ -1,14 +1,15 @@
-// What a fuzz session reports, in this order: how it begins, what was saved before, new ways to fail as they are found, the
-// bugs, the coverage, and the end. Here as JSON lines for programs.
+// The reporter interface of a fuzz session, and its implementation as JSON lines. Events come in
+// this order: the start, the earlier saved scenarios, each new failure as it is found, the bugs,
+// the coverage, and the end.
 
 import { bugKeyOfSymptom } from '../../../../sim/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
 import type { ExitStatus } from '../../../system/exit.ts';
 import type { SavedBug } from '../../../system/failures/triage.ts';
 import { type Host, writeJson } from '../../../system/host.ts';
-import type { Account } from '../../report/account.ts';
+import type { ResultCaveats } from '../../report/account.ts';
 import type { CommonCause } from '../../report/common-cause.ts';
-import { reporterOn } from '../../report/create.ts';
+import { createNamedReporter } from '../../report/create.ts';
 import type { MissingCoverage } from '../coverage.ts';
 import type { FuzzOptions } from '../options.ts';
 import type { SavedRecheck } from '../saved/recheck-saved.ts';
@@ -19,16 +20,16 @@ import type { Moments, SkippedTest } from '../variants/moments.ts';
 import { OLD_FIELDS } from './old-fields.ts';
 import { subjectName } from './subject-name.ts';
 
-/** How a fuzz session begins. */
+/** What a reporter is told when a fuzz session begins. */
 export interface FuzzSessionHead extends FuzzOptions {
   readonly session: FuzzSession;
-  /** Runs that were made before an interruption. */
+  /** How many runs were made before an interruption. */
   readonly resumed: number;
-  /** Why it does not continue a similar fuzz session. */
+  /** Why this session does not continue a similar unfinished session. */
   readonly warnings: readonly string[];
   /** For `merge`: how many shards the fuzz session has. */
   readonly merged?: number;
-  /** If it repeats tests: those that it cannot repeat. */
+  /** The tests that `fuzz FILE` had to skip. Absent in a random session. */
   readonly skippedTests?: readonly SkippedTest[] | undefined;
 }
 
@@ -37,66 +38,70 @@ export interface BugReport extends SavedBug {
   readonly signature: string;
   /** See `bugKeyOfSymptom`. */
   readonly key: string;
-  /** How many runs failed by it. */
+  /** How many runs failed with this bug. */
   readonly runs: number;
-  /** The number of the first of them. */
+  /** The index of the first such run. */
   readonly firstRun: number;
-  /** The numbers of the first few. */
+  /** The indexes of the first few such runs. */
   readonly indexes: readonly number[];
   readonly smallest: FailedRun;
   /** A file of an earlier fuzz session that fails in the same way. */
   readonly known: string | null;
-  /** What its smallest scenario came to. */
+  /** The result of running the bug's smallest scenario. */
   readonly outcome: SavedOutcome | null;
 }
 
 /** How a fuzz session ended. */
-export interface FuzzSessionSummary extends Account {
+export interface FuzzSessionSummary extends ResultCaveats {
   readonly session: FuzzSession;
-  /** The command that goes on with it. */
+  /** The command that resumes the session. */
   readonly command: string;
   readonly totals: Totals;
-  /** Present if it repeats tests. */
+  /** For `fuzz FILE`: at how many points of the tests a fault was added, and how many exist. */
   readonly moments?: Moments | undefined;
   readonly bugs: number;
-  /** Saved files that still fail. */
+  /** How many saved files still fail. */
   readonly savedFailing: number;
+  /** How many runs were reported as not deterministic. */
   readonly different: number;
   readonly interrupted: boolean;
   /** Runs that this command made, and the milliseconds that they took. */
   readonly runsHere: number;
   readonly searchMilliseconds: number;
-  /** With saved scenarios, shrinking and the search for causes. */
+  /** The total time, including saved scenarios, shrinking and the search for causes. */
   readonly milliseconds: number;
   readonly status: ExitStatus;
-  /** The file of a shard that has ended. */
+  /** For a finished shard: the file that it wrote. */
   readonly shardFile?: string | undefined;
   /** The `index.html` of `--html`. */
   readonly overview?: string | undefined;
 }
 
-/** Writes a fuzz session down. */
+/** Receives the events of a fuzz session, and writes its report. */
 export interface FuzzReporter {
-  /** Whether it prints each block as it comes. */
+  /** Whether the reporter prints each group of bugs as soon as `block` is called with it. */
   readonly streams?: true;
   begin(head: FuzzSessionHead): void;
   saved(file: string, run: SavedRun): void;
-  /** Before the search, when all saved files have run. */
+  /** Called when all saved files have run, before the session's own runs. */
   savedDone?(): void;
-  /** After the search, for a saved failure that no longer fails on its own seed. */
+  /** Called after the runs, for each saved failure that no longer fails on its own seed. */
   rechecked?(saved: SavedOutcome, answer: SavedRecheck): void;
-  /** The first run of a bug. */
+  /** Called with the first failed run of each bug. */
   failed?(run: FailedRun): void;
   differed(ticket: string, run: DifferentRun): void;
-  /** A worker of the queue came or went. People read that on standard error. */
+  /** Called when a queue worker joins or leaves. People read the same on standard error. */
   worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
-  /** Before the bugs. The summary has it, too. */
+  /** Called before the bugs are reported. The summary has the common cause too. */
   commonCause?(cause: CommonCause): void;
-  /** Bugs that share a block, the smallest first. Blocks come worst first, each as soon as those before it have come. */
+  /**
+   * Called with a block: a group of bugs that have the same rule and need the same settings, the
+   * smallest first. Blocks come worst first, each as soon as all earlier blocks have come.
+   */
   block?(reports: readonly BugReport[]): void;
-  /** A bug is ready, but its block must wait for others. */
+  /** Called when a bug is shrunk, but cannot be reported until other bugs are shrunk too. */
   waiting?(report: BugReport): void;
-  /** Each bug once more, when all are ready, in the order of their smallest runs. */
+  /** Called again for each bug when all are ready, in the order of their smallest runs. */
   bug?(report: BugReport): void;
   coverage(totals: Totals, uncovered: MissingCoverage): void;
   end(summary: FuzzSessionSummary): void;
@@ -105,10 +110,10 @@ export interface FuzzReporter {
 /** JSON lines for programs. */
 export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzReporter {
   const line = (value: object): void => writeJson(out, value);
-  const tests = reporterOn(out, 'json', engine);
+  const tests = createNamedReporter(out, 'json', engine);
   return {
     begin: ({ session, runs, timeMs, jobs, out: folder, resumed, warnings, ...head }) => {
-      // JSON has no Infinity: what has no bound is null.
+      // JSON has no Infinity, so a missing limit is written as null.
       line({
         type: 'campaign',
         ...session,

@@ -2,8 +2,13 @@
 
 import type { Engine } from '../../../system/engine-loader.ts';
 import type { Host } from '../../../system/host.ts';
-import { annotate, annotateAccount, annotator } from '../../report/annotations.ts';
-import { announcing } from './announcements.ts';
+import {
+  annotate,
+  annotateCauseAndWarnings,
+  createAnnotationReporter,
+} from '../../report/annotations.ts';
+import { PHRASES } from '../../report/phrases.ts';
+import { withBugAnnouncements } from './announcements.ts';
 import { markdownReporter } from './markdown.ts';
 import type { FuzzOptions } from '../options.ts';
 import { type FuzzReporter, jsonReporter } from './report.ts';
@@ -16,12 +21,12 @@ export function fuzzReporter(
   engine: Engine,
   host: Host,
 ): FuzzReporter {
-  return announcing(annotated(REPORTERS[reporter](engine, host), host), host);
+  return withBugAnnouncements(withGitHubAnnotations(REPORTERS[reporter](engine, host), host), host);
 }
 
-/** Also writes the annotations of a job on GitHub. */
-function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
-  const tests = annotator(host);
+/** Wraps a reporter so that it also writes annotations for GitHub Actions. */
+function withGitHubAnnotations(reporter: FuzzReporter, host: Host): FuzzReporter {
+  const tests = createAnnotationReporter(host);
   return {
     ...reporter,
     saved(file, run) {
@@ -31,7 +36,10 @@ function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
     },
     differed(replayId, run) {
       reporter.differed(replayId, run);
-      annotate(host, { title: 'not deterministic', lines: [run.difference.message, replayId] });
+      annotate(host, {
+        title: PHRASES.notDeterministic,
+        lines: [run.difference.message, replayId],
+      });
     },
     bug(report) {
       reporter.bug?.(report);
@@ -41,7 +49,7 @@ function annotated(reporter: FuzzReporter, host: Host): FuzzReporter {
     },
     end(summary) {
       reporter.end(summary);
-      annotateAccount(host, summary);
+      annotateCauseAndWarnings(host, summary);
     },
   };
 }

@@ -7,10 +7,10 @@ import type { FuzzSession } from '../schemas.ts';
 
 /** Such as `etcd raft 3.6.0`, with its stage. */
 export function subjectName(session: FuzzSession): string {
-  return withStageName(plainName(session), session.stage);
+  return withStageName(raftNameWithoutStage(session), session.stage);
 }
 
-function plainName({ bug, implementation }: FuzzSession): string {
+function raftNameWithoutStage({ bug, implementation }: FuzzSession): string {
   if (implementation !== undefined) return printable(implementation);
   return bug === null ? 'the built-in Raft' : `the planted bug ${printable(basename(bug))}`;
 }

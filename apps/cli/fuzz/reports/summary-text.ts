@@ -1,4 +1,4 @@
-// The end of a fuzz session, for people: its counts, and in few words what was not tested.
+// The text summary at the end of a fuzz session: its counts, and briefly what was not tested.
 
 import { dirname } from 'node:path';
 import {
@@ -13,30 +13,38 @@ import {
 import { EXIT } from '../../../system/exit.ts';
 import { secondsText, speedText } from '../../../system/progress.ts';
 import {
-  accountLines,
+  caveatLines,
   exemptionLines,
   isMissedAim,
-  isWholeTest,
-  briefAccountLines,
+  isSkippedTestGap,
+  briefCaveatLines,
   nextStepLine,
 } from '../../report/account.ts';
-import { riseBlocks, risenCount, wrappedLine } from '../../report/known-lines.ts';
-import { commonCauseReminder } from '../../report/common-cause.ts';
+import {
+  tooFrequentBugBlocks,
+  tooFrequentCountText,
+  wrappedLine,
+} from '../../report/known-lines.ts';
+import { briefCommonCauseLines } from '../../report/common-cause.ts';
 import { warningLines } from '../../report/warnings.ts';
 import { shardText } from '../shard.ts';
+import { PHRASES } from '../../report/phrases.ts';
 import type { FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { subjectName } from './subject-name.ts';
-import { hashText, heldIn } from '../totals.ts';
+import { hashText, passedIn, timedOutIn, timedOutText } from '../totals.ts';
 import { type Moments, momentsText } from '../variants/moments.ts';
 import { stageLines } from '../../report/suggested-stage.ts';
 
-/** Lines of a fuzz session without failures, warnings and known bugs. */
+/** The most lines in the report of a session without failures, warnings and known bugs. */
 const CLEAN_LINES_MAX = 3;
 
-/** After so many lines, the first ones may have left the screen. */
+/** After this many lines, the first lines may have scrolled off the screen. */
 const SCREEN_LINES = 50;
 
-/** Saved files whose bug is fixed, others that pass, that break only a waived rule, and that the implementation cannot run. */
+/**
+ * Counts of saved files that do not fail: their bug is fixed, they merely pass, they violate only a
+ * waived rule, or the implementation cannot run them.
+ */
 export type SavedCounts = Readonly<Record<'fixed' | 'passing' | 'waived' | 'skipped', number>>;
 
 /** What the reporter knows besides the summary. */
@@ -54,10 +62,10 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
   const { knownFindings, ruleWarnings, commonCause } = summary;
   const account =
     head.verbose === true
-      ? [...exemptionLines(summary), ...accountLines(summary)]
-      : accountLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
+      ? [...exemptionLines(summary), ...caveatLines(summary)]
+      : caveatLines({ gaps: [], knownFindings, optionNotes: summary.optionNotes });
   const before = [
-    ...riseBlocks(knownFindings).flatMap(([title, ...rest]) => [
+    ...tooFrequentBugBlocks(knownFindings).flatMap(([title, ...rest]) => [
       style.bad(`✗ ${title}`),
       ...rest,
       '',
@@ -66,17 +74,17 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
     ...(account.length > 0 ? [''] : []),
     ...warningLines(ruleWarnings, style, width),
     ...(printed > SCREEN_LINES || head.verbose === true
-      ? commonCauseReminder(commonCause, style, width)
+      ? briefCommonCauseLines(commonCause, style, width)
       : []),
     ...(commonCause?.suggestedStage ? [] : stageLines(summary.suggestedStage, style, width)),
   ];
   const notes = [
-    ...(head.verbose === true ? [] : briefAccount(summary)),
-    ...nextLines(summary, context),
+    ...(head.verbose === true ? [] : briefNotCheckedLines(summary)),
+    ...nextStepAdviceLines(summary, context),
   ];
   const counts = countsLine(summary, context);
   if (summary.moments !== undefined) {
-    const moments = momentLines(summary.moments, summary.interrupted, style);
+    const moments = faultMomentLines(summary.moments, summary.interrupted, style);
     return [...(printed > 0 ? [''] : []), ...before, counts, ...moments, ...notes];
   }
   const isBrief = printed < CLEAN_LINES_MAX - 1 && before.length === 0;
@@ -88,41 +96,44 @@ export function summaryLines(summary: FuzzSessionSummary, context: SummaryContex
 
 function countsLine(summary: FuzzSessionSummary, { head, saved, style }: SummaryContext): string {
   const { totals, bugs, savedFailing, different, interrupted, session, status } = summary;
-  const { runs, failed, skipped, accepted, continued } = totals;
-  const passed = heldIn(totals);
-  const risen = risenCount(summary.knownFindings);
+  const { runs, skipped, accepted, continued } = totals;
+  const timedOut = timedOutIn(totals);
+  const failed = totals.failed - timedOut;
+  const passed = passedIn(totals);
+  const risen = tooFrequentCountText(summary.knownFindings);
   const warned = summary.ruleWarnings?.length ?? 0;
   const files = (count: number): string => counted(count, 'saved scenario');
   const parts = [
     passed > 0 && style.good(`${grouped(passed)} passed`),
     failed > 0 && style.bad(`${grouped(failed)} failed, ${counted(bugs, 'bug')}`),
-    accepted > 0 && style.remark(`${grouped(accepted)} ended by known bugs`),
-    continued > 0 && style.remark(`${grouped(continued)} went on past known bugs`),
+    timedOut > 0 && style.bad(timedOutText(timedOut)),
+    accepted > 0 && style.remark(`${grouped(accepted)} ${PHRASES.endedByKnownBugs}`),
+    continued > 0 && style.remark(`${grouped(continued)} ${PHRASES.pastKnownBugs}`),
     skipped > 0 && style.remark(`${grouped(skipped)} skipped`),
     warned > 0 && style.remark(`${counted(warned, 'rule')} warned`),
     risen !== undefined && style.bad(risen),
-    savedFailing > 0 && style.bad(`${files(savedFailing)} still failing`),
+    savedFailing > 0 && style.bad(`${files(savedFailing)} ${PHRASES.stillFailing}`),
     saved.fixed > 0 && style.good(`${files(saved.fixed)} fixed`),
-    saved.passing > 0 && style.remark(`${files(saved.passing)} passing now`),
-    saved.waived > 0 && style.remark(`${files(saved.waived)} passing only by a waiver`),
+    saved.passing > 0 && style.remark(`${files(saved.passing)} ${PHRASES.passingNow}`),
+    saved.waived > 0 && style.remark(`${files(saved.waived)} ${PHRASES.passingByWaiver}`),
     saved.skipped > 0 && style.remark(`${files(saved.skipped)} skipped`),
-    different > 0 && style.bad(`${counted(different, 'run')} not deterministic`),
+    different > 0 && style.bad(`${counted(different, 'run')} ${PHRASES.notDeterministic}`),
     different === 0 && session.audit && 'each made twice with the same hash',
     interrupted && style.remark('interrupted'),
   ].filter((part) => part !== false);
   const mark = status === EXIT.ok ? style.good('✓') : interrupted ? '-' : style.bad('✗');
   const what = `${mark} ${counted(runs, 'run')} on ${subjectName(session)}`;
-  const facts = style.faint(`(${factsOf(summary, head).join(', ')})`);
+  const facts = style.faint(`(${sessionFactsOf(summary, head).join(', ')})`);
   return `${what}${parts.length === 0 ? '' : `: ${parts.join(', ')}`}  ${facts}`;
 }
 
-function momentLines(moments: Moments, interrupted: boolean, style: Style): string[] {
+function faultMomentLines(moments: Moments, interrupted: boolean, style: Style): string[] {
   const { command } = moments;
   const rest = command === undefined || interrupted ? [] : [`To try all: ${style.strong(command)}`];
   return [sentence(momentsText(moments)), ...rest];
 }
 
-function factsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
+function sessionFactsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
   const { session, totals, milliseconds, runsHere, searchMilliseconds } = summary;
   const { shard, merged, verbose = false } = head;
   return [
@@ -136,15 +147,15 @@ function factsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): string[] {
   ].filter((fact) => fact !== false);
 }
 
-/** What `--verbose` lists, in a line for each kind. */
-function briefAccount(summary: FuzzSessionSummary): string[] {
+/** What was not checked, with one line for each kind. `--verbose` lists the details. */
+function briefNotCheckedLines(summary: FuzzSessionSummary): string[] {
   const { waivers = [], nextStep, gaps, session } = summary;
-  const skip = gaps.find(isWholeTest);
-  // A random run is not meant to reach each of its aims.
+  const skip = gaps.find(isSkippedTestGap);
+  // Leave out the situations that a run aimed for and missed: no random run reaches all of them.
   const told = { gaps: gaps.filter((gap) => !isMissedAim(gap)), waivers };
   return [
     ...(skip === undefined ? [] : [`skipped in ${counted(skip.runs, 'run')}: ${skip.text}`]),
-    ...briefAccountLines(told, session.implementation === undefined),
+    ...briefCaveatLines(told, session.implementation === undefined),
     ...(nextStep === undefined ? [] : [nextStepLine(nextStep)]),
   ].map((line) => printable(sentence(line)));
 }
@@ -153,8 +164,11 @@ function sentence(text: string): string {
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;
 }
 
-/** Each ends in something to copy. */
-function nextLines(summary: FuzzSessionSummary, { head, style }: SummaryContext): string[] {
+/** The lines that say what to do next. Each ends in a path or a command to copy. */
+function nextStepAdviceLines(
+  summary: FuzzSessionSummary,
+  { head, style }: SummaryContext,
+): string[] {
   const { overview, shardFile, interrupted, command } = summary;
   const { adapter, known, project, builtIn } = head;
   const tested = targetFlagsText({ adapter, known, project, builtIn });

@@ -1,4 +1,5 @@
-// A fuzz session as text for people. Each bug gets a part of one screen, and `--verbose` adds all else.
+// The text report of a fuzz session. Each bug takes less than a screen, and `--verbose` adds the
+// details.
 
 import { FAULT_RECORDS, RANDOM_FAULTS, type RandomFault } from '../../../../dsl/index.ts';
 import { symptomOf } from '../../../../sim/index.ts';
@@ -25,21 +26,22 @@ import { isRecordedRun } from '../../../system/failures/folder.ts';
 import { needsSeed, partlyShrunk } from '../../../system/failures/remarks.ts';
 import { checkedText } from '../../../system/failures/verdict-words.ts';
 import { type Host, lineWidth } from '../../../system/host.ts';
-import { paintFor } from '../../paint.ts';
+import { textStylesFor } from '../../paint.ts';
 import { type CommonCause, commonCauseLines } from '../../report/common-cause.ts';
-import { reporterOn } from '../../report/create.ts';
+import { createNamedReporter } from '../../report/create.ts';
 import { type ReportLook, reportLook } from '../../report/failure.ts';
 import type { Reporter } from '../../report/reporter.ts';
-import { isMissing, type MissingCoverage } from '../coverage.ts';
+import { isCoverageMissing, type MissingCoverage } from '../coverage.ts';
 import { seedReplayLine } from '../run-seed.ts';
 import type { SavedRecheck } from '../saved/recheck-saved.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from '../saved/saved.ts';
 import type { DifferentRun, Totals } from '../schemas.ts';
 import { specOf } from '../session.ts';
 import { shardText } from '../shard.ts';
-import { groupIn } from '../totals.ts';
+import { groupKeyOfSymptom } from '../totals.ts';
 import { skippedText } from '../variants/moments.ts';
-import { alsoLines, bugListLines } from './bug-list.ts';
+import { PHRASES } from '../../report/phrases.ts';
+import { similarBugLines, bugListLines } from './bug-list.ts';
 import { bugLines } from './bug-text.ts';
 import type { BugReport, FuzzReporter, FuzzSessionHead, FuzzSessionSummary } from './report.ts';
 import { subjectName } from './subject-name.ts';
@@ -78,12 +80,12 @@ class TextReport {
   constructor(head: FuzzSessionHead, engine: Engine, host: Host) {
     this.head = head;
     this.host = host;
-    this.look = reportLook(host.out, paintFor(host.out));
+    this.look = reportLook(host.out, textStylesFor(host.out));
     this.width = lineWidth(host.out);
-    this.tests = reporterOn(host.out, 'text', engine, { verbose: true });
+    this.tests = createNamedReporter(host.out, 'text', engine, { verbose: true });
     const { session, isDrawn, resumed, verbose } = head;
     if (verbose === true) this.print(...wrapped(printable(settingsText(head)), this.width));
-    // A fuzz session that is killed must have told its seed.
+    // Print a drawn seed at once, in case the session is killed.
     else if (isDrawn) this.print(`seed ${session.seed}, drawn at random`);
     if (resumed > 0)
       this.print(`continuing after ${counted(resumed, 'run')}, in edition ${session.edition}`);
@@ -109,31 +111,35 @@ class TextReport {
       const listed = `the scenario of a known bug fails in a new way: ${printable(file)}`;
       return this.print(`${bad('✗')} ${run.isListed ? listed : `${name} still fails`}`);
     }
-    const [state, words] = stateOf(run.outcomes);
+    const [state, words] = savedFileStateOf(run.outcomes);
     const line = `${state === 'passing' ? good('✓') : remark('-')} ${name} ${printable(words)}`;
     if (state === 'notable') return this.print(line);
     this.others[state] += 1;
     this.detail(line);
   }
 
-  /** One line for the files that got none of their own. Only the search can call a bug fixed. */
+  /**
+   * Prints one line that counts the saved scenarios that passed or were skipped. No bug is called
+   * fixed until the random runs are over.
+   */
   savedDone(): void {
     const { passing, waived, skipped } = this.others;
     if (this.head.verbose === true || passing + waived + skipped === 0) return;
     const parts = [
-      passing > 0 && `${grouped(passing)} passing now`,
-      waived > 0 && `${grouped(waived)} passing only by a waiver`,
+      passing > 0 && `${grouped(passing)} ${PHRASES.passingNow}`,
+      waived > 0 && `${grouped(waived)} ${PHRASES.passingByWaiver}`,
       skipped > 0 && `${grouped(skipped)} skipped`,
     ].filter((part) => part !== false);
     const { good, remark } = this.look.style;
     const mark = waived + skipped === 0 ? good('✓') : remark('-');
-    // It does not count as printed, so a clean session keeps its brief summary.
+    // This line does not count in `printed`, so that a clean session keeps its brief summary.
     this.host.out.write(`${mark} saved scenarios: ${parts.join(', ')}\n`);
   }
 
   rechecked(saved: SavedOutcome, recheck: SavedRecheck): void {
-    // Of other states, `saved` has said why they prove nothing.
-    if (stateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
+    // If the scenario did not simply pass, the method `saved` has already said why its result
+    // proves nothing. Say more only if the bug has shown again.
+    if (savedFileStateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
     const { bad, good, remark, strong } = this.look.style;
     const { file } = saved.test;
     const name = `saved before: ${printable(file)}`;
@@ -146,7 +152,7 @@ class TextReport {
       if (command !== undefined) this.print(`  to find out, type ${command}`);
       return;
     }
-    const [state] = stateOf([saved]);
+    const [state] = savedFileStateOf([saved]);
     if (state !== 'notable') this.others[state] -= 1;
     if (recheck.answer === 'fixed') {
       this.others.fixed += 1;
@@ -177,8 +183,8 @@ class TextReport {
   differed(replayId: string, { difference: { message, first, second } }: DifferentRun): void {
     this.print(
       `${this.look.style.bad('!')} ${replayId}  ${printable(message)}`,
-      `  first run   ${printable(first)}`,
-      `  second run  ${printable(second)}`,
+      `  ${PHRASES.firstRun}   ${printable(first)}`,
+      `  ${PHRASES.secondRun}  ${printable(second)}`,
     );
   }
 
@@ -215,7 +221,7 @@ class TextReport {
       failure: outcome?.result.failure ?? smallest,
       tags: [
         others.length === 0 ? runs : `${counted(reports.length, 'bug')} in ${runs}`,
-        ...(isShrunk || file === null ? [] : ['not shrunk']),
+        ...(isShrunk || file === null ? [] : [PHRASES.notShrunk]),
         ...(partly === undefined ? [] : [partly]),
       ],
       scenario,
@@ -233,7 +239,7 @@ class TextReport {
       ],
     };
     this.blocks.push(reports);
-    this.section([...bugLines(bug, this.look), ...alsoLines(others, head, this.look.style)]);
+    this.section([...bugLines(bug, this.look), ...similarBugLines(others, head, this.look.style)]);
     for (const each of reports) this.details(each);
   }
 
@@ -243,7 +249,7 @@ class TextReport {
     this.unmatchedSaved();
     if (coverage !== null) this.section(renderCoverage(coverage, { width: columns, style }));
     this.section(faultLines(totals, style));
-    if (!isMissing(uncovered)) return;
+    if (!isCoverageMissing(uncovered)) return;
     const { missing, missingFaults, reason } = uncovered;
     const never = `never reached: ${[...missing, ...missingFaults].join(', ')}`;
     const rule =
@@ -264,13 +270,15 @@ class TextReport {
     this.print(...summaryLines(summary, { head, saved, printed: this.printed, style, width }));
   }
 
-  /** That of its own scenario, or of the saved test that fails like it. */
+  /**
+   * The outcome of a bug's own scenario, or of the earlier saved test that fails in the same way.
+   */
   private outcomeOf({ outcome, known, smallest, signature }: BugReport): SavedOutcome | null {
     if (known === null) return outcome;
     const { session } = this.head;
-    const group = groupIn(session, { ...smallest, signature });
+    const group = groupKeyOfSymptom(session, { ...smallest, signature });
     const isAlike = ({ result }: SavedOutcome): boolean =>
-      groupIn(session, symptomOf(result, session)) === group;
+      groupKeyOfSymptom(session, symptomOf(result, session)) === group;
     return this.failing.get(known)?.find(isAlike) ?? null;
   }
 
@@ -319,19 +327,22 @@ class TextReport {
   }
 }
 
-/** A saved file has its seed, or runs with the default. */
+/**
+ * The command line for a saved file. It needs no seed, because the file has one or uses the
+ * default.
+ */
 function commandOn({ replay }: SavedOutcome, command: string): string {
   return reproduceCommandLine({ ...replay, seed: null }, command);
 }
 
-/** The text of a test's file, unless it has other tests or a whole run. */
+/** The text of a test's file. Null if the file has other tests too, or is a whole recorded run. */
 function scenarioOf({ test, replay, sources }: SavedOutcome): string | null {
   if (replay.line !== null || isRecordedRun(test.file)) return null;
   return sources.get(test.file) ?? null;
 }
 
-/** A saved file that does not fail can show that its bug is fixed only if it is `passing`. */
-function stateOf(
+/** Classifies a saved file that does not fail. Only `passing` can show that its bug is fixed. */
+function savedFileStateOf(
   outcomes: readonly SavedOutcome[],
 ): readonly [keyof SavedCounts | 'notable', string] {
   for (const { result, known } of outcomes) {
@@ -351,11 +362,11 @@ function settingsText(head: FuzzSessionHead): string {
   const fails = session.failOn === undefined ? '' : `, --fail-on ${session.failOn}`;
   const faults = session.tests ? 'one more fault in each' : `profile ${session.profile}`;
   const facts = `${faults}, ${seed}, edition ${session.edition}${fails}`;
-  return `${budgetText(head)} on ${subjectName(session)}: ${facts}, ${placeText(head)}; failures are saved in ${out}`;
+  return `${budgetText(head)} on ${subjectName(session)}: ${facts}, ${whereRunsAreMadeText(head)}; failures are saved in ${out}`;
 }
 
 /** Where the runs are made. */
-function placeText({ jobs, merged, queue }: FuzzSessionHead): string {
+function whereRunsAreMadeText({ jobs, merged, queue }: FuzzSessionHead): string {
   if (queue !== undefined) return `on the workers of ${queue.shown}`;
   return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
 }
@@ -379,7 +390,7 @@ function faultLines({ faults, runs: all }: Totals, style: Style): string[] {
       title: 'rate',
       cell: (fault) => rateText(runsWith(fault), all),
       align: 'right',
-      // Less than one in a hundred.
+      // Highlight a fault that occurred in less than one run in a hundred.
       mark: (fault, { bad }) => (runsWith(fault) * 100 < all ? bad : (text) => text),
     },
   ];

@@ -4,32 +4,32 @@ import { bugKeyOf, symptomOf } from '../../../../sim/index.ts';
 import { isSealed } from '../../../system/files/seal.ts';
 import { type Progress as Bar, whileShowing } from '../../../system/progress.ts';
 import { isFailure } from '../../report/reporter.ts';
-import type { Tools } from '../run-session.ts';
+import type { SessionContext } from '../run-session.ts';
 import type { Totals } from '../schemas.ts';
-import { groupIn } from '../totals.ts';
+import { groupKeyOfSymptom } from '../totals.ts';
 import { recheckSaved } from './recheck-saved.ts';
 import { failingIn, type SavedOutcome, type SavedRun } from './saved.ts';
 
-export class EarlierFiles {
-  /** Each file, and what became of it. */
+export class EarlierScenarios {
+  /** Each file, with the result of running it. */
   readonly runs: { readonly file: string; readonly run: SavedRun }[] = [];
-  private readonly tools: Tools;
+  private readonly context: SessionContext;
   private readonly bar: Bar;
-  /** The first test that shows a bug, by the name of that bug. */
+  /** By a bug's key (see `groupKeyOfSymptom`): the first saved test that shows that bug. */
   private readonly byGroup = new Map<string, SavedOutcome>();
   failingOnOtherSeeds = 0;
 
-  constructor(tools: Tools, bar: Bar) {
-    this.tools = tools;
+  constructor(context: SessionContext, bar: Bar) {
+    this.context = context;
     this.bar = bar;
   }
 
-  /** The tests that still fail, and not in a known way. */
+  /** The tests that still fail, other than by a known bug. */
   get failures(): readonly SavedOutcome[] {
     return this.runs.flatMap(({ run }) => failingIn(run));
   }
 
-  /** How many files have such a test, also with another seed. */
+  /** How many files still fail, including those that fail only in a recheck. */
   get failing(): number {
     return (
       this.runs.filter(({ run }) => failingIn(run).length > 0).length + this.failingOnOtherSeeds
@@ -40,13 +40,13 @@ export class EarlierFiles {
     return this.runs.filter(({ run }) => run.kind === 'unreadable').length;
   }
 
-  /** A bug that an earlier fuzz session has saved needs no new file. */
+  /** The earlier saved test that shows a bug, which then needs no new file. */
   showing(group: string): SavedOutcome | undefined {
     return this.byGroup.get(group);
   }
 
   async runSaved(names: readonly string[]): Promise<void> {
-    const { session, examiner, folder, host } = this.tools;
+    const { session, examiner, folder, host } = this.context;
     for (const [done, name] of names.entries()) {
       if (host.interrupted.aborted) return;
       if (!folder.has(name)) continue;
@@ -58,14 +58,14 @@ export class EarlierFiles {
         await whileShowing(this.bar, state, () => examiner.run(file)),
       );
       for (const outcome of failingIn(run)) {
-        const group = groupIn(session, symptomOf(outcome.result, session));
+        const group = groupKeyOfSymptom(session, symptomOf(outcome.result, session));
         if (!this.byGroup.has(group)) this.byGroup.set(group, outcome);
       }
     }
-    this.tools.reporter.savedDone?.();
+    this.context.reporter.savedDone?.();
   }
 
-  /** Says of each failure that Whitewater has saved, and that no longer fails, whether its bug is fixed. */
+  /** Rechecks each saved failure that now passes, and reports whether its bug is fixed. */
   async recheck(totals: Totals): Promise<void> {
     const passing = this.runs.flatMap(({ file, run }) => {
       const outcome = run.kind === 'ran' && run.outcomes.length === 1 ? run.outcomes[0] : undefined;
@@ -80,17 +80,17 @@ export class EarlierFiles {
       const facts = `rechecking saved scenarios: ${done} of ${passing.length} done`;
       const state = () => ({ share: done / passing.length, facts });
       const answer = await whileShowing(this.bar, state, () =>
-        recheckSaved(outcome, totals, others, this.tools),
+        recheckSaved(outcome, totals, others, this.context),
       );
       if (answer.answer === 'still-fails' && answer.shown !== undefined)
         this.failingOnOtherSeeds += 1;
-      this.tools.reporter.rechecked?.(outcome, answer);
+      this.context.reporter.rechecked?.(outcome, answer);
     }
   }
 
-  /** Reports the scenarios of known bugs that have come to fail in another way. */
+  /** Reports the scenarios of known bugs that now fail in another way. */
   async showListed(): Promise<void> {
-    const { examiner, reporter } = this.tools;
+    const { examiner, reporter } = this.context;
     const outcomes = await examiner.listed();
     for (const file of new Set(outcomes.map(({ result }) => result.file))) {
       const own = outcomes.filter(({ result }) => result.file === file);
@@ -101,7 +101,7 @@ export class EarlierFiles {
   }
 
   private async add(file: string, given: SavedRun): Promise<SavedRun> {
-    const { examiner, reporter } = this.tools;
+    const { examiner, reporter } = this.context;
     const outcomes: SavedOutcome[] = [];
     for (const each of given.kind === 'ran' ? given.outcomes : [])
       outcomes.push(await examiner.withPage(each));

@@ -1,4 +1,5 @@
-// Asks whether the bug of a saved scenario is fixed, once the scenario has passed and the search is over.
+// Decides whether the bug of a saved scenario is fixed, once the scenario has passed and the
+// session's runs are over.
 
 import { basename } from 'node:path';
 import { mergeStrictness, type TestResult } from '../../../../dsl/index.ts';
@@ -15,32 +16,35 @@ import { printable, reproduceCommandLine, pickTargetOptions } from '../../../../
 import { knownIn } from '../../../system/engine-loader.ts';
 import { filesNamed, isRecordedRun, stemOf } from '../../../system/failures/folder.ts';
 import { withOneMoreFault } from '../../../system/failures/more-faults.ts';
-import { type Checks, type RuleId, whyOff } from '../../../system/failures/recheck-run.ts';
+import { type RuleSettings, type RuleId, whyOff } from '../../../system/failures/recheck-run.ts';
 import { type Recheck, recheck } from '../../../system/failures/recheck.ts';
 import { needsSeed, remarksIn, ruleIn, withRemarks } from '../../../system/failures/remarks.ts';
-import { commandFor, isPlainSearch } from '../../../system/failures/verdict-words.ts';
+import { commandFor, areSafeFuzzArguments } from '../../../system/failures/verdict-words.ts';
 import { otherLibraryNote } from '../../../system/other-library.ts';
-import type { Tools } from '../run-session.ts';
+import type { SessionContext } from '../run-session.ts';
 import type { Totals } from '../schemas.ts';
-import { searchText } from '../session.ts';
+import { runOptionsText } from '../session.ts';
 import type { SavedOutcome } from './saved.ts';
 
 /**
- * The result of rechecking a saved failure, with file names for its scenarios. `command` would tell
- * more, or shows the run with one more fault.
+ * The result of rechecking a saved failure, with file names for its scenarios. `command` is what
+ * the user can type to learn more, or to see the run in which an added fault showed the bug again.
  */
 export type SavedRecheck = Recheck<string> & { readonly command?: string };
 
-/** `outcome` is the run of the file on its own seed. `others`: the keys of the bugs that other saved files show. */
+/**
+ * Checks whether the bug of a saved scenario that now passes is fixed. `outcome` is the scenario's
+ * run on its own seed, and `others` are the keys of the bugs that other saved files show.
+ */
 export async function recheckSaved(
   outcome: SavedOutcome,
   totals: Totals,
   others: readonly string[],
-  tools: Tools,
+  context: SessionContext,
 ): Promise<SavedRecheck> {
-  const found = await answerFor(outcome, totals, others, tools);
+  const found = await recheckVerdictFor(outcome, totals, others, context);
   const { replay, test } = outcome;
-  const tested = pickTargetOptions(tools.options);
+  const tested = pickTargetOptions(context.options);
   if (found.answer === 'cannot-tell' && found.next !== undefined) {
     const replayOf = (file: string) => ({
       ...replay,
@@ -51,21 +55,22 @@ export async function recheckSaved(
   }
   const shown = found.answer === 'still-fails' ? found.shown : undefined;
   if (shown?.variant === undefined) return found;
-  // The next session runs it first, and so stays red until this bug is fixed there too.
-  const name = tools.folder.freeName(filesNamed(`${stemOf(test.file)}-with-a-fault`).shrunk);
+  // Save the scenario with the added fault that showed the bug. The next fuzz session runs it
+  // first, and fails until that scenario passes too.
+  const name = context.folder.freeName(filesNamed(`${stemOf(test.file)}-with-a-fault`).shrunk);
   const { key, rate } = remarksIn(outcome.sources.get(test.file) ?? '');
-  const problem = tools.folder.save(name, withRemarks(shown.variant.text, { key, rate }));
+  const problem = context.folder.save(name, withRemarks(shown.variant.text, { key, rate }));
   if (problem !== undefined) throw new Error(problem);
-  const file = tools.folder.shownFile(name);
+  const file = context.folder.shownFile(name);
   const command = reproduceCommandLine({ file, seed: null, line: null, name: null, tested });
   return { answer: 'still-fails', shown: { ...shown, scenario: file }, command };
 }
 
-async function answerFor(
+async function recheckVerdictFor(
   outcome: SavedOutcome,
   totals: Totals,
   others: readonly string[],
-  { session, options, examiner, folder, host }: Tools,
+  { session, options, examiner, folder, host }: SessionContext,
 ): Promise<Recheck<string>> {
   const { file } = outcome.test;
   const reason = otherLibraryNote({ file, sources: outcome.sources }, examiner.raft?.about);
@@ -85,7 +90,7 @@ async function answerFor(
     key === undefined ? ruleIn(found).property === rule.property : printable(found) === key;
   const { plan } = filesNamed(stemOf(file));
   const met = totals.bugs.flatMap(({ first, smallest }) => [first, smallest].map(bugKeyOfSymptom));
-  const isLikeThis = rate?.options === searchText(session);
+  const isLikeThis = rate?.options === runOptionsText(session);
   const shows = (result: TestResult): boolean => findingsOf(result).map(bugKeyOf).some(isBug);
   const found = await recheck({
     rule,
@@ -104,23 +109,26 @@ async function answerFor(
     isMetElsewhere: met.some(isBug),
     search: {
       runs: isLikeThis ? totals.runs - totals.skipped : 0,
-      rate: isLikeThis || isPlainSearch(rate?.options ?? '') ? rate : undefined,
+      rate: isLikeThis || areSafeFuzzArguments(rate?.options ?? '') ? rate : undefined,
       words: rate?.options,
     },
     signal: host.interrupted,
   });
   const { modules } = examiner;
   if (found.answer !== 'fixed' || modules === undefined) return found;
-  const bearingOf = (_: string, result: TestResult): BugReproduction =>
+  const reproductionOf = (_: string, result: TestResult): BugReproduction =>
     reproductionOfSavedFailure(isBug, [...met, ...others], modules.patterns ?? [], result);
   const known = knownIn(modules.patterns ?? [], host.folder);
   const own = { scenario: file, test: outcome.test, options: { seed: outcome.result.seed, known } };
-  const search = { modules, scenarios: [own], bearingOf, signal: host.interrupted };
+  const search = { modules, scenarios: [own], reproductionOf, signal: host.interrupted };
   return withOneMoreFault(search, found.checked);
 }
 
-/** Before 0.8.0, only the name of a file says what broke, and only the property. So all of its rules must be on. */
-function ruleOfOldFile(file: string, checks: Checks): RuleId {
+/**
+ * Guesses the rule of a file from before 0.8.0, whose name gives only the property. All rules of
+ * that property must be on, so this returns a rule that is off, if there is one.
+ */
+function ruleOfOldFile(file: string, checks: RuleSettings): RuleId {
   const rules = RULES.filter(({ property }) => basename(file).startsWith(`${property}-`)).map(
     ({ property, code }) => ({ property, rule: code }),
   );

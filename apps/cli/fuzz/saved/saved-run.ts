@@ -11,18 +11,22 @@ import { freeName } from '../../../system/files/free-name.ts';
 import { replaceFile } from '../../../system/files/replace.ts';
 import type { Host } from '../../../system/host.ts';
 
-const FOLDER = 'whitewater-out/replays';
+const REPLAYS_FOLDER = 'whitewater-out/replays';
 
 interface FailedRun {
   readonly plan: string;
   readonly result: TestResult;
-  /** Where the caller saves the plan. Without it, it is saved here. */
+  /**
+   * The file to which the caller saves the run. If it is undefined, `savedRun` chooses a file and
+   * saves the run itself.
+   */
   readonly file: string | undefined;
 }
 
 /**
- * The run as a test in a file, with steps and cause. Undefined if that file would not fail in the
- * same way. `explain` also gets the result to report before its search.
+ * Turns a failed random run into a scenario file, and returns its test and result, with timeline
+ * and cause. Undefined if the scenario does not fail in the same way. `explain` adds the cause. Its
+ * `reported` argument is the result to show before the search for the cause begins.
  */
 export async function savedRun(
   { plan, result, file: chosen }: FailedRun,
@@ -36,7 +40,7 @@ export async function savedRun(
   ) => Promise<TestResult>,
 ): Promise<{ readonly test: TestCase; readonly result: TestResult } | undefined> {
   const { seed, hash } = result;
-  const file = chosen ?? freeName(`${FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
+  const file = chosen ?? freeName(`${REPLAYS_FOLDER}/${hash}.plan.raft`, host.folder, 'scenario');
   const test = engine.parseFile(file, plan, { read: () => undefined }).tests.at(0);
   if (test === undefined || isSilent(result)) return undefined;
   const again = await executeTest(engine, test, { seed, trace: false }, host.interrupted);
@@ -55,10 +59,12 @@ export async function savedRun(
   return { test, result: { ...saved, failure } };
 }
 
-/** Returns a note for the report, which a folder without permission must not cost. */
+/**
+ * Saves the run, and returns a note for the report. A read-only folder must not prevent the report.
+ */
 function save(plan: string, file: string, { folder }: Host): string {
   try {
-    mkdirSync(resolve(folder, FOLDER), { recursive: true });
+    mkdirSync(resolve(folder, REPLAYS_FOLDER), { recursive: true });
     replaceFile(resolve(folder, file), fingerprinted(plan), file);
     return `the run is saved as ${file}, whose lines this report names`;
   } catch {

@@ -1,13 +1,13 @@
-// Saved scenarios, run once more: those of earlier fuzz sessions, and those of this one.
+// Runs saved scenarios: those of earlier fuzz sessions, and those of this session.
 
 import { resolve } from 'node:path';
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import { engineOf, type Modules } from '../../../system/engine-loader.ts';
 import { noTests } from '../../../system/exit.ts';
-import { type Move, withMove } from '../../../system/failures/places.ts';
+import { type PauseMove, withPauseMoved } from '../../../system/failures/places.ts';
 import type { Host } from '../../../system/host.ts';
 import { replayOf, type TestTargetOptions } from '../../../../sim/view/index.ts';
-import { internalMistake, withoutAnswer } from '../../mistakes.ts';
+import { internalErrorResult, brokenResult } from '../../mistakes.ts';
 import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../run/load.ts';
 import type { Workers } from '../threads/workers.ts';
@@ -15,23 +15,26 @@ import type { Workers } from '../threads/workers.ts';
 /** A saved test that has run. */
 export type SavedOutcome = TestOutcome & { readonly test: TestCase };
 
-/** What became of a file: its tests ran, or it cannot be run. `isListed`: it is the scenario of a known bug. */
+/**
+ * The result of a saved file: its tests ran, or it cannot be run. `isListed` marks the scenario of
+ * a known bug.
+ */
 export type SavedRun =
   | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[]; readonly isListed?: true }
   | { readonly kind: 'unreadable'; readonly problem: string };
 
 /** The seed of tests without a `seed` line. */
-const SEED = '1';
+const DEFAULT_TEST_SEED = '1';
 
 export interface SavedOptions {
-  /** Takes the place of the file's own seed. */
+  /** Replaces the file's own seed. */
   readonly seed?: string | undefined;
-  readonly move?: Move | undefined;
+  readonly move?: PauseMove | undefined;
   readonly skipsCause?: boolean;
 }
 
-/** What runs saved files. */
-export interface SavedTools extends SavedOptions {
+/** What is needed to run saved files. */
+export interface SavedRunContext extends SavedOptions {
   readonly modules: Modules;
   readonly workers: Workers;
   readonly host: Host;
@@ -39,63 +42,66 @@ export interface SavedTools extends SavedOptions {
   readonly tested: TestTargetOptions;
 }
 
-/** Runs the tests of a file until it is interrupted. */
-export async function runSaved(file: string, tools: SavedTools): Promise<SavedRun> {
-  const { host } = tools;
+/** Runs the tests of a file, and stops early if the command is interrupted. */
+export async function runSaved(file: string, context: SavedRunContext): Promise<SavedRun> {
+  const { host } = context;
   const found = { path: resolve(host.folder, file), shown: file };
-  const read = loadFile(engineOf(tools.modules), found, host.folder);
-  if (!read.ok) return unreadable(read.problem);
+  const read = loadFile(engineOf(context.modules), found, host.folder);
+  if (!read.ok) return unreadableFileResult(read.problem);
   const { parsed } = read.loaded;
   const mistake = parsed.diagnostics.find(({ severity }) => severity === 'error');
   if (mistake !== undefined) {
     const { span, message } = mistake;
-    return unreadable(`${file}:${span.line}:${span.column}: ${message}`);
+    return unreadableFileResult(`${file}:${span.line}:${span.column}: ${message}`);
   }
-  if (parsed.tests.length === 0) return unreadable(noTests([file]).message);
+  if (parsed.tests.length === 0) return unreadableFileResult(noTests([file]).message);
   const outcomes: SavedOutcome[] = [];
   for (const [index, test] of parsed.tests.entries()) {
-    const result = await resultOf(test, index, tools);
+    const result = await resultOf(test, index, context);
     if (result === null) break;
-    const replay = replayOf(result, test, parsed.tests, tools.tested);
-    const known = tools.modules.known?.match(result);
+    const replay = replayOf(result, test, parsed.tests, context.tested);
+    const known = context.modules.known?.match(result);
     outcomes.push({ known, test, result, replay, sources: parsed.sources });
   }
-  // Half of a failure may pass, which does not show that the bug is fixed.
+  // A truncated file may pass, which does not show that the bug is fixed.
   const change = parsed.diagnostics.find(({ code }) => code === 'changed');
   if (change !== undefined && outcomes.every(({ result }) => result.failure === undefined)) {
-    return unreadable(change.message, change.hint);
+    return unreadableFileResult(change.message, change.hint);
   }
   return { kind: 'ran', outcomes };
 }
 
-/** The tests of a file that fail, and not in a known way. */
+/** The tests of a file that fail, other than by a known bug. */
 export function failingIn(run: SavedRun): readonly SavedOutcome[] {
   return run.kind === 'ran' ? run.outcomes.filter(isFailure) : [];
 }
 
-function unreadable(
+function unreadableFileResult(
   problem: string,
   hint = 'restore the file, or move it out of this folder',
 ): SavedRun {
   return { kind: 'unreadable', problem: `${problem}; ${hint}` };
 }
 
-/** A thread runs the test, so that one that hangs inside a tick does not stop the fuzz session. Null: interrupted. */
+/**
+ * Runs a test on a thread, so that a hang inside a tick does not stop the fuzz session. Returns
+ * null if the command is interrupted.
+ */
 async function resultOf(
   test: TestCase,
   index: number,
-  { workers, host, seed, move, skipsCause }: SavedTools,
+  { workers, host, seed, move, skipsCause }: SavedRunContext,
 ): Promise<TestResult | null> {
   if (host.interrupted.aborted) return null;
   const { file: path } = test;
   const sources = new Map(test.sources);
-  if (move !== undefined) sources.set(path, withMove(sources.get(path) ?? '', move));
-  const seeded = { seed: seed ?? SEED, replacesSeed: seed !== undefined };
+  if (move !== undefined) sources.set(path, withPauseMoved(sources.get(path) ?? '', move));
+  const seeded = { seed: seed ?? DEFAULT_TEST_SEED, replacesSeed: seed !== undefined };
   const order = { path, sources, index, ...seeded, trace: false, skipsCause };
   const answered = await workers.ask('test', order);
   if (answered.kind === 'answer') return answered.answer;
-  if (answered.kind === 'lost') return internalMistake(test, SEED, answered.error, host);
-  return withoutAnswer(test, SEED, 'the run hangs: it stays inside one tick', [
+  if (answered.kind === 'lost') return internalErrorResult(test, seeded.seed, answered.error, host);
+  return brokenResult(test, seeded.seed, 'the run hangs: it stays inside one tick', [
     'its thread gave no sign of life for too long and was ended',
   ]);
 }

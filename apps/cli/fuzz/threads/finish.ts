@@ -1,17 +1,17 @@
-// A run on a thread, which must give signs of life.
+// Drives a run on a worker thread, and regularly tells the main thread that it is not hung.
 
 import type { RunningTest } from '../../../system/engine-loader.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
 
-/** Ticks between two signs of life. */
+/** Ticks between two signs of life that the worker thread gives the main thread. */
 const SLICE_TICKS = 200;
 
-/** Runs to the end. False when it was stopped before. */
-export function finish(run: Pick<RunningTest, 'advance'>, heartbeat: Heartbeat): boolean {
+/** Advances a run to its end. Returns false if the thread was asked to stop. */
+export function advanceToEnd(run: Pick<RunningTest, 'advance'>, heartbeat: Heartbeat): boolean {
   do {
     heartbeat.beat();
     if (heartbeat.isStopped) return false;
   } while (!run.advance(SLICE_TICKS));
-  // Stopping may have ended the adapter, which is no finding.
+  // A stop may have ended the adapter, which must not count as a failure.
   return !heartbeat.isStopped;
 }

@@ -1,16 +1,16 @@
-// A thread of a fuzz session: does its tasks on an engine that it loads once.
+// The entry point of a fuzz session's thread. It loads the engine once, and then runs tasks.
 
 import type { KnownPattern } from '../../../../sim/index.ts';
 import { loadModules, type Modules } from '../../../system/engine-loader.ts';
 import { type Heartbeat, serve } from '../../../system/workers/index.ts';
-import { type TaskRequest, doTask, type Prepare } from './workers.ts';
+import { type TaskRequest, doTask, type WarmUpRequest } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;
-/** Those of the current task, because a worker on a queue serves several fuzz sessions. */
+/** The known bugs of the current task. They change, because a queue worker serves many sessions. */
 const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 
-export default serve(async (asked: TaskRequest | Prepare | 'leave', heartbeat: Heartbeat) => {
+export default serve(async (asked: TaskRequest | WarmUpRequest | 'leave', heartbeat: Heartbeat) => {
   if (asked === 'leave') return (await modules)?.raft?.end();
   isStopped = () => heartbeat.isStopped;
   patterns.splice(0, Infinity, ...(asked.tested.patterns ?? []));

@@ -1,18 +1,22 @@
-// If a random run stays too long to read, a fuzz session shrinks a shorter run with the same bug.
+// If a shrunk scenario is still too long to read, the session finds and shrinks a shorter run with
+// the same bug.
 
 import { secondTryBudget, shorterRunLike } from '../../../../fuzz/index.ts';
 import type { Modules } from '../../../system/engine-loader.ts';
-import { type Shrunk, shrinkText, type Watcher } from '../../../system/failures/shrinking.ts';
+import { type Shrunk, shrinkText, type ShrinkWatcher } from '../../../system/failures/shrinking.ts';
 import { statementsIn } from '../../../system/failures/statements.ts';
 import { replayIdInComments } from '../../../system/other-library.ts';
 import type { ShrinkOrder } from '../schemas.ts';
 
-/** The smaller of `first`, to which the order has shrunk, and the result of the second try. */
+/**
+ * If the shrunk scenario `first` is still long, searches for a shorter random run with the same
+ * bug, and shrinks that too. Returns the smaller of the two scenarios.
+ */
 export async function withSecondTry(
   first: Shrunk,
   { text, runs, work }: ShrinkOrder,
   modules: Modules,
-  watcher: Omit<Watcher, 'advanced'> & { advanced(): void },
+  watcher: Omit<ShrinkWatcher, 'advanced'> & { advanced(): void },
 ): Promise<Shrunk> {
   const statements = statementsIn(first.text);
   const budgetWork = secondTryBudget(statements, work ?? 0);

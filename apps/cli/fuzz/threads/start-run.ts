@@ -10,7 +10,7 @@ import { replayIdIn, specOf } from '../session.ts';
 export interface RunOrder {
   readonly session: FuzzSession;
   readonly index: number;
-  /** Present if the fuzz session repeats tests. */
+  /** For `fuzz FILE`: the test to run, with its added fault. Absent for a random run. */
   readonly variant?: Variant | undefined;
 }
 
@@ -48,7 +48,8 @@ function startVariant(modules: Modules, variant: Variant, options: RunOptions): 
     advance: (ticks) => run.advance(ticks),
     result() {
       const result = run.result();
-      // That a fault keeps a test from its goal is expected, and turns no rule off.
+      // An added fault may keep a test from reaching its goal. Do not report that as "not checked",
+      // because all rules were still checked.
       return { ...result, gaps: result.gaps?.filter((gap) => gap.text !== NOT_REACHED) ?? [] };
     },
     planText: () => [...plantedBugComments(modules).map((line) => `# ${line}`), text].join('\n'),

@@ -1,4 +1,4 @@
-// What the threads of a fuzz session do: make runs, run tests of saved scenarios, and shrink plans.
+// The tasks of a fuzz session's threads: make runs, run saved scenarios, and shrink failures.
 
 import type { TestCase, TestResult } from '../../../../dsl/index.ts';
 import type { Variant } from '../../../../fuzz/index.ts';
@@ -14,47 +14,63 @@ import {
 } from '../../../../sim/index.ts';
 import { shortFormOf } from '../../../../sim/view/index.ts';
 import { engineOf, type Modules } from '../../../system/engine-loader.ts';
-import { executeTest, explainTest, isSilent, SILENT_RUNS_MAX } from '../../../system/execute.ts';
+import {
+  executeTest,
+  withFailureCause,
+  isSilent,
+  SILENT_RUNS_MAX,
+} from '../../../system/execute.ts';
 import { withRemarks } from '../../../system/failures/remarks.ts';
 import { shrinkText } from '../../../system/failures/shrinking.ts';
 import { statementsIn } from '../../../system/failures/statements.ts';
 import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
-import { patternsAgainst, signaturesIn } from '../../../system/known/rates.ts';
+import { patternsWithoutSignature, signaturesIn } from '../../../system/known/rates.ts';
 import { withOptions } from '../../../system/with-options.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
 import { countedGaps, countedWaivers } from '../../report/account.ts';
 import { countedWarnings } from '../../report/warnings.ts';
 import { listedScenario, suiteTest } from '../../suite/test-task.ts';
-import type { FailedRun, FuzzSession, Range, Search, ShrinkOrder, Totals } from '../schemas.ts';
+import type {
+  FailedRun,
+  FuzzSession,
+  RunRange,
+  RunnerSettings,
+  ShrinkOrder,
+  Totals,
+} from '../schemas.ts';
 import { replayIdIn } from '../session.ts';
-import { bugOf, digestOf, NOTHING, sumOf } from '../totals.ts';
+import { bugOf, digestOf, EMPTY_TOTALS, sumOf } from '../totals.ts';
 import { survey } from '../variants/survey-task.ts';
-import { finish } from './finish.ts';
+import { advanceToEnd } from './finish.ts';
 import { withSecondTry } from './second-try.ts';
 import { type RunOrder, type SessionRun, startRun } from './start-run.ts';
 
-/** If the fuzz session repeats tests, it has a variant for each run of the range. */
-export type BatchOrder = Search & Range & { readonly variants?: readonly Variant[] | undefined };
+/**
+ * A request to make a range of runs. For `fuzz FILE`, `variants` has each run's test, with its
+ * added fault.
+ */
+export type BatchOrder = RunnerSettings &
+  RunRange & { readonly variants?: readonly Variant[] | undefined };
 
-/** What a batch came to, and the hash of each run in order, to compare. */
+/** The results of a range of runs, with each run's hash in order for the determinism check. */
 export interface Batch {
   readonly totals: Totals;
   readonly hashes: readonly string[];
-  /** What its runs have found, known or not. */
+  /** The findings of all its runs, known or not. */
   readonly findings?: readonly Finding[];
-  /** Whether it gave up on an implementation that does not answer. */
+  /** Whether the batch was abandoned because the adapter did not answer. */
   readonly isSilent?: boolean;
 }
 
-/** A test of a file. Plain data. */
+/** A request to run one test of a file. Plain data. */
 export interface TestOrder {
   readonly path: string;
   /** The file's text and that of everything it uses, by path. */
   readonly sources: ReadonlyMap<string, string>;
-  /** Which of the file's tests. */
+  /** The test's index in the file. */
   readonly index: number;
   readonly suite?: TestCase['suite'];
-  /** For tests without a `seed` line. */
+  /** The seed for a test without a `seed` line. */
   readonly seed: string;
   /** Whether the result has all events. Otherwise it has those that led to a failure. */
   readonly trace: boolean;
@@ -79,17 +95,17 @@ export const TASKS = {
 
 function batch(modules: Modules, order: BatchOrder, heartbeat: Heartbeat): Batch | null {
   const { campaign: session, from, to, bail, plots } = order;
-  // A worker on a queue lives long, and its adapter may be built anew.
+  // A queue worker lives long, and its adapter may have been rebuilt meanwhile.
   const name = modules.raft && nameOf(modules.raft.about);
   if (name !== session.implementation) throw new Error(`the adapter is now ${name ?? 'gone'}`);
   const hashes: string[] = [];
   const findings: Finding[] = [];
-  let totals = NOTHING;
+  let totals = EMPTY_TOTALS;
   let silent = 0;
   for (let index = from; index < to && !(bail && totals.failed > 0); index += 1) {
     const one = runOrderIn(order, index);
     const run = startRun(modules, one, { coverage: session.coverage || plots === true });
-    if (!finish(run, heartbeat)) return null;
+    if (!advanceToEnd(run, heartbeat)) return null;
     totals = sumOf(totals, totalsOf(one, run, modules.patterns));
     const result = run.result();
     hashes.push(result.hash);
@@ -104,7 +120,10 @@ function runOrderIn({ campaign: session, from, variants }: BatchOrder, index: nu
   return { session, index, variant: variants?.[index - from] };
 }
 
-/** The hashes of the same runs, made from the last to the first and traced, neither of which may matter. */
+/**
+ * Repeats a batch for the determinism check, and returns the hashes. The runs are made in reverse
+ * order and with a trace, neither of which may change a hash.
+ */
 function repeat(
   modules: Modules,
   order: BatchOrder,
@@ -125,7 +144,7 @@ function trace(
   heartbeat: Heartbeat,
 ): (Pick<TestResult, 'hash' | 'verdict' | 'ticks'> & { trace: readonly TraceEvent[] }) | null {
   const run = startRun(modules, order, { coverage: order.session.coverage, trace: true });
-  if (!finish(run, heartbeat)) return null;
+  if (!advanceToEnd(run, heartbeat)) return null;
   const { hash, verdict, ticks, trace: events = [] } = run.result();
   return { hash, verdict, ticks, trace: events };
 }
@@ -152,7 +171,7 @@ async function test(
   const result = await executeTest(engine, found, settings, stopping.signal, { progress });
   if (result.verdict === 'interrupted') return null;
   if (isTraced || matchKnownBugs(modules.patterns ?? [], result).isAccepted) return result;
-  return explainTest(engine, found, { ...result, trace: [] }, stopping.signal, {
+  return withFailureCause(engine, found, { ...result, trace: [] }, stopping.signal, {
     update: progress,
   });
 }
@@ -176,7 +195,10 @@ async function shrink(
   return { text: null, ...(!watcher.isStopped() && { problem }) };
 }
 
-/** A run with a known signature, as if that were not known, and what it shrinks to within `runs` candidates. */
+/**
+ * Makes an example of a known bug's signature: repeats a run that showed it as if it were not
+ * known, and shrinks the failure within `runs` candidates.
+ */
 async function example(
   modules: Modules,
   order: { session: FuzzSession; index: number; signature: string } & Omit<ShrinkOrder, 'text'>,
@@ -184,11 +206,11 @@ async function example(
 ): Promise<{ run: FailedRun; shrunk: string | null } | null> {
   const { signature, runs, work } = order;
   const accepted = startRun(modules, order);
-  if (!finish(accepted, heartbeat)) return null;
-  const known = patternsAgainst(modules.patterns ?? [], signature, accepted.result());
+  if (!advanceToEnd(accepted, heartbeat)) return null;
+  const known = patternsWithoutSignature(modules.patterns ?? [], signature, accepted.result());
   const strict = withOptions(modules, () => ({ known }));
   const failing = startRun(strict, order);
-  if (!finish(failing, heartbeat) || failing.result().failure === undefined) return null;
+  if (!advanceToEnd(failing, heartbeat) || failing.result().failure === undefined) return null;
   const run = failedRun(order, failing);
   if (runs === 0) return { run, shrunk: null };
   const { text } = await shrink(strict, { text: run.plan ?? '', runs, work }, heartbeat);

@@ -1,24 +1,31 @@
-// Makes runs and shrinks plans on the threads of this machine: for a whole fuzz session, for a shard, or for a queue.
+// Makes runs and shrinks failures on this machine's threads: for a whole fuzz session, for a shard,
+// or for a queue.
 
 import { SILENT_RUNS_MAX } from '../../../system/execute.ts';
 import type { ShrinkAnswer } from '../../../system/failures/triage.ts';
 import type { Answered } from '../../../system/workers/index.ts';
-import type { Difference } from '../../report/reporter.ts';
+import type { RunDivergence } from '../../report/reporter.ts';
 import { describeDifference } from '../../run/determinism.ts';
-import type { Range, Search, ShrinkOrder, Summary, Totals } from '../schemas.ts';
+import type { RunRange, RunnerSettings, ShrinkOrder, RangeSummary, Totals } from '../schemas.ts';
 import { specOf } from '../session.ts';
-import type { Runner } from '../runs.ts';
-import { reasonOf, shrinkAnswerOf, summaryOf, variantsIn, type VariantSource } from '../summary.ts';
+import type { RangeRunner } from '../runs.ts';
+import {
+  lostRunText,
+  shrinkAnswerOf,
+  summaryOf,
+  variantsIn,
+  type VariantSource,
+} from '../summary.ts';
 import type { Batch, BatchOrder } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
-/** Runs and ticks of a range, at most: handing one over costs as much as a few runs. */
+/** The most runs and ticks in a range. Sending a range to a thread costs as much as a few runs. */
 const RANGE_RUNS = 32;
 const RANGE_TICKS = 20_000;
 
 export interface Threads {
   readonly workers: Workers;
-  /** They repeat every run to compare, if that is wanted. */
+  /** With `--check-determinism`: separate threads that repeat every run. */
   readonly auditors: Workers | null;
   readonly jobs: number;
   readonly signal: AbortSignal;
@@ -26,12 +33,12 @@ export interface Threads {
   readonly variants?: VariantSource | undefined;
 }
 
-export class ThreadRunner implements Runner {
-  private readonly search: Search;
+export class ThreadRunner implements RangeRunner {
+  private readonly search: RunnerSettings;
   private readonly threads: Threads;
   private isStopped = false;
 
-  constructor(search: Search, threads: Threads) {
+  constructor(search: RunnerSettings, threads: Threads) {
     this.search = search;
     this.threads = threads;
   }
@@ -40,17 +47,18 @@ export class ThreadRunner implements Runner {
     return this.threads.jobs;
   }
 
-  sizeOf({ from, to }: Range, { runs, ticks }: Totals): number {
+  sizeOf({ from, to }: RunRange, { runs, ticks }: Totals): number {
     const usual = runs === 0 ? RANGE_RUNS : Math.ceil((RANGE_TICKS * runs) / ticks);
-    // The first ranges are short, so that a bug is named early, and the last, so that all threads end at about the same time.
-    // An adapter that never answers is given up within one range.
+    // The first ranges are short so that a bug is announced early, and the last so that all threads
+    // end at about the same time. Even the first range is long enough to give up on an adapter that
+    // never answers.
     const early = SILENT_RUNS_MAX + (runs >> 2);
     const late = Math.ceil((to - from) / (this.width * 4));
     return Math.min(RANGE_RUNS, usual, early, late);
   }
 
-  /** Errors: that threads do not work at all. */
-  make(range: Range): Promise<Summary | null> {
+  /** Errors: throws if the threads do not work at all. */
+  make(range: RunRange): Promise<RangeSummary | null> {
     return summaryOf(range, this.search, (part) => this.attempt(part), this.threads.variants);
   }
 
@@ -68,11 +76,11 @@ export class ThreadRunner implements Runner {
     return this.isStopped || this.threads.signal.aborted;
   }
 
-  private orderFor(range: Range): BatchOrder {
+  private orderFor(range: RunRange): BatchOrder {
     return { ...this.search, ...range, variants: variantsIn(range, this.threads.variants) };
   }
 
-  private async attempt(range: Range): Promise<Answered<Summary | null>> {
+  private async attempt(range: RunRange): Promise<Answered<RangeSummary | null>> {
     const { workers } = this.threads;
     const answered = await workers.ask('batch', this.orderFor(range));
     if (answered.kind === 'answer') {
@@ -81,14 +89,14 @@ export class ThreadRunner implements Runner {
     }
     if (this.isOver) return { kind: 'answer', answer: null };
     if (answered.kind === 'stuck') return answered;
-    // No run is to blame if a thread cannot even make none.
+    // If a thread also fails on an empty range, no run is to blame.
     const idle = await workers.ask('batch', { ...this.search, from: 0, to: 0 });
     if (idle.kind === 'lost') throw idle.error;
     return answered;
   }
 
-  /** Repeats the runs of a batch on other threads. Of those that differ, the first is reported. */
-  private async compared(from: number, batch: Batch): Promise<Summary | null> {
+  /** Repeats a batch's runs on other threads, and reports the first run whose hash differs. */
+  private async compared(from: number, batch: Batch): Promise<RangeSummary | null> {
     const { totals, hashes, isSilent } = batch;
     const { auditors } = this.threads;
     if (isSilent) return { totals, different: [], isSilent };
@@ -98,7 +106,7 @@ export class ThreadRunner implements Runner {
     if (this.isOver) return null;
     if (answered.kind !== 'answer') {
       const message = `runs ${from} to ${to - 1} do not end when they are repeated`;
-      const difference = { message, first: 'all end', second: reasonOf(answered) };
+      const difference = { message, first: 'all end', second: lostRunText(answered) };
       return { totals, different: [{ index: from, difference }] };
     }
     const seconds = answered.answer ?? [];
@@ -109,11 +117,11 @@ export class ThreadRunner implements Runner {
     return { totals, different: [{ index: from + offset, difference }] };
   }
 
-  /** Where the traces of a run part, if they still do when it is made once more. */
+  /** Makes a run twice more with traces, and finds where they diverge, if they still do. */
   private async difference(
     index: number,
     [first, second]: readonly [string, string],
-  ): Promise<Difference> {
+  ): Promise<RunDivergence> {
     const { campaign: session } = this.search;
     const order = { session, index, variant: this.threads.variants?.at(index) };
     const one = await this.threads.workers.ask('trace', order);

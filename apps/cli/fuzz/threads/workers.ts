@@ -1,4 +1,4 @@
-// The threads of a fuzz session. Tests bring their own workers, which need no threads.
+// The threads of a fuzz session. Tests supply their own workers, which need no threads.
 
 import { GRACE_MS } from '../../../system/adapter/grace.ts';
 import { type EngineOptions, loadModules, type Modules } from '../../../system/engine-loader.ts';
@@ -18,49 +18,49 @@ export type TaskName = keyof Tasks;
 export type OrderOf<Name extends TaskName> = Parameters<Tasks[Name]>[1];
 export type AnswerOf<Name extends TaskName> = Awaited<ReturnType<Tasks[Name]>>;
 
-/** A task with its order, and what is tested. Plain data. */
+/** A task's name and arguments (`order`), and what is tested. Plain data. */
 export interface TaskRequest {
   readonly task: TaskName;
   readonly order: unknown;
   readonly tested: EngineOptions;
 }
 
-/** Only has a thread load the engine and start its adapter, as every task does first. */
-export type Prepare = Pick<TaskRequest, 'tested'>;
+/** A request that only makes a thread load the engine and start its adapter ahead of its tasks. */
+export type WarmUpRequest = Pick<TaskRequest, 'tested'>;
 
-/** Threads, or what stands for them. */
+/** A pool of threads, or a test's stand-in for one. */
 export interface Workers {
-  /** Has a task done by the next worker that is free. Never rejects. */
+  /** Runs a task on the next free worker. Never rejects. */
   ask<Name extends TaskName>(task: Name, order: OrderOf<Name>): Promise<Answered<AnswerOf<Name>>>;
-  /** Ends what they are doing: it is answered with null. */
+  /** Stops the running tasks, which then answer with null. */
   stop(): void;
   close(): Promise<void>;
 }
 
 /** How a fuzz session gets the engine under test, and workers that use it. */
-export interface Setup {
+export interface FuzzSetup {
   loadModules(
     tested: EngineOptions,
     folder: string,
     isStopped?: undefined,
     signal?: AbortSignal,
   ): Promise<Modules>;
-  /** The workers stop when the signal comes. */
+  /** Starts the workers, which stop when `signal` aborts. */
   openWorkers(
     jobs: number,
     tested: EngineOptions,
     signal: AbortSignal,
     workload?: Workload,
   ): Workers;
-  /** How many of the jobs are to make runs. Without it, all. */
+  /** Chooses how many threads make runs, at most `--jobs`. If absent, `--jobs` threads do. */
   readonly usefulJobs?: typeof usefulJobs;
 }
 
-export const THREADS: Setup = {
+export const THREADS: FuzzSetup = {
   loadModules,
   usefulJobs,
   openWorkers(jobs, tested, signal, workload = 'long') {
-    const pool = new WorkerPool<TaskRequest | Prepare, never>({
+    const pool = new WorkerPool<TaskRequest | WarmUpRequest, never>({
       ...threadsFor(tested),
       jobs,
       workload,
@@ -71,16 +71,19 @@ export const THREADS: Setup = {
   },
 };
 
-/** What a pool needs to do tasks. */
+/** The pool options for the threads of a fuzz session. */
 export function threadsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
-  // An adapter that does not answer is given up first, after its second chance.
+  // Outlast the adapter's timeout and its retry, so that the adapter is blamed and not the thread.
   const patienceMs = Math.max(PATIENCE_MS, adapterTimeout * 3000);
-  // A thread must first notice that it is to end its adapter.
+  // Allow extra time, because a thread must first notice that it should end its adapter.
   const graceMs = adapter === undefined ? 0 : 2 * GRACE_MS;
   return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs, graceMs };
 }
 
-/** All workers on one pool must test the same, but they can have different known bugs. */
+/**
+ * Wraps a pool as `Workers`. All users of one pool must test the same implementation, but they can
+ * have different known bugs.
+ */
 export function workersOn(
   pool: Pick<WorkerPool<TaskRequest, never>, 'run' | 'stop' | 'close'>,
   tested: EngineOptions,
@@ -93,7 +96,7 @@ export function workersOn(
 }
 
 /** One worker that starts when it is first asked, for a command whose runs are made elsewhere. */
-export function spareWorker(setup: Setup, tested: EngineOptions, signal: AbortSignal): Workers {
+export function spareWorker(setup: FuzzSetup, tested: EngineOptions, signal: AbortSignal): Workers {
   let workers: Workers | undefined;
   return {
     ask: (task, order) => (workers ??= setup.openWorkers(1, tested, signal)).ask(task, order),
@@ -102,7 +105,7 @@ export function spareWorker(setup: Setup, tested: EngineOptions, signal: AbortSi
   };
 }
 
-/** Does a task on the thread that calls. */
+/** Runs a task on the calling thread. */
 export function doTask(
   modules: Modules,
   { task, order }: TaskRequest,

@@ -1,15 +1,16 @@
-// How much of its tests a fuzz session has tried.
+// How many of its tests' moments a fuzz session has tried. A moment is a point in a test at which
+// `fuzz FILE` can add a fault.
 
 import { counted, grouped, printable } from '../../../../sim/view/index.ts';
-import type { Tests, Totals } from '../schemas.ts';
+import type { RepeatedTestsInfo, Totals } from '../schemas.ts';
 
 export interface Moments {
-  /** The moments that have had each of their faults. */
+  /** At how many points of the tests every possible fault was tried. */
   readonly tried: number;
   readonly all: number;
   readonly tests: number;
   readonly skippedTests: number;
-  /** The command that tries all. Absent if all were tried, and in a shard. */
+  /** The command that tries all moments. Absent if all were tried, and in a shard. */
   readonly command?: string | undefined;
 }
 
@@ -24,7 +25,11 @@ export function skippedText({ file, line, reason }: SkippedTest): string {
   return printable(`${file}:${line} is skipped: ${reason}`);
 }
 
-export function momentsIn(tests: Tests, { moments = 0 }: Totals, command?: string): Moments {
+export function momentsIn(
+  tests: RepeatedTestsInfo,
+  { moments = 0 }: Totals,
+  command?: string,
+): Moments {
   const counts = { tried: moments, all: tests.moments };
   const rest = moments < tests.moments && { command };
   return { ...counts, tests: tests.repeated, skippedTests: tests.skipped, ...rest };

@@ -1,4 +1,5 @@
-// What a thread does for each test of `fuzz FILE…` before the first fault is added.
+// The survey of a test for `fuzz FILE…`: a thread runs the test unchanged, to find the moments at
+// which a fault can be added.
 
 import { parseFile } from '../../../../dsl/index.ts';
 import type { FaultSurvey } from '../../../../fuzz/index.ts';
@@ -12,27 +13,27 @@ import { knownIn, type Modules } from '../../../system/engine-loader.ts';
 import { isSilent } from '../../../system/execute.ts';
 import { testAt } from '../../../system/known/suite-tests.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
-import { finish } from '../threads/finish.ts';
+import { advanceToEnd } from '../threads/finish.ts';
 
-/** A test of a file. Plain data. */
+/** A request to survey one test of a file. Plain data. */
 export interface SurveyOrder {
   /** The file as reports name it, and its absolute path. */
   readonly file: string;
   readonly path: string;
   /** The file's text and that of everything it uses, by name. */
   readonly sources: ReadonlyMap<string, string>;
-  /** Which of the file's tests. */
+  /** The test's index in the file. */
   readonly index: number;
-  /** For a test without a `seed` line. */
+  /** The seed for a test without a `seed` line. */
   readonly seed: string;
-  /** For a test without an `edition` line, in place of the usual one. */
+  /** The edition for a test without an `edition` line, instead of the default. */
   readonly edition: EditionName | undefined;
   readonly isOfSuite: boolean;
 }
 
-export interface Surveyed {
+export interface SurveyAnswer {
   readonly survey: FaultSurvey;
-  /** What its run has found, known or not. */
+  /** The findings of the test's run, known or not. */
   readonly findings: readonly Finding[];
   /** Whether the adapter did not answer. */
   readonly isSilent: boolean;
@@ -42,18 +43,18 @@ export function survey(
   modules: Modules,
   { file, path, sources, index, seed, edition, isOfSuite }: SurveyOrder,
   heartbeat: Heartbeat,
-): Surveyed | null {
+): SurveyAnswer | null {
   const testBy = (parse: typeof parseFile) =>
     parse(file, sources.get(file) ?? '', { read: (name) => sources.get(name) }).tests[index];
   const test = testBy(modules.parseFile);
   const isChosen = edition !== undefined && testBy(parseFile).edition === undefined;
   const { raft, patterns = [] } = modules;
-  // A variant is not a test that a list of known bugs names, so only the known bugs that count in a
-  // random run are tolerated.
+  // A list of known bugs never names a test with an added fault, so accept only the known bugs that
+  // apply in a random run.
   const known = modules.patterns && knownIn(patterns, '.');
   const options = { seed, raft, known, staysInModel: isOfSuite };
   const run = new modules.FaultSurveyRun(modules, isChosen ? { ...test, edition } : test, options);
-  if (!finish(run, heartbeat)) return null;
+  if (!advanceToEnd(run, heartbeat)) return null;
   const [made, result] = [run.survey(), run.result()];
   const isKnown = [undefined, testAt(path, result.test)].some(
     (place) => matchKnownBugs(patterns, result, place).isAccepted,

@@ -6,24 +6,24 @@ import { type FaultSurvey, Variants } from '../../../../fuzz/index.ts';
 import type { EditionName } from '../../../../sim/index.ts';
 import { checkAdapterLine, counted, reproduceCommandLine } from '../../../../sim/view/index.ts';
 import type { Engine } from '../../../system/engine-loader.ts';
-import { SILENCE, SILENT_RUNS_MAX } from '../../../system/execute.ts';
+import { SILENT_ADAPTER_MESSAGE, SILENT_RUNS_MAX } from '../../../system/execute.ts';
 import { noTests, UsageError } from '../../../system/exit.ts';
-import { asReady } from '../../../system/failures/triage.ts';
+import { resultsAsReady } from '../../../system/failures/triage.ts';
 import { collectFiles, type FoundFile } from '../../../system/files/collect.ts';
 import type { Host } from '../../../system/host.ts';
 import { shippedFolder } from '../../../system/known/suite-tests.ts';
 import { createProgress } from '../../../system/progress.ts';
 import { packageRoot } from '../../../system/version.ts';
 import { hasErrors, loadFile, pickTests } from '../../run/load.ts';
-import { reporterOn } from '../../report/create.ts';
+import { createNamedReporter } from '../../report/create.ts';
 import { isInSuite } from '../../suite/score.ts';
 import type { FuzzOptions } from '../options.ts';
 import { checksumOf } from '../progress/progress-file.ts';
-import type { Tests } from '../schemas.ts';
-import { reasonOf } from '../summary.ts';
+import type { RepeatedTestsInfo } from '../schemas.ts';
+import { lostRunText } from '../summary.ts';
 import type { Workers } from '../threads/workers.ts';
 import { type SkippedTest, skippedText } from './moments.ts';
-import type { Surveyed } from './survey-task.ts';
+import type { SurveyAnswer } from './survey-task.ts';
 
 export interface GivenTest {
   readonly test: TestCase;
@@ -32,19 +32,22 @@ export interface GivenTest {
   readonly isOfSuite: boolean;
 }
 
-/** The tests that a fuzz session repeats, their variants, and the tests that it cannot repeat. */
-export interface Repeated {
-  readonly tests: Tests;
+/** The tests of `fuzz FILE`, their copies with one added fault, and those that were skipped. */
+export interface RepeatedTests {
+  readonly tests: RepeatedTestsInfo;
   readonly variants: Variants;
   readonly skipped: readonly SkippedTest[];
 }
 
-/** The topic of the suite whose tests are random runs, which `fuzz` makes without files. */
+/** The suite's folder of random runs. It is left out, because plain `fuzz` makes such runs. */
 const RANDOM_TOPIC = 'random';
-/** Skipped tests that an error lists. */
+/** The most skipped tests that an error lists. */
 const LISTED_MAX = 10;
 
-/** Errors: a `UsageError` if a file is missing or has a mistake, which is printed. */
+/**
+ * Reads the tests of the given files, and with `--suite` those of the suite. Errors: a `UsageError`
+ * if a file is missing or has a mistake, whose diagnostic is printed.
+ */
 export async function readTests(
   { files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>,
   engine: Engine,
@@ -71,14 +74,17 @@ function testsIn(file: FoundFile, engine: Engine, host: Host, folder = host.fold
   if (!read.ok) throw new UsageError(read.problem);
   const { parsed, refusals } = read.loaded;
   if (parsed.diagnostics.length + refusals.length > 0)
-    reporterOn(host.err, 'text', engine).diagnosed(parsed, refusals);
+    createNamedReporter(host.err, 'text', engine).diagnosed(parsed, refusals);
   if (hasErrors(parsed)) throw new UsageError(`${file.shown} has errors, so its tests cannot run`);
   return pickTests(read.loaded);
 }
 
-interface Surveying {
+interface SurveyContext {
   readonly options: FuzzOptions;
-  /** That of the fuzz session. The suite runs in it, and other files in the one that `run` would take. */
+  /**
+   * The session's edition. The suite runs in it, while other files use the edition that `run`
+   * would.
+   */
   readonly edition: EditionName;
   readonly workers: Workers;
   readonly host: Host;
@@ -87,8 +93,8 @@ interface Surveying {
 /** Runs each test once. Null if that is interrupted. Errors: a `UsageError` if no test can run. */
 export async function surveyTests(
   given: readonly GivenTest[],
-  surveying: Surveying,
-): Promise<Repeated | null> {
+  surveying: SurveyContext,
+): Promise<RepeatedTests | null> {
   const { files = [], suite = false, seed, edition } = surveying.options;
   const surveys = await surveysOf(given, surveying);
   if (surveying.host.interrupted.aborted) return null;
@@ -97,8 +103,8 @@ export async function surveyTests(
     return survey.outcome === 'skipped' ? { file, line, test: name, reason: survey.reason } : [];
   });
   const variants = new Variants(surveys, seed);
-  if (variants.length === 0) throw noneCanRun(skipped);
-  // Another machine may have the same tests in another folder.
+  if (variants.length === 0) throw noRunnableTestError(skipped);
+  // Leave out the path, because another machine may have the same tests in another folder.
   const sums = surveys.map((one) =>
     one.outcome === 'skipped' ? '' : checksumOf({ ...one, script: { ...one.script, place: '' } }),
   );
@@ -111,7 +117,7 @@ export async function surveyTests(
 
 async function surveysOf(
   given: readonly GivenTest[],
-  surveying: Surveying,
+  surveying: SurveyContext,
 ): Promise<FaultSurvey[]> {
   const { options, workers, host } = surveying;
   const bar = await createProgress(host);
@@ -119,12 +125,19 @@ async function surveysOf(
   const pool = { width: options.jobs, stop: () => workers.stop() };
   let silent = 0;
   try {
-    for await (const [test, made] of asReady(given, (one) => surveyOf(one, surveying), pool)) {
+    for await (const [test, made] of resultsAsReady(
+      given,
+      (one) => surveyOf(one, surveying),
+      pool,
+    )) {
       if (made === null) return [];
       surveys.set(test, made.survey);
       if (made.survey.outcome !== 'skipped') silent = made.isSilent ? silent + 1 : 0;
       if (silent === SILENT_RUNS_MAX)
-        throw new UsageError(SILENCE, `to check the adapter, type ${checkAdapterLine(options)}`);
+        throw new UsageError(
+          SILENT_ADAPTER_MESSAGE,
+          `to check the adapter, type ${checkAdapterLine(options)}`,
+        );
       const facts = `running each test as it is: ${surveys.size} of ${given.length} done`;
       bar.update(surveys.size / given.length, () => facts);
     }
@@ -134,11 +147,14 @@ async function surveysOf(
   return given.flatMap((test) => surveys.get(test) ?? []);
 }
 
-/** Null if it is interrupted. Errors: a `UsageError` if the test hangs or ends its thread. */
+/**
+ * Runs a test unchanged on a worker, to find the points at which a fault can be added. Null if that
+ * is interrupted. Errors: a `UsageError` if the test hangs or ends its thread.
+ */
 async function surveyOf(
   { test: { file, line, sources, index }, path, isOfSuite }: GivenTest,
-  { options, edition, workers, host }: Surveying,
-): Promise<Surveyed | null> {
+  { options, edition, workers, host }: SurveyContext,
+): Promise<SurveyAnswer | null> {
   const chosen = isOfSuite ? edition : options.edition;
   const order = { file, path, sources, index, seed: options.seed, edition: chosen, isOfSuite };
   const answered = await workers.ask('survey', order);
@@ -146,12 +162,12 @@ async function surveyOf(
   if (answered.kind === 'answer') return answered.answer;
   const replay = { file: isOfSuite ? path : file, line, name: null, seed: options.seed };
   throw new UsageError(
-    `without another fault, the test at ${file}:${line} ${reasonOf(answered)}`,
+    `without another fault, the test at ${file}:${line} ${lostRunText(answered)}`,
     `to see where: ${reproduceCommandLine({ ...replay, tested: { ...options, edition: chosen } })}`,
   );
 }
 
-function noneCanRun(skipped: readonly SkippedTest[]): UsageError {
+function noRunnableTestError(skipped: readonly SkippedTest[]): UsageError {
   const more = skipped.length - LISTED_MAX;
   return new UsageError(
     'no test can be repeated with one more fault, so nothing was tested',

@@ -1,0 +1,30 @@
+// Builds the CI workflow step that installs the Go version in the project's go.work or go.mod.
+
+import { join } from 'node:path';
+import { textAt } from './write.ts';
+
+/** The oldest Go that `simgo` can patch. Older modules build with the workflow's default Go. */
+const GO_MINOR_VERSION_MIN = 25;
+
+/**
+ * The setup-go step, or undefined if the project names no supported Go. go.work is preferred,
+ * because its version is at least that of each module.
+ */
+export function setupGoStepFor(folder: string): string | undefined {
+  const file = ['go.work', 'go.mod'].find(
+    (name) => goMinorVersionIn(join(folder, name)) >= GO_MINOR_VERSION_MIN,
+  );
+  if (file === undefined) return undefined;
+  return `uses: actions/setup-go@v6
+  # The path is from the top of the repository.
+  with: { go-version-file: ${file}, cache: false }`;
+}
+
+/**
+ * The minor Go version in a go.mod or go.work, such as 27 for `go 1.27.5`, or 0 without a file.
+ * Like actions/setup-go, it prefers a `toolchain` line.
+ */
+function goMinorVersionIn(path: string): number {
+  const text = textAt(path) ?? '';
+  return Number((/^toolchain go1\.(\d+)/m.exec(text) ?? /^go 1\.(\d+)/m.exec(text))?.[1] ?? 0);
+}
