@@ -13,11 +13,14 @@ process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
 // Root can read everything, so some tests run the command as another user.
 chmodSync(shared, 0o755);
 
-// The mode is a tier, or `queue` for the tests that need Redis.
+// The mode is a tier, `queue` for the tests that need Redis, or `guards` for `npm run check`, which
+// mixes files of the tiers `fast` and `slow`.
 export default defineConfig(({ mode }) => {
   // `.ci/run` raises the tier of `npm test`, because a second command would repeat the fast tests.
   const wanted = mode === 'fast' ? (process.env.WHITEWATER_TESTS ?? mode) : mode;
-  const tier = TIERS.find((name) => name === wanted) ?? 'slow';
+  const isGuards = mode === 'guards';
+  const tier = TIERS.find((name) => name === wanted) ?? (isGuards ? 'fast' : 'slow');
+  const recorder = process.env.WHITEWATER_RECORDINGS ? ['test/setup/record-blocks.ts'] : [];
   const hasSweeps = reaches('long', tier);
   const cores = availableParallelism();
   // Only a hang takes this long, even on a slow and busy machine. Tests themselves count ticks and steps.
@@ -25,9 +28,11 @@ export default defineConfig(({ mode }) => {
   return {
     plugins: [compiledSources(join(shared, 'compiled-sources'))],
     test: {
-      ...(mode === 'queue' ? { include: ['test/**/*.queue.ts'] } : filesOf(tier)),
+      ...(mode === 'queue'
+        ? { include: ['test/**/*.queue.ts'] }
+        : filesOf(isGuards ? 'slow' : tier)),
       globalSetup: 'test/setup/whole-run.ts',
-      setupFiles: 'test/setup/each-file.ts',
+      setupFiles: [...recorder, 'test/setup/each-file.ts'],
       snapshotSerializers: ['test/setup/snapshots.ts'],
       env: { WHITEWATER_SHARED: shared, WHITEWATER_TIER: tier },
       server: { deps: { external: [/\/compiled-sources\//, /\.mjs$/] } },

@@ -27,11 +27,17 @@ ADAPTERS.open = async (...given) => {
   return adapter;
 };
 
+const file = relative('.', expect.getState().testPath ?? '').replaceAll('\\', '/');
+
+// `npm run check` runs some files in the tier `slow`, and the others in `fast`.
+const slowFiles = process.env.WHITEWATER_SLOW_FILES?.split(' ');
+if (slowFiles) process.env.WHITEWATER_TIER = slowFiles.includes(file) ? 'slow' : 'fast';
+
 const channel = new BroadcastChannel(CHANNEL).unref();
 const begin = (name: string | null): void =>
   channel.postMessage({ thread: threadId, name } satisfies Running);
 
-begin(relative('.', expect.getState().testPath ?? ''));
+begin(file);
 beforeEach(({ task }) => begin(task.fullName));
 afterAll(() => {
   for (const adapter of opened.splice(0)) adapter.end();

@@ -5,10 +5,11 @@ export const TIERS = ['fast', 'slow', 'long', 'full'] as const;
 export type Tier = (typeof TIERS)[number];
 
 /** vitest.config.ts and `.ci/run` set the variable. A script that is started by hand checks everything. */
-const PRESENT = TIERS.find((tier) => tier === process.env.WHITEWATER_TIER) ?? 'full';
+const presentTier = (): Tier =>
+  TIERS.find((tier) => tier === process.env.WHITEWATER_TIER) ?? 'full';
 
 /** Whether a run in the tier `present` has the tests of `tier`. */
-export function reaches(tier: Tier, present: Tier = PRESENT): boolean {
+export function reaches(tier: Tier, present: Tier = presentTier()): boolean {
   return TIERS.indexOf(present) >= TIERS.indexOf(tier);
 }
 

@@ -24,8 +24,12 @@ function keepUnusedSnapshots(): void {
   expect.getState().snapshotState.markSnapshotsAsCheckedForTest('');
 }
 
+/** Decides at each use, because `npm run check` gives each file its own tier. */
 function declaredFrom(tier: Tier): TestFunctions {
-  return reaches(tier) ? { describe, it, test } : (undeclared as TestFunctions);
+  return new Proxy<TestFunctions>(
+    { describe, it, test },
+    { get: (real, name: keyof TestFunctions) => (reaches(tier) ? real[name] : undeclared) },
+  );
 }
 
 export const fast: TestFunctions = declaredFrom('fast');

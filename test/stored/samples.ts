@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { explain } from '../../apps/cli/mistakes.ts';
+import { printErrorForUser } from '../../apps/cli/mistakes.ts';
 import { packageVersion } from '../../apps/system/version.ts';
 import { readTrace } from '../../apps/web/data/index.ts';
 import { campaign, type Done, localSetup } from '../cli/fuzz/local-workers.ts';
@@ -31,7 +31,7 @@ export async function fuzz(
     return await campaign(host, { ticks: '100', runs: 1, out: '.', cause: false, ...options });
   } catch (error) {
     return {
-      status: await explain(error, (text) => host.err.write(text)),
+      status: await printErrorForUser(error, (text) => host.err.write(text)),
       out: '',
       err: host.err.text(),
     };
