@@ -55,7 +55,7 @@ test('a fresh clone needs two commands', () => {
   expect(third).toBe('node bin/whitewater.js run replace.raft');
 });
 
-describe.each(['README.md', 'docs/connecting.md', ...numberedGuides()])('%s', (page) => {
+describe.each(['README.md', ...numberedGuides()])('%s', (page) => {
   test('can be typed into PowerShell', () => {
     expect(typedOn(page).filter(isUnixOnly)).toEqual([]);
   });

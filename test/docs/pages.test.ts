@@ -12,7 +12,8 @@ import { fast, slow } from '../setup/tier.ts';
 import { assertShown } from './transcripts.ts';
 
 for (const page of GENERATED) {
-  const tier = page.startsWith('docs/reference/') ? slow : fast;
+  // Formatting the long pages of the reference is costly, but most changes concern the language's.
+  const tier = /^docs\/reference\/(?!language)/.test(page) ? slow : fast;
   tier.test(`${page} is up to date; otherwise run \`npm run docs\``, async () => {
     expect(read(page)).toBe(await generated(page));
   });
@@ -29,8 +30,9 @@ slow.test('protocol.schema.json is up to date; otherwise run `npm run docs`', as
 const GUIDES = numberedGuides();
 const MANUAL = PAGES.filter((page) => page.startsWith('docs/'));
 
-test('the README lists nine guides, and each leads to the next', () => {
-  expect(GUIDES).toHaveLength(9);
+test('the README lists every guide, and each leads to the next', () => {
+  const guides = MANUAL.filter((page) => /^docs\/(?!bugs-found)[^/]+$/.test(page));
+  expect(GUIDES.toSorted()).toEqual(guides);
   for (const [at, next] of GUIDES.slice(1).entries()) {
     const lastLine = read(GUIDES[at]).trimEnd().split('\n').at(-1);
     expect(lastLine, GUIDES[at]).toContain(`(${basename(next)})`);
@@ -53,14 +55,23 @@ test('the README has the count of defects that the table has', () => {
   expect(read('README.md')).toContain(`reported or fixed ${known}.`);
 });
 
-test('the README has the total of the blind benchmark', () => {
-  const groups = [...read('docs/internals/benchmarks.md').matchAll(/(\d+) \| +\*\*(\d+)\*\* \|/g)];
-  const bugs = groups.reduce((sum, group) => sum + Number(group[1]), 0);
-  const found = groups.reduce((sum, group) => sum + Number(group[2]), 0);
-  expect(read('README.md')).toContain(`finds ${found} of ${bugs} bugs`);
+test('the README shows only defects that are among the worst', () => {
+  const reports = (text: string) => text.match(/adapters\/[\w-]+\/reports\/[\w-]+/g)!;
+  const worst = reports(read('docs/bugs-found.md').split('## What is counted')[0]);
+  expect(worst).toEqual(expect.arrayContaining(reports(read('README.md'))));
 });
 
-test.each([...GUIDES, 'docs/connecting.md'])('%s links into no source folder', (page) => {
+test('the README has the blind figures for libraries and for servers', () => {
+  const page = read('docs/internals/benchmarks.md');
+  const figures = [...page.matchAll(/\*\*(\d+)\*\* of \w+ \*\*(\d+)\*\*/g)];
+  expect(figures).toHaveLength(2);
+  for (const [, found, bugs] of figures) {
+    expect(page).toContain(`| ${found} of ${bugs} `);
+    expect(read('README.md')).toContain(` ${found} of ${bugs} bugs`);
+  }
+});
+
+test.each(GUIDES)('%s links into no source folder', (page) => {
   const links = [...read(page).matchAll(/\]\(\.\.\/([^)#]+)/g)].map(([, path]) => path);
   expect(links.filter((path) => !/^[A-Z]+\.md$/.test(path))).toEqual([]);
 });

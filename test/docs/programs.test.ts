@@ -1,4 +1,6 @@
 // Every `ts` block of a page that is followed by a `text` block is a program that prints that text.
+// So is a `js` block without a name. One with a name is a module that the page's programs can
+// import.
 
 import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,17 +27,24 @@ function fromSources(text: string): string {
   });
 }
 
+function isProgram({ language, word }: Block): boolean {
+  return language === 'ts' || (language === 'js' && word === '');
+}
+
 const examples = PAGES.flatMap((page) => {
   const blocks = blocksOf(page);
   return blocks.flatMap((block, at) =>
-    block.language === 'ts' && blocks[at + 1]?.language === 'text' && blocks[at + 1]?.word === ''
+    isProgram(block) && blocks[at + 1]?.language === 'text' && blocks[at + 1]?.word === ''
       ? [{ page, block, shown: blocks[at + 1] }]
       : [],
   );
 });
 
 /** Runs a program in this thread, and returns what it has printed. */
-async function outputOf(block: Block, at: number): Promise<string> {
+async function outputOf(page: string, block: Block, at: number): Promise<string> {
+  for (const { language, word, text } of blocksOf(page))
+    if (language === 'js' && word.endsWith('.mjs'))
+      writeFileSync(join(folder, word), fromSources(text));
   const file = join(folder, `example-${at}.mts`);
   writeFileSync(file, fromSources(block.text));
   let output = '';
@@ -58,5 +67,5 @@ function expectShown(output: string, shown: Block | undefined): void {
 
 test.each(examples.map((example, at) => ({ ...example, at })))(
   '$page:$block.line prints what is shown',
-  async ({ block, shown, at }) => expectShown(await outputOf(block, at), shown),
+  async ({ page, block, shown, at }) => expectShown(await outputOf(page, block, at), shown),
 );

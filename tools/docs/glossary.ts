@@ -156,6 +156,8 @@ export const PROFILES: Glossary<RandomProfile> = {
 export const WORLD_DEFAULTS: Readonly<Record<string, string>> = {
   'network.latency': '1',
   'network.queue': '0',
+  'network.bandwidth': '0',
+  'disk.bandwidth': '0',
   'disk.latency': '0',
   'client.timeout': '500',
   'client.retry': '20',
@@ -237,7 +239,8 @@ export const REQUEST_REFUSALS: Readonly<
     scenarios: ['errors/single-changes-only'],
   },
   'no-commit-in-term': {
-    meaning: 'Without joint consensus, the leader must first commit an entry of its term.',
+    meaning:
+      'The leader must first commit an entry of its term: to add a voter, or without joint consensus.',
     scenarios: ['errors/single-changes-only'],
   },
   'not-a-voter': {

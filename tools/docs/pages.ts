@@ -28,7 +28,9 @@ export const PAGES: readonly string[] = [
 
 /** The guides that the README numbers, in its order. */
 export function numberedGuides(): readonly string[] {
-  return [...read('README.md').matchAll(/^\d\. \[.+?\]\((.+?)\)/gm)].map((match) => match[1] ?? '');
+  return [...read('README.md').matchAll(/^\d+\. \[.+?\]\((.+?)\)/gm)].map(
+    (match) => match[1] ?? '',
+  );
 }
 
 function markdownIn(folder: string): readonly string[] {

@@ -2,9 +2,12 @@
 
 export type Cells = readonly string[];
 
+/** Before a table, this keeps Prettier from padding each cell to the width of its column. */
+export const UNPADDED = '<!-- prettier-ignore -->';
+
 export function table(head: Cells, rows: readonly Cells[]): string {
   const lines = [head, head.map(() => '---'), ...rows];
-  return lines.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
+  return `${UNPADDED}\n${lines.map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`;
 }
 
 export function code(text: string): string {

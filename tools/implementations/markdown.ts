@@ -1,13 +1,14 @@
 // Pieces of the pages.
 
 import { shellQuoted } from '../../sim/view/index.ts';
+import { UNPADDED } from '../docs/table.ts';
 
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
   const rule = head.map((_, at) =>
     rows.every((row) => /^[\d,–]+$/.test(row[at])) ? '--:' : '---',
   );
-  return [head, rule, ...rows].map(line).join('\n');
+  return [UNPADDED, ...[head, rule, ...rows].map(line)].join('\n');
 }
 
 /** Each line is the arguments of `whitewater`. */

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
-import type { Account } from '../../apps/cli/report/account.ts';
+import type { ResultCaveats } from '../../apps/cli/report/account.ts';
 import type { SuiteSummary } from '../../apps/cli/report/reporter.ts';
 import type { KnownSummary } from '../../apps/system/known/summary.ts';
 import { editionOf, listOf, optionsOf } from './known.ts';
@@ -30,7 +30,7 @@ export interface Measured {
 }
 
 /** The last line of `suite --json` or `fuzz --json`. */
-export interface Summary extends Account {
+export interface Summary extends ResultCaveats {
   readonly type: string;
   readonly suite?: SuiteSummary;
   readonly command?: string;
