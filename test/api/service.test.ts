@@ -117,6 +117,18 @@ describe('a correct service', () => {
     cluster.expectConverges();
   });
 
+  it('is no split brain if the old cluster rejects a command, but is one if it applies one', () => {
+    const cluster = clusterOf(FullLocks);
+    cluster.elect(0);
+    cluster.partition([0, 1], [2]);
+    cluster.recover(2);
+    cluster.elect(2);
+    cluster.client(1).send('acquire a ann', { to: 2 }).value();
+    cluster.expectError('cas-mismatch', () => cluster.client(2).send('release b bob', { to: 0 }));
+    const failure = failureOf(() => cluster.client(2).send('acquire a bob', { to: 0 }).wait());
+    expect(failure.property).toBe('no split brain');
+  });
+
   it('repeats the answer to a command that rejects would turn down by now', () => {
     const cluster = clusterOf(FullLocks);
     for (const lock of 'abcd') sendAll(cluster, `acquire ${lock} ann`);
