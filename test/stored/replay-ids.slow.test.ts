@@ -8,7 +8,7 @@ import { CORPORA, expectedOf, outcomesOf, releases } from '../../tools/released/
 
 const corpus = join(CORPORA, releases().at(-1)!);
 
-test('stored replay ids keep their runs; a deliberate change needs a switch in the newest edition', () => {
+test('stored replay ids keep their runs', () => {
   const expected = expectedOf(corpus).tickets;
   const results: Record<string, string> = {};
   for (const name of Object.keys(expected.results).filter((one) => one.startsWith('ticket '))) {
@@ -22,5 +22,12 @@ test('stored replay ids keep their runs; a deliberate change needs a switch in t
   const outcomes = outcomesOf(corpus, expected, { names: {}, results });
   const changed = outcomes.filter(({ what, was, is }) => what in results && was !== is);
   expect(Object.keys(results).length).toBeGreaterThan(100);
-  expect(changed.slice(0, 3), `${changed.length} of the runs changed`).toEqual([]);
+  const advice = [
+    `${changed.length} of the runs changed. If you did not mean to change any run, your change has a mistake.`,
+    'To find the first event that differs, compare the output of this command with and without the change:',
+    `  npm run -s prepare && node bin/whitewater.js replay ${changed.at(0)?.what.slice('ticket '.length)} --trace`,
+    'A deliberate change needs a switch in the newest edition; see "How to begin an edition" in CONTRIBUTING.md.',
+    '',
+  ];
+  expect(changed.slice(0, 3), advice.join('\n')).toEqual([]);
 });

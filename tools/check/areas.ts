@@ -42,6 +42,8 @@ export const AREAS: readonly Area[] = [
     guards: ['scenarios/scenarios'],
     longer: [ci('explore host')],
   },
+  { name: 'the simulated host', paths: ['sim/server/'], guards: ['scenarios/scenarios'] },
+  { name: 'the options', paths: ['core/options.ts'], guards: ['api/'], longer: [ci('released')] },
   {
     name: 'a rule',
     paths: ['sim/checks/'],

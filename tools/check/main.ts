@@ -59,7 +59,7 @@ function printChanges({ base, files, deleted }: Changes): void {
 function passes(parts: readonly Part[]): boolean {
   const failures: string[] = [];
   for (const [at, part] of parts.entries()) {
-    console.log(`\n== ${part.name}`);
+    console.log(`\n== ${titleOf(part)}`);
     const commands = part.run();
     if (commands.length === 0) continue;
     failures.push(
@@ -72,10 +72,14 @@ function passes(parts: readonly Part[]): boolean {
     if (rest.length > 0) failures.push(`Not run: ${rest.join(', ')}.`);
     break;
   }
-  const names = parts.map(({ name }) => name).join(', ');
+  const names = parts.map(titleOf).join(', ');
   const passed = parts.length === 0 ? 'Nothing was run.' : `Passed: ${names}.`;
   console.log(`\n${failures.length === 0 ? passed : failures.join('\n')}`);
   return failures.length === 0;
+}
+
+function titleOf({ name, extent }: Part): string {
+  return extent === undefined ? name : `${name} ${extent}`;
 }
 
 function printLonger({ longer }: Plan): void {

@@ -8,6 +8,8 @@ import { runNode, runTests } from './run-node.ts';
 
 export interface Part {
   readonly name: string;
+  /** How much the part checks, such as `in 3 files`. */
+  readonly extent?: string;
   /** Returns the commands that repeat what has failed. */
   run(): string[];
 }
@@ -72,9 +74,8 @@ export function testParts(tests: Tests): Part[] {
       return files.length === 0 ? [] : [`${command} -- ${files.join(' ')}`];
     });
   };
-  return tests.size === 0
-    ? []
-    : [{ name: `tests in ${tests.size} ${tests.size === 1 ? 'file' : 'files'}`, run }];
+  const extent = `in ${tests.size} ${tests.size === 1 ? 'file' : 'files'}`;
+  return tests.size === 0 ? [] : [{ name: 'tests', extent, run }];
 }
 
 function failedFilesIn(report: string): string[] {

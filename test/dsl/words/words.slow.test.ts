@@ -50,9 +50,10 @@ it('the manual’s table "Words in awkward states" covers every word of conditio
     'event EVENT',
   ];
   expect(head.slice(1)).toEqual(Object.keys(AWKWARD_STATES));
-  expect(new Set(rows.flatMap(([first]) => first.replaceAll('`', '').split(', ')))).toEqual(
-    new Set(words),
-  );
+  expect(
+    new Set(rows.flatMap(([first]) => first.replaceAll('`', '').split(', '))),
+    'the first column of that table in docs/reference/language.md, which is not generated',
+  ).toEqual(new Set(words));
   expect(rows.filter((row) => row.filter(Boolean).length !== head.length)).toEqual([]);
 });
 
