@@ -12,7 +12,7 @@ import { checkAdapterLine, type TestTargetOptions } from '../../../sim/view/inde
 import { isCommonCause } from '../../system/failures/ranking.ts';
 import { type CommonCause, waivableRuleOf } from '../report/common-cause.ts';
 
-/** A failed test, or a bug of a fuzz session, which stands for `count` failed runs. */
+/** One failed test, or one bug of a fuzz session. `count` is the number of its failed runs. */
 export interface FailureCase {
   /** A grouping key, which is equal for failures with the same cause. */
   readonly group: string;
@@ -33,14 +33,14 @@ export interface CommonCauseSearchOptions extends Pick<CommonCause, 'total' | 'u
   readonly tested: TestTargetOptions;
   /** False with `--no-cause`: failures are then only grouped, and nothing is rerun. */
   readonly searches: boolean;
-  /** Builds the command line of the current command with other target options. */
+  /** Formats the current command's command line, but with the given options for what is tested. */
   readonly commandWith: (tested: TestTargetOptions) => string;
   readonly signal: AbortSignal;
 }
 
 /**
- * A common cause, and the failures that it explains. The cause still lacks its `smallest` failing
- * test, which the caller adds.
+ * A cause that many failures share, and those failures. The caller still has to add the smallest
+ * failing test (`smallest`) to the cause.
  */
 export interface ExplainedFailures<One extends FailureCase> {
   readonly cases: readonly One[];

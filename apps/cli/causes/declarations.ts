@@ -36,9 +36,9 @@ export function adapterOf(raft: RaftFactory | undefined): Adapter | undefined {
 }
 
 /**
- * Runs the conformance checks that compare a server with its adapter's view of it, then those named
- * in `otherChecks`, and returns the first that fails. No rerun can confirm such a mismatch as a
- * failure's cause, because the fix may be in the adapter's code.
+ * Runs the conformance checks that compare a server's behaviour with the state that its adapter
+ * reports, then the checks named in `otherChecks`. Returns the first failed check. No rerun can
+ * confirm that this mismatch causes a test to fail, because the fix may be in the adapter's code.
  */
 export async function findServerViewMismatch(
   adapter: Adapter,
@@ -66,7 +66,7 @@ export async function findServerViewMismatch(
 
 /**
  * Reruns the failures with the adapter's wrong declarations corrected, and returns the corrections
- * with the failures that they resolve. Returns undefined if they resolve none, or if the
+ * with the failures that they resolve. Returns undefined if no failure goes away, or if the
  * conformance checks cannot finish.
  */
 export async function tryCorrectedDeclarations<One extends FailureCase>(
@@ -169,8 +169,8 @@ function withCorrections(
 }
 
 /**
- * The corrected `fixed` and `contract` fields of `hello` as JSON. Each is printed in full, so that
- * the user can paste it over the old one.
+ * The corrected `fixed` and `contract` fields of `hello` as JSON. Each field is printed in full, so
+ * that the user can paste it into the adapter.
  */
 function correctedHelloJson(
   hello: HelloAnswer,

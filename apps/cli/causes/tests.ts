@@ -79,8 +79,8 @@ export function failureGroupKeyOf(outcome: TestOutcome, isLibrary: boolean): str
   const { property, finding } = failure;
   if (property !== undefined)
     return waivableRuleOf(finding) ?? bugKeyOfSymptom(symptomOf(outcome.result));
-  // On a server, failed statements with the same headline form one group, even if they read or
-  // write different keys.
+  // When a whole server is tested, failed statements with the same report title form one group,
+  // even if they read or write different keys.
   if (outcome.turn !== undefined && failure.unexpected) return signatureOf('', failure.unexpected);
   return isLibrary ? signatureOf('', failureMessageOf(failure)) : undefined;
 }
@@ -96,7 +96,9 @@ function failureMessageOf(
   return property !== undefined || observed === '' ? symptom : `${symptom}: ${observed}`;
 }
 
-/** Prints the test from `cluster of` to the statement that failed, or else to its end. */
+/**
+ * A test's statements as text, from `cluster of` to the statement that failed, or else to the end.
+ */
 function statementsUpToFailure(test: TestCase, { result }: TestOutcome): string[] {
   const { cluster, clusterSpan, statements, variables, file } = test;
   const { failure, unreached } = result;

@@ -20,7 +20,7 @@ import { queueTimeoutMsOf } from '../fuzz/queue-options.ts';
 
 export interface QueueAttachment {
   readonly runner: FleetRunner;
-  /** Reports the workers that are present, or how to start one. */
+  /** Prints which workers serve the queue or, if there are none, how to start a worker. */
   greet(): void;
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-// `fuzz --queue`: the workers of a queue make the runs and shrink the failures.
+// `fuzz --queue`: hands a fuzz session's runs and its shrinking to workers, through a Redis queue.
 
 import { UsageError } from '../../system/exit.ts';
 import type { ShrinkAnswer } from '../../system/failures/triage.ts';
@@ -17,7 +17,10 @@ import {
   type JobWork,
 } from './jobs.ts';
 
-/** How many jobs to keep in Redis: `each` per slot of the workers, between `min` and `max`. */
+/**
+ * How many jobs to keep in Redis: `each` for every job that the workers can run at once, but at
+ * least `min` and at most `max`.
+ */
 const JOBS_IN_FLIGHT = { each: 4, min: 16, max: 4_096 };
 /** The most ticks in one job, if `--ticks` says how long runs are. */
 const JOB_TICKS = 64_000;
@@ -31,13 +34,13 @@ export class FleetRunner implements RangeRunner {
   private readonly variants: VariantSource | undefined;
   private readonly underWay = new Set<Promise<unknown>>();
   /**
-   * The last of the queued retries. A run whose worker died is retried with no other job under way,
-   * so each retry waits for the one before it.
+   * Settles when the last waiting retry ends. A run whose worker died is retried with no other job
+   * under way, so each retry waits for the previous retry.
    */
   private alone: Promise<unknown> | null = null;
   private isWithdrawn = false;
 
-  /** `instance` is the prefix of each job's id. See `Progress.instance`. */
+  /** `instance` is the fuzz session's random id, with which each job's id begins. */
   constructor(dispatcher: Queue, head: JobHead, instance: string, variants?: VariantSource) {
     this.dispatcher = dispatcher;
     this.head = head;
@@ -85,8 +88,8 @@ export class FleetRunner implements RangeRunner {
   }
 
   /**
-   * A worker that dies loses several jobs at once. A run is therefore blamed only if it is lost
-   * again with no other job under way.
+   * Sends a range of runs to the queue. A worker that dies loses several jobs at once, so a run is
+   * blamed for the death only if its retry, with no other job under way, is lost too.
    */
   private async attempt(range: RunRange): Promise<Answered<RangeSummary | null>> {
     while (this.alone !== null) await this.alone;
@@ -119,7 +122,8 @@ export class FleetRunner implements RangeRunner {
 
   /**
    * Sends a job to the queue, and returns its validated result, or a null answer if the job was
-   * withdrawn. Errors: those of `Dispatcher.ask`, and for an invalid job or result.
+   * withdrawn. Errors: a `UsageError` if the queue fails, a worker refuses the job, or the result
+   * is invalid.
    */
   private async ask(name: string, work: JobWork): Promise<Answered<WorkerResult | null>> {
     const job = { ...this.head, ...work };

@@ -1,4 +1,5 @@
-// What goes through a queue: jobs, and their results. Neither side trusts what the other has sent.
+// The formats of the jobs and results that go through the Redis queue. Both the `fuzz` command and
+// the workers validate what they receive.
 
 import { Type } from '@sinclair/typebox';
 import { isRecognizableInAnyTest, type KnownPattern } from '../../../sim/index.ts';
@@ -37,10 +38,12 @@ const version = Type.Literal(VERSION);
 const HeadSchema = closed({
   version,
   identity: RaftIdentitySchema,
-  /** A checksum of the project's `sources` and libraries, if it has them. */
+  /** A checksum of the project's `sources` and libraries, if the project has any. */
   sources: optional(Text),
   ...RunnerSettingsSchema.properties,
-  /** The patterns by which workers recognize known bugs, without the paths of their scenarios. */
+  /**
+   * The signatures by which workers recognize known bugs, without the paths of the bugs' scenarios.
+   */
   patterns: Type.Array(
     closed({
       ...FindingSchema.properties,
@@ -71,16 +74,16 @@ const checkRangeResult = checker(RangeResult);
 const checkShrinkResult = checker(ShrinkResult);
 
 /**
- * The queue's name. Each version and implementation has its own queue, so a worker never sees jobs
- * that it cannot run.
+ * The queue's name. Each pair of a Whitewater version and a Raft implementation has its own queue,
+ * so a worker never sees jobs that it cannot run.
  */
 export function queueNameOf({ version, checksum }: RaftIdentity): string {
   return `${version}-${checksum}`;
 }
 
 /**
- * The patterns of known bugs to send to workers. Those that apply only in their own test are left
- * out, because they match in no random run.
+ * The signatures of known bugs to send to workers. A known bug that is accepted only in its own
+ * test is left out, because it never matches a random run.
  */
 export function portablePatterns(patterns: readonly KnownPattern[] = []): JobHead['patterns'] {
   return patterns

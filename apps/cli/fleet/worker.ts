@@ -1,5 +1,5 @@
-// `whitewater worker`: runs the jobs of every fuzz session that tests the same implementation,
-// until it is stopped.
+// `whitewater worker`: takes jobs from a Redis queue until it is stopped. It serves every fuzz
+// session that tests the same Raft implementation as the worker.
 
 import { availableParallelism, hostname } from 'node:os';
 import { type EngineOptions, loadModules } from '../../system/engine-loader.ts';

@@ -1,4 +1,5 @@
-// The file of a finished shard. It has all that `merge` needs, even without the implementation.
+// The result file of a shard, which is one part of a fuzz session that `--shard` has split. The
+// file has all that `merge` needs, even if `merge` cannot run the Raft under test.
 
 import { Type } from '@sinclair/typebox';
 import { RANDOM_FAULTS } from '../../../dsl/index.ts';
@@ -56,9 +57,12 @@ const OpenEntries = Type.Optional(
 const ShardFileSchema = closed({
   whole: ShardedSessionSchema,
   index: ShardNumber,
-  /** A checksum of the project's `sources`, if it has them. */
+  /** A checksum of the project's `sources`, if the project file lists any. */
   sources: optional(Text),
-  /** A checksum of the libraries outside the project's folder. Absent before 1.0.0. */
+  /**
+   * A checksum of the libraries outside the project's folder. Absent in files from before
+   * Whitewater 1.0.0.
+   */
   libraries: optional(Text),
   ...SessionResultsSchema.properties,
   reach: closed({
@@ -126,7 +130,7 @@ export function shardFileText(file: ShardFile): string {
   return `${JSON.stringify({ ...FORMAT, checksum: checksumOf(file, withSortedKeys), ...file })}\n`;
 }
 
-/** Parses and validates a shard's file. Errors: a `UsageError` that says what is wrong with it. */
+/** Parses and validates a shard's file. Errors: a `UsageError` that says what is wrong. */
 export function readShardFile(text: string, shown: string): ShardFile {
   const damaged = (why: string): UsageError =>
     new UsageError(`${shown} is cut off or damaged: ${why}`, 'copy it again, or repeat its shard');

@@ -21,9 +21,9 @@ type LoadedShard = ShardFile & { readonly shown: string };
 
 export interface GatheredShards {
   readonly whole: ShardedSession;
-  /** The shards that count, in order. With `--bail`, they end at the first shard that failed. */
+  /** The shards to merge, in order. With `--bail`, the list ends at the first shard that failed. */
   readonly shards: readonly ShardFile[];
-  /** Every shard that was read, including those that do not count. */
+  /** Every shard that was read, including duplicates and shards that `--bail` leaves out. */
   readonly all: readonly ShardFile[];
   readonly warnings: readonly string[];
 }
@@ -76,7 +76,8 @@ export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Sharded
   return {
     ...{ profile, seed, runs, edition, stage, pace, unrestricted },
     ...(tests && { files: tests.files, suite: tests.suite || undefined, edition: tests.edition }),
-    // Spell out the default, because without `--fail-on` the adapter would decide.
+    // Spell out the default of `--fail-on`, because the adapter's own default would apply
+    // otherwise.
     failOn: failOn ?? (session.implementation === undefined ? undefined : ('convention' as const)),
     waive,
     ...Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, String(value)])),
@@ -87,7 +88,10 @@ export function optionsOf({ campaign: session, runs, bail, shrinkRuns }: Sharded
   };
 }
 
-/** Stand-ins for the options that a shard does not record. */
+/**
+ * Placeholders for a suggested command, such as `--adapter COMMAND`, since a shard's file stores no
+ * values for these options.
+ */
 export function placeholdersOf({ campaign: { implementation, bug, known } }: ShardedSession) {
   return {
     ...(implementation !== undefined && { adapter: 'COMMAND' }),
@@ -107,7 +111,9 @@ function refuseOtherSession(first: LoadedShard, other: LoadedShard): void {
   );
 }
 
-/** How messages describe a mismatch in each of a shard's code checksums. */
+/**
+ * The words with which an error says that a shard tested other code, by the checksum that differs.
+ */
 export const CODE_MISMATCH_WORDS = {
   sources: 'other sources',
   libraries: 'other sources of a library outside the folder',

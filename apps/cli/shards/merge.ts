@@ -1,5 +1,5 @@
-// `whitewater merge`: completes a fuzz session whose runs and shrinking the shards have already
-// done.
+// `whitewater merge`: combines the results of a fuzz session's shards into one report. The shards
+// have already made the runs and shrunk the failures.
 
 import { mergeStrictness } from '../../../dsl/index.ts';
 import { untrackedLibraryNote } from '../../system/code/code.ts';
@@ -84,7 +84,8 @@ export async function mergeCommand(
         cause: typed.cause === false ? false : undefined,
       });
     const command = mergeLine(typed);
-    // The suggested command omits `--built-in`, which may be why the project's adapter is missing.
+    // The suggested `merge` command omits `--built-in`, because that flag may be why the project's
+    // adapter was not loaded.
     const withoutChoice = mergeLine({ ...typed, builtIn: undefined });
     const examiner =
       lacking === null
@@ -127,8 +128,8 @@ async function missingOptionsFor(
 ): Promise<string | null> {
   const own = await identityOf(subject);
   const [ours, theirs] = [own, whole.identity].map(identityText);
-  // Shards of an earlier version name their edition, so their scenarios run the same in this
-  // version.
+  // Ignore a difference in the Whitewater version: shards record their edition, so their scenarios
+  // run the same in this version.
   const isSame = identityText(await identityOf(subject, whole.identity.version)) === theirs;
   if (isSame && subject.names.known === whole.campaign.known) return null;
   const needed = commandLineWithOptions('', {
@@ -177,8 +178,9 @@ function shrunkRunOf(shards: readonly ShardFile[], run: number): ShrunkRun | und
 }
 
 /**
- * A runner that answers from the shards, with one range for each shard. A bug's shortest run
- * overall is also the shortest in its own shard, so that shard has already shrunk it.
+ * A `RangeRunner` that runs nothing, and returns each shard's stored results as one range of runs.
+ * A bug's shortest run overall is also the shortest in its own shard, so that shard has already
+ * shrunk the run.
  */
 function shardRunner({ whole, shards }: GatheredShards): RangeRunner {
   const ranges = shards.map(({ index }) => rangeOf({ index, count: whole.shards }, whole.runs));
@@ -195,10 +197,10 @@ function shardRunner({ whole, shards }: GatheredShards): RangeRunner {
 }
 
 /**
- * An `Examiner` for a merge that lacks the Raft under test, and so cannot run scenarios. It answers
- * with what the shards have recorded. Shard files store no commands, so if the shards cannot tell
- * whether a known bug is fixed, it suggests the command `fullMerge`. That command adds the options
- * that are `lacking`, and judges the bug by the runs of all shards.
+ * Describes bugs from what the shards have recorded, for a `merge` that lacks the Raft under test
+ * and so cannot run scenarios. `lacking` is the text of the missing options. `fullMerge` is the
+ * `merge` command with those options, which is suggested if the shards cannot tell whether a known
+ * bug is fixed.
  */
 function recordedExaminer(
   shards: readonly ShardFile[],

@@ -1,4 +1,4 @@
-// The end of `fuzz --shard`: one file for `merge`.
+// At the end of `fuzz --shard`, saves the shard's results in one file that `merge` reads.
 
 import { BUDGET_RUNS } from '../../../fuzz/index.ts';
 import { printable } from '../../../sim/view/index.ts';
