@@ -9,7 +9,7 @@ import type * as Planting from '../../tools/detection/planting/for-command.ts';
 import { UsageError } from './exit.ts';
 import { packageRoot } from './version.ts';
 
-/** The planting tool's source file or bundle. The installed package has neither. */
+/** The source file or bundle of the tool that plants bugs. The installed package has neither. */
 const TOOL = pathToFileURL(
   join(
     packageRoot(),
@@ -19,7 +19,7 @@ const TOOL = pathToFileURL(
   ),
 );
 
-/** The option `--bug`, which the help shows only in a clone. */
+/** The option `--bug`, which the help shows only in a clone of the repository. */
 export function bugOption(): Option<'--bug <folder>'> {
   const option = new Option(
     '--bug <folder>',
@@ -28,14 +28,14 @@ export function bugOption(): Option<'--bug <folder>'> {
   return option.hideHelp(!existsSync(TOOL)).conflicts('adapter');
 }
 
-/** Loads the planting tool. Errors: a `UsageError` outside a clone. */
+/** Loads the tool that plants bugs. Errors: a `UsageError` outside a clone of the repository. */
 export function loadPlanting(): Promise<typeof Planting> {
   return loadTool('--bug');
 }
 
 /**
- * Loads the tool behind `npm run planted-built-in`, for the command `whitewater zoo` of 0.1.0.
- * Errors: a `UsageError` outside a clone.
+ * Loads the mutation benchmark (`npm run planted-built-in`) for `whitewater zoo`, its command name
+ * in version 0.1.0. Errors: a `UsageError` outside a clone of the repository.
  */
 export async function loadPlantedBuiltIn(): ReturnType<typeof Planting.loadPlantedBuiltIn> {
   return (await loadTool('zoo')).loadPlantedBuiltIn();

@@ -32,27 +32,33 @@ import { withOptions } from './with-options.ts';
 import type * as Language from '../../dsl/index.ts';
 import type * as Storms from '../../fuzz/index.ts';
 
-/** What is tested, and how. Plain data. */
+/** Which Raft a command tests, and how. It is plain data, so it can be sent to a worker thread. */
 export interface EngineOptions extends TestTargetOptions {
-  /** False for `--no-cause`. */
+  /** False with `--no-cause`, which turns off the search for a failure's cause. */
   readonly cause?: boolean | undefined;
   /** Whether a debugger may pause the adapter. */
   readonly debugger?: true | undefined;
-  /** Files for the adapter's standard error, and for the calls of a run. */
+  /**
+   * The files of `--stderr-out`, for the adapter's standard error, and of `--calls-out`, for the
+   * protocol calls of a run.
+   */
   readonly stderrOut?: string | undefined;
   readonly callsOut?: string | undefined;
   /**
-   * See `ProcessOptions.sharesCore`. By default, true on every thread except the main thread, which
-   * starts the others.
+   * Whether this thread may be pinned to one CPU core with its adapter. By default, true except on
+   * the main thread, because the threads that it starts would inherit the pinning.
    */
   readonly sharesCore?: boolean;
   readonly updateKnown?: boolean | undefined;
   /**
-   * Whether the command reruns a known bug's scenario, to see that the bug is not fixed, only once
-   * a result depends on it. Otherwise the scenarios of all known bugs are rerun first.
+   * If true, a known bug's scenario is rerun, to check that the bug is not fixed, only when a
+   * result matches that bug. Otherwise the scenarios of all known bugs are rerun at the start.
    */
   readonly verifiesLater?: boolean | undefined;
-  /** For a worker thread: the known bugs that apply, so that it need not read the list again. */
+  /**
+   * For a worker thread: the known bugs that apply, so that the thread need not read the list of
+   * known bugs again.
+   */
   readonly patterns?: readonly KnownPattern[] | undefined;
 }
 
@@ -63,24 +69,26 @@ export interface RunSettings {
   readonly trace: boolean;
   /** Whether the first run keeps a trace, so that a failure's report needs no second run. */
   readonly runsOnce?: boolean | undefined;
-  /** See `RunOptions.staysInModel`. */
+  /** Whether to skip a test whose faults or cluster size are outside the library's fault model. */
   readonly staysInModel?: boolean | undefined;
-  /** See `RunOptions.coverage`. */
+  /** Whether to record which coverage points the run reaches. */
   readonly coverage?: boolean;
-  /** The options from which worker threads load their own engine. */
+  /**
+   * The options with which each worker thread loads its own copy of the simulator and the adapter.
+   */
   readonly tested?: EngineOptions | undefined;
-  /** Replaces the engine's implementation for this run. */
+  /** A Raft implementation to use for this run, instead of the one that the command has loaded. */
   readonly raft?: RaftFactory;
 }
 
-/** A test while it runs. See `TestRun` of the language. */
+/** A test in progress, which the caller advances step by step. `TestRun` in dsl/ implements it. */
 export interface RunningTest {
-  /** Runs about that many ticks at most. Returns true when the test has ended. */
+  /** Advances the test by at most about `ticks` ticks. Returns true once the test has ended. */
   advance(ticks: number): boolean;
   readonly ticks: number;
   /** The seed of the run's random choices. */
   readonly seed: string;
-  /** The number of its nodes, including those that have not started. */
+  /** The number of nodes in the cluster, including those that have not started. */
   readonly nodes: number;
   /**
    * Returns the events since the last call, which the run may then discard. Empty without a trace.
@@ -100,10 +108,14 @@ export interface Engine {
   renderDiagnostic(diagnostic: Diagnostic, source: string): string;
   formatSource(path: string, text: string): Formatted;
   start(test: TestCase, settings: RunSettings): RunningTest;
-  /** See `findCause` of the language. */
+  /**
+   * Searches for what caused a test's failure, and adds it to the result. Absent with `--no-cause`.
+   */
   readonly findCause?:
     ((test: TestCase, result: TestResult) => Generator<number, TestResult, void>) | undefined;
-  /** See `strictResult` of the language. */
+  /**
+   * Applies the checks of `--strict` to a test's result. Only a passed test can get another result.
+   */
   strictResult(
     test: TestCase,
     all: readonly TestCase[],
@@ -111,7 +123,10 @@ export interface Engine {
   ): Generator<undefined, TestResult>;
 }
 
-/** The exports of `dsl` and `fuzz`, with the settings that the command has loaded. */
+/**
+ * The exports of the modules `dsl` and `fuzz`, together with the adapter, planted bug and known
+ * bugs that the command has loaded.
+ */
 export type Modules = typeof Language &
   typeof Storms & {
     /** The implementation under test. Absent for the built-in Raft. */
@@ -120,12 +135,13 @@ export type Modules = typeof Language &
     readonly plantedBug?: string;
     /** With a planted bug: starts a test on the built-in Raft without that bug. */
     readonly twin?: Language.CauseOptions['twin'];
-    /** Whether the search for causes is left out. */
+    /** True with `--no-cause`, which turns off the search for a failure's cause. */
     readonly skipsCause?: boolean;
-    /** A smaller budget than usual for the search for causes. */
+    /** Overrides the budget of simulated work that the search for a failure's cause may use. */
     readonly causeWork?: number | undefined;
     /**
-     * With `--known`: the known bugs that apply. Only the main thread also has their list, `known`.
+     * With `--known`: the signatures of the known bugs that apply. Only the main thread also has
+     * the whole list of known bugs, in `known`.
      */
     readonly patterns?: readonly KnownPattern[];
     readonly known?: KnownFindings;
@@ -138,14 +154,17 @@ export const ADAPTERS = {
   },
 };
 
-/** Loads the engine for the built-in Raft, or for `tested`. Errors: as `loadModules`. */
+/**
+ * Loads an `Engine` for the Raft that `tested` names, by default the built-in Raft. Errors: a
+ * `UsageError` if the adapter or the planted bug does not work.
+ */
 export async function loadEngine(tested?: TestTargetOptions, folder?: string): Promise<Engine> {
   return engineOf(await loadModules(tested, folder));
 }
 
 /**
- * The engine without a planted bug, in the edition of the project around a folder or some paths.
- * Errors: a `UsageError`.
+ * Loads an `Engine` for the built-in Raft, with the edition of the project that contains `folder`
+ * or one of `paths`. Errors: a `UsageError`.
  */
 export async function projectEngine(paths: readonly string[], folder: string): Promise<Engine> {
   return loadEngine({ projectEdition: nearProject(folder, paths)?.edition() }, folder);
@@ -171,9 +190,10 @@ export function engineOf(modules: Modules, random = modules.createRandomPort()):
 }
 
 /**
- * Loads the modules, with the adapter or planted bug that `options` name. A planted bug needs the
- * sources. `isStopped` is polled while the adapter is late. `signal` aborts the verification of
- * known bugs. Errors: a `UsageError` if the adapter or the planted bug does not work.
+ * Imports the modules `dsl` and `fuzz`, and starts the adapter or plants the bug that `options`
+ * name. Planting needs Whitewater's sources. `isStopped` is polled while the adapter's answer is
+ * late. `signal` aborts the reruns of known bugs. Errors: a `UsageError` if the adapter or the
+ * planted bug does not work.
  */
 export async function loadModules(
   options: EngineOptions = {},
@@ -191,8 +211,8 @@ export async function loadModules(
   const parseFile: Modules['parseFile'] = (path, text, files, limits, above) => {
     const edition = editionFor(options, resolve(folder, path), text);
     const file = modules.parseFile(path, text, files, limits, above, edition);
-    // A saved failure without a `fail on` line was found with `--fail-on convention`, which it
-    // keeps.
+    // A saved failure without a `fail on` line was found with `--fail-on convention`, so rerun it
+    // with that setting.
     const usual = failOn ?? modules.raft?.about.failOn ?? 'convention';
     const saved =
       usual !== 'convention' && isSealed(file.text) && ({ failOn: 'convention' } as const);

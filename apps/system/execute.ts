@@ -23,8 +23,8 @@ export interface RunListener {
 }
 
 /**
- * Runs a test to its end, or until the signal. A failing run that kept no trace is run again with one, so
- * that its report can show what led to the failure.
+ * Runs a test to its end, or until `signal` aborts. A failed run without a trace is repeated with
+ * tracing on, so that its report can show what led to the failure.
  */
 export async function executeTest(
   engine: Engine,
@@ -78,8 +78,8 @@ export async function runToEnd(
 }
 
 /**
- * Adds the cause to a failed test's result, unless `signal` aborts first. `progress` is told what
- * share of the search's budget is spent.
+ * Searches for what caused a test's failure, and adds it to the result, unless `signal` aborts
+ * first. `progress` is told what share of the search's budget is spent.
  */
 export async function withFailureCause(
   engine: Engine,

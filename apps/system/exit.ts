@@ -6,11 +6,14 @@ export const EXIT = {
   ok: 0,
   /** A test failed, a property was violated, a cluster stalled, or a file is not formatted. */
   failed: 1,
-  /** A mistake in what was typed or in a file. */
+  /** A mistake on the command line or in an input file. */
   usage: 2,
   /** A bug in Whitewater, or a run that is not deterministic. */
   internal: 3,
-  /** Stopped by the user, or because the output could not be written. The rest was not run. */
+  /**
+   * Stopped by the user, or because the output could not be written. The remaining tests were not
+   * run.
+   */
   interrupted: 130,
 } as const;
 

@@ -1,5 +1,5 @@
-// The host is a command's environment as one object: folder, outputs, clock and signals. Tests
-// supply their own.
+// A command's environment as one object: current folder, outputs, clock and signals. Tests supply
+// their own. It is unrelated to the simulated host around a Raft library.
 
 import type { Change } from './code/checksums.ts';
 import type { Decode, FileText } from './files/read.ts';
@@ -38,11 +38,14 @@ export function sentenceWidth({ terminal, columns }: Output): number {
 
 export type ColourLevel = 0 | 1 | 2 | 3;
 
-/** Where a command runs. */
+/** A command's environment: its current folder, outputs, clock and signals. */
 export interface Host {
   /** Absolute path of the current folder. */
   readonly folder: string;
-  /** Absolute path by which the command was started. Without it, reports call it `whitewater`. */
+  /**
+   * Absolute path by which the command was started. If it is absent, reports call the command
+   * `whitewater`.
+   */
   readonly script?: string;
   /** Whether plain `npm start` started the command, whose report must then fit one screen. */
   readonly isNpmStart?: boolean;
@@ -50,17 +53,28 @@ export interface Host {
   readonly workspace?: string | undefined;
   /** In a job of GitHub Actions, the current size of the step's summary in bytes. */
   readonly summaryBytes?: () => number;
-  /** When the command was started, by `Date.now()`. A build that began later is recent enough. */
+  /**
+   * When the command was started, by `Date.now()`. A build of the adapter that began later is
+   * reused.
+   */
   readonly startedMs?: number | undefined;
-  /** The files of the code under test that have changed since the command began. Undefined if none has. */
+  /**
+   * The files of the code under test that have changed since the command began. Undefined if none
+   * has.
+   */
   readonly codeChanged?: (() => readonly Change[] | undefined) | undefined;
   readonly out: Output;
   readonly err: Output;
-  /** Aborted when the user wants the command to end, or when its output can no longer be written. */
+  /**
+   * Aborted when the user wants the command to end, or when its output can no longer be written.
+   */
   readonly interrupted: AbortSignal;
   /** A clock in milliseconds, only for reporting speed and progress. It never affects a run. */
   now(): number;
-  /** Asks a question, and resolves to whether the answer is yes. Without a terminal, it is no. */
+  /**
+   * Asks a question, and resolves to whether the answer is yes. Without a terminal, it resolves to
+   * false.
+   */
   readonly confirm?: (question: string) => Promise<boolean>;
   /** Reads all of standard input, up to a limit of `bytesMax`. */
   readInput(bytesMax: number, decode?: Decode): Promise<FileText>;

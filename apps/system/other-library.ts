@@ -8,7 +8,7 @@ import { raftName } from '../../sim/view/index.ts';
 
 const BUILT_IN = raftName({}, undefined);
 
-/** The comment of a recorded run. Before 0.7.0, a replay id was called a ticket. */
+/** Matches the comment with a recorded run's replay id, which was called a ticket before 0.7.0. */
 const REPLAY_ID = /^# (?:replay id|ticket) (\d+\.\d+\.\d+\S*:\S+)/m;
 
 /**
@@ -45,8 +45,8 @@ function libraryIn(text: string): string | undefined {
 }
 
 /**
- * Whether `library` names this implementation. It has the form `NAME VERSION`, or `NAME-VERSION` if
- * it comes from a replay id.
+ * Whether `library` names this implementation. `library` has the form `NAME VERSION`, or
+ * `NAME-VERSION` if it comes from a replay id.
  */
 function namesImplementation(library: string, about: Implementation | undefined): boolean {
   if (about === undefined) return library === BUILT_IN;

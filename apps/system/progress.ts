@@ -5,21 +5,23 @@ import type { SingleBar } from 'cli-progress';
 import { counted, shortened } from '../../sim/view/index.ts';
 import type { Host } from './host.ts';
 
-/** Milliseconds before the first bar or line, and between two of them. */
+/** Milliseconds before progress is first shown, and between two updates. */
 const BAR_DELAYS_MS = { first: 500, next: 200 };
 const LINE_DELAYS_MS = { first: 30_000, next: 30_000 };
-/** Steps of the bar. */
 const STEPS = 1_000;
 
-/** A progress display. */
+/** Shows the progress of long work on standard error, as a bar or as occasional lines. */
 export interface Progress {
-  /** `share`: how much is done, up to 1. `facts` are only computed when they are shown. */
+  /**
+   * `share` is the fraction of the work that is done, from 0 to 1. `facts` returns the status text,
+   * and is called only when the display is redrawn.
+   */
   update(share: number, facts: () => string): void;
   /** Removes the bar, because something else is about to be written. */
   hide(): void;
 }
 
-/** Creates a display that appears only after a delay, so that short work shows nothing. */
+/** Creates a progress display that appears only after a delay, so that short work shows nothing. */
 export async function createProgress({ err, now }: Pick<Host, 'err' | 'now'>): Promise<Progress> {
   const bar = err.terminal ? await createBar() : null;
   const { first, next } = bar === null ? LINE_DELAYS_MS : BAR_DELAYS_MS;
@@ -50,8 +52,8 @@ async function createBar(): Promise<SingleBar> {
 }
 
 /**
- * Refreshes the display on a timer while `work` runs, for work that reports no progress itself,
- * such as a thread's. Hides the display afterwards.
+ * Refreshes the progress display on a timer while `work` runs, for work that reports no progress
+ * itself, such as a thread's. Hides the display afterwards.
  */
 export async function whileShowing<Result>(
   progress: Progress,

@@ -21,7 +21,7 @@ import { readText } from './files/read.ts';
 
 export const PROJECT_FILE = 'whitewater.config.json';
 
-/** Each key, with a value to show in hints. */
+/** Each key of the project file, with an example value that error messages show. */
 const EXAMPLES = {
   adapter: '"./my-adapter --flag"',
   build: '"make adapter"',
@@ -35,7 +35,10 @@ const KEYS = Object.keys(EXAMPLES) as readonly Key[];
 
 const WHOLE_EXAMPLE = 'the file looks like this: { "adapter": "./my-adapter" }';
 
-/** A dangling link counts as a project file, because ignoring it would test the built-in Raft. */
+/**
+ * Whether a folder has a project file. A dangling symbolic link counts, because ignoring the link
+ * would silently test the built-in Raft.
+ */
 export function hasProjectFile(folder: string): boolean {
   return lstatSync(join(folder, PROJECT_FILE), { throwIfNoEntry: false }) !== undefined;
 }
@@ -128,7 +131,10 @@ function objectIn(text: string): Readonly<Record<string, unknown>> {
   return value as Record<string, unknown>;
 }
 
-/** The line of a key, and the line of each string in its list. */
+/**
+ * Where a key is in the project file: its line number and, if its value is a list, the line number
+ * of each string in the list.
+ */
 interface KeyLocation {
   readonly name: string;
   readonly line: number;

@@ -1,5 +1,5 @@
-// Finds the project that a command or a scenario belongs to. A file in another folder may be somebody else's, so only its
-// edition is read, and never a program that it names.
+// Finds the project that a command or a scenario belongs to. A project file in another folder may
+// be somebody else's, so only its edition is used, and never a program that it names.
 
 import { realpathSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
@@ -22,7 +22,7 @@ interface NearProject {
   edition(): EditionName | undefined;
 }
 
-/** The innermost project around the current folder, or else around one of some paths. */
+/** The innermost project that contains the current folder, or else one of `paths`. */
 export function nearProject(
   current: string,
   paths: readonly string[] = [],
@@ -47,8 +47,9 @@ function rootAround(path: string): string | undefined {
 }
 
 /**
- * For a command that was not told which Raft to test, in a folder without a project file. Returns the warning that it tests
- * the built-in Raft, if a project is near. Errors: a `UsageError` if that project has an edition.
+ * The warning that a command tests the built-in Raft although a project is nearby. Call it if no
+ * Raft was named and the current folder has no project file. Errors: a `UsageError` if the command
+ * runs inside a project that names an edition.
  */
 export function outsideProjectWarning(
   near: NearProject | undefined,
@@ -69,7 +70,10 @@ export function outsideProjectWarning(
   throw new UsageError(`nothing was tested: ${why}`, go, choose);
 }
 
-/** Matches a recorded run, which lacks an `edition` line only if 0.1.0 or 0.5.0 saved it. */
+/**
+ * Matches the `plan` line that marks a recorded run. Such a file lacks an `edition` line only if
+ * Whitewater 0.1.0 or 0.5.0 saved it.
+ */
 const RECORDED_RUN_LINE = /^plan\s*$/m;
 
 /**

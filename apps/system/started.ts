@@ -1,4 +1,5 @@
-// How the command was started, so that the commands in its reports start the same program.
+// Works out how the user started Whitewater, so that the commands that reports suggest start the
+// same program.
 
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, sep } from 'node:path';
@@ -9,7 +10,8 @@ const NAME = 'whitewater';
 /** What to type in `folder` to start `script`, which is an absolute path, possibly of a link. */
 export function commandIn(folder: string, script: string, env = process.env): string {
   const file = realPathOf(script) ?? script;
-  // A package manager puts its folders on the PATH only while it runs.
+  // Under a package manager, ignore the node_modules folders on the PATH. They are there only while
+  // the package manager runs, and not when the user types the command.
   const isManaged = env.npm_execpath !== undefined;
   const path = (env.PATH ?? '')
     .split(delimiter)

@@ -1,6 +1,6 @@
 // Long work in slices of a few milliseconds, so that signals and keys are handled in between.
 
-/** About how many milliseconds a slice takes. */
+/** About how many milliseconds work may run before signals and key presses are handled. */
 const SLICE_MS = 12;
 
 /**

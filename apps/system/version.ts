@@ -1,4 +1,4 @@
-// The package that this code belongs to.
+// Finds the root folder and the version of the Whitewater package.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -5,7 +5,8 @@ import { readdirSync, rmSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, join, parse, resolve } from 'node:path';
 
 /**
- * How many nested folders without a cache the search passes through, such as `src` in `src/raft`.
+ * How many nested folders without a bytecode cache the search for such caches passes through, such
+ * as `src` in `src/raft`.
  */
 const UNCACHED_LEVELS_MAX = 2;
 
@@ -49,7 +50,9 @@ function dropStaleBytecodeBelow(folder: string, levels: number): void {
   }
 }
 
-/** Ignores errors, because a folder may be missing or belong to another user. */
+/**
+ * Returns undefined if `action` throws, because a folder may be missing or belong to another user.
+ */
 function ignoringErrors<Result>(action: () => Result): Result | undefined {
   try {
     return action();

@@ -1,6 +1,6 @@
-// `--calls-out` saves the calls of one run, exactly as the adapter reads them. A command makes many
-// runs in one adapter process, so the run is repeated in a fresh process. Piping the file into the
-// adapter then reproduces that run.
+// `--calls-out` saves the protocol calls of one run, exactly as the adapter reads them. A command
+// makes many runs in one adapter process, so the run is repeated in a fresh process. Piping the
+// file into the adapter then reproduces that run.
 
 import { truncateSync } from 'node:fs';
 import type { RaftFactory } from '../../../sim/index.ts';
@@ -12,7 +12,10 @@ import { targetPath } from '../files/target.ts';
 import { openToWrite } from '../files/write.ts';
 import type { Host } from '../host.ts';
 
-/** Makes a run and saves its calls. Errors: a `UsageError` if they cannot be written. */
+/**
+ * Makes a run, and saves its calls to the adapter in a file. Errors: a `UsageError` if the file
+ * cannot be written.
+ */
 export type SaveCalls = (start: (raft: RaftFactory) => RunningTest) => Promise<void>;
 
 /**
@@ -39,7 +42,8 @@ export function callSaver(
         if (areFirst) truncateSync(path);
         opened.write(bytes);
       } catch (error) {
-        // An error thrown here would count as a failure of the run.
+        // Report a write error after the run, because throwing here would count as a failure of the
+        // run.
         problem ??= systemReason(error, 'write');
       }
     };

@@ -1,6 +1,6 @@
 // `--adapter`: the program that runs another Raft implementation. Only the command line, the API
 // and the project file can name an adapter. No shell interprets its command. Windows needs cmd.exe
-// to run a script, but every word is escaped for it.
+// to run a script, but every word is escaped for cmd.exe.
 
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -16,7 +16,10 @@ import { AdapterProcess, type ProcessOptions } from './process.ts';
 /** Seconds that an adapter may take for an answer. */
 export const TIMEOUT_SECONDS = 30;
 
-/** Every adapter opened so far. They share one exit listener, because Node warns about many. */
+/**
+ * Every adapter opened so far. They share one exit listener, because Node warns if there are many
+ * listeners.
+ */
 const adapters: Adapter[] = [];
 
 /** How an adapter is started. */
@@ -132,7 +135,7 @@ export function hintFor({ kind, message }: AdapterFailure): string {
 
 /** Quotes a program's path as an adapter command for `wordsOf`. `path` uses forward slashes. */
 export function commandFor(path: string): string {
-  // A bare name would be looked for on the PATH.
+  // Prefix a bare file name with `./`, or it would be looked up on the PATH.
   const program = path.includes('/') ? path : `./${path}`;
   if (process.platform !== 'win32') return shellQuoted(program);
   if (/^[\w./:-]+$/.test(program)) return program;
@@ -150,7 +153,7 @@ export function withInput(adapter: string, file: string): string {
  * shell, such as a pipe.
  */
 export function wordsOf(command: string, subject = 'an adapter'): readonly string[] {
-  // On Windows, a backslash is a part of a path.
+  // On Windows, a backslash separates folders, so `^` is the escape character.
   const escape = process.platform === 'win32' ? '^' : '\\';
   const words = parse(command, (name) => `$${name}`, { escape }).map((word) => {
     if (typeof word === 'string') return word;

@@ -1,10 +1,14 @@
-// `--debugger`: how the adapter is started, and what its author is told.
+// `--debugger`: starts the adapter so that a debugger can attach, and tells the user when calls are
+// replayed.
 
 import { basename } from 'node:path';
 import type { Call } from '../../../sim/protocol/index.ts';
 import { counted } from '../../../sim/view/index.ts';
 
-/** Makes Node wait for a debugger, unless the command has its own flag for that. Other commands stay as they are. */
+/**
+ * Adds `--inspect-brk` to a Node.js command, so that it waits for a debugger. Other commands, and
+ * those with an `--inspect` flag, stay as they are.
+ */
 export function debuggable(command: readonly string[]): readonly string[] {
   const [program = '', ...words] = command;
   const isNode = /^node(?:js|\.exe)?$/i.test(basename(program));

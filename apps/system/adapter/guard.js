@@ -14,7 +14,9 @@ import { join } from 'node:path';
 import { setInterval, setTimeout } from 'node:timers';
 import { linux, SameCore } from './same-core.js';
 
-/** Milliseconds for which a signal is held back, so that the simulator can end its runs cleanly. */
+/**
+ * Milliseconds before a signal is reported to the simulator, so that it can end its runs cleanly.
+ */
 const SIGNAL_DELAY_MS = 200;
 /** Milliseconds by which Ctrl-C may reach the adapter before it reaches this process. */
 const CTRL_C_LAG_MS = 50;
@@ -23,12 +25,12 @@ const CORE_CHECK_MS = 250;
 const FIRST_CORE_CHECKS_MS = [10, 50];
 /** Characters of standard error that are kept for reports. */
 const STDERR_KEPT = 200_000;
-/** Characters of standard error at which the user is warned, and at which the log stops growing. */
+/** After this many characters of standard error, the user is warned about the adapter's output. */
 const STDERR_LOUD = 2 ** 21;
 const LOGGED_MAX = 2 ** 30;
 /**
- * The size in bytes at which the file that collects a traced node's output (`printed`) is emptied.
- * Only an endless call prints as much.
+ * The size in bytes at which the file that collects a traced node's output is emptied. Only a call
+ * that never returns prints that much.
  */
 const PRINTED_MAX = 2 ** 26;
 
@@ -43,7 +45,8 @@ const unique = join(tmpdir(), `whitewater-${process.pid}-${Math.random().toStrin
 // each call. After a crash, the output is still in the file. Under a debugger there is no file,
 // because the user must see the output at once.
 const printed = isDebugged ? '' : unique;
-// A kit for servers makes this folder and works in it. An adapter that is killed cannot remove it.
+// A kit for servers makes this folder and works in it. This process removes the folder, because a
+// killed adapter cannot.
 const scratch = `${unique}-scratch`;
 
 const [interval, grace, log, thread, program, ...parameters] = process.argv.slice(2);
@@ -67,18 +70,20 @@ process.on('SIGINT', (signal) => (ctrlC = signal));
 // writes to this process's standard input. See `Pipes.kill`.
 if (!isWindows) process.on('SIGUSR2', endAll);
 process.stdin.on('data', endAll);
-// Standard input closes when the simulator exits. So does the adapter's input.
+// When the simulator exits, this process's standard input closes, and so does the adapter's. The
+// adapter is killed if it outlasts the grace period.
 process.stdin.on('close', () => setTimeout(endAll, Number(grace)));
 
-// pipes.ts renames NODE_EXTRA_CA_CERTS so that this process starts faster. The adapter gets it
-// back.
+// pipes.ts renames NODE_EXTRA_CA_CERTS so that this process starts faster. Restore the variable for
+// the adapter.
 const { WHITEWATER_ADAPTER_CERTS: certificates, ...env } = process.env;
 if (certificates !== undefined) env.NODE_EXTRA_CA_CERTS = certificates;
 env.WHITEWATER_PRINTED = printed;
 env.WHITEWATER_SCRATCH = scratch;
-// Otherwise the kit for Python would start its program again, which a debugger would not follow.
+// Without PYTHONHASHSEED, the Python kit restarts its program to set it, and a debugger would not
+// follow that restart.
 env.PYTHONHASHSEED ??= '0';
-// Windows has no groups of processes.
+// Give the adapter its own process group, except on Windows, which has no process groups.
 const adapter = spawn(program, parameters, { stdio: [3, 1, 'pipe'], detached: !isWindows, env });
 adapter.stderr.setEncoding('utf8').on('data', recordStderr);
 adapter.once('error', ({ code, message }) => report({ error: code ?? message }));
@@ -91,7 +96,8 @@ adapter.once('close', (code, signal) => {
 
 const sameCore = new SameCore(linux(process.ppid, thread, adapter));
 if (thread !== '') {
-  // An adapter is replaced after each panic and may be short-lived, so the first checks are early.
+  // An adapter is restarted after each panic and may be short-lived, so check early whether to pin
+  // it to the simulator's core.
   for (const ms of FIRST_CORE_CHECKS_MS) setTimeout(() => sameCore.look(), ms);
   setInterval(() => sameCore.look(), CORE_CHECK_MS);
 }
@@ -111,7 +117,8 @@ setInterval(() => {
 /** @param {string} text */
 function recordStderr(text) {
   if (isDebugged) process.stderr.write(text);
-  // Drop the line that Node prints last under a debugger, so that reports quote the adapter's own.
+  // Drop the line that Node prints last under a debugger, so that reports quote the adapter's own
+  // last line.
   said += isDebugged ? text.replace('Waiting for the debugger to disconnect...\n', '') : text;
   if (said.length > 2 * STDERR_KEPT) said = said.slice(-STDERR_KEPT);
   if (log === '' && written < STDERR_LOUD && written + text.length >= STDERR_LOUD) {
@@ -164,7 +171,10 @@ function endAll() {
   }
 }
 
-/** On Windows, a script runs as a child of cmd.exe, and would survive if only cmd.exe ended. */
+/**
+ * Kills the adapter with its children. On Windows, a script runs as a child of cmd.exe, and would
+ * survive if only cmd.exe ended.
+ */
 function endTree() {
   if (adapter.pid === undefined || adapter.exitCode !== null || adapter.signalCode !== null) return;
   // Start taskkill by its full path, because Windows looks in the current folder first.
@@ -174,7 +184,8 @@ function endTree() {
 
 /** @param {object} how */
 function report(how) {
-  // Wait for a pending heartbeat: a long line is written in pieces, which must not be interleaved.
+  // Wait until the periodic status line is written: a long line is written in pieces, which must
+  // not be interleaved with another line.
   if (isWriting) return void setTimeout(report, 1, how);
   sameCore.release();
   keepPrinted();
@@ -186,7 +197,7 @@ function report(how) {
       `\0${JSON.stringify({ ...how, warning, said: last, isCut: written > STDERR_KEPT })}\0\n`,
     );
   } catch {
-    // The simulator does not read any more.
+    // The simulator has closed the pipe, so nobody is left to read how the adapter ended.
   }
   process.exit();
 }

@@ -10,7 +10,10 @@ import {
 } from '../../../sim/protocol/index.ts';
 
 const BASE64 = /^[\w+/=]*$/;
-/** The deepest nesting allowed in an answer. Serialising it again takes a stack frame per level. */
+/**
+ * The deepest nesting of JSON that an adapter's answer may have. Serialising the answer again takes
+ * a stack frame per level.
+ */
 const DEPTH_MAX = 1000;
 const QUIET_TICK: TickAnswer = { ticks: 1 };
 
@@ -72,7 +75,8 @@ function isNestedDeeperThan(value: unknown, levels: number): boolean {
 
 function parse(line: string): unknown {
   try {
-    // Some writers, such as those of .NET, begin with a byte order mark.
+    // Trim the start, because some runtimes, such as .NET, begin their output with a byte order
+    // mark.
     return JSON.parse(line.trimStart());
   } catch {
     const shown = line.length > 200 ? `${line.slice(0, 200)}…` : line;

@@ -1,7 +1,7 @@
-// Starts an adapter's guard (guard.js), with the two pipes to the adapter. Reads block, because the
-// simulator is synchronous. Named pipes are the fastest way to block, but they need the program
-// mkfifo, and only on Linux do they report end of file to every reader. Everywhere else, a relay
-// thread (relay.js) reads ordinary pipes for us.
+// Starts the process that supervises an adapter (guard.js), with the two pipes to the adapter.
+// Reads block, because the simulator is synchronous. Named pipes are the fastest way to block, but
+// they need the program mkfifo, and only on Linux do they report end of file to every reader.
+// Everywhere else, a relay thread (relay.js) reads ordinary pipes for us.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
@@ -15,19 +15,25 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
  * supervisor (guard.js) writes a status line several times a second.
  */
 const RELAY_SILENCE_MS = 60_000;
-/** Bytes that the relay may be ahead of the reader. */
+/**
+ * The relay thread (relay.js) pauses once it has read this many bytes of the adapter's output that
+ * the simulator has not taken yet.
+ */
 const UNREAD_MAX = 2 ** 20;
 /** Offsets in the array shared with relay.js: the counts of posted messages and unread bytes. */
 const [POSTED, UNREAD] = [0, 1];
 
 export interface Pipes {
-  /** Returns the count of bytes written. Errors: EAGAIN if the pipe is full, others if closed. */
+  /**
+   * Writes to the adapter's input, and returns the count of bytes written. Errors: EAGAIN if the
+   * pipe is full, and other codes if it is closed.
+   */
   write(bytes: Uint8Array, from: number, length: number): number;
-  /** Waits for bytes, and returns their number. 0 means that no more will come. */
+  /** Blocks until the adapter has output, and returns the count of bytes read: 0 at the end. */
   read(into: Uint8Array, at: number, length: number): number;
   /** Ends the adapter's standard input. */
   endInput(): void;
-  /** Makes the guard kill the adapter and report how it ended. */
+  /** Makes the supervising process (guard.js) kill the adapter and report how it ended. */
   kill(): void;
   close(): void;
 }
@@ -62,11 +68,12 @@ export function namedPipes(guardWords: readonly string[], isDebugged: boolean): 
 }
 
 /**
- * The environment of guard.js, the process that supervises the adapter. The adapter inherits it, so
- * that its kit can turn off a watchdog under a debugger.
+ * The environment of guard.js, the process that supervises the adapter. The adapter inherits
+ * WHITEWATER_DEBUGGER, so that its kit can turn off its watchdog timer under a debugger.
  */
 function guardEnvironment(isDebugged: boolean): NodeJS.ProcessEnv {
-  // Node reads extra certificates as it starts, which can triple the time for that. Only the adapter may need them.
+  // Rename NODE_EXTRA_CA_CERTS, because reading the certificates can triple Node's startup time.
+  // Only the adapter may need them.
   const { NODE_EXTRA_CA_CERTS, ...rest } = process.env;
   const WHITEWATER_DEBUGGER = isDebugged ? '1' : undefined;
   const all = { ...rest, WHITEWATER_ADAPTER_CERTS: NODE_EXTRA_CA_CERTS, WHITEWATER_DEBUGGER };

@@ -1,5 +1,6 @@
 // The connection to an adapter's process. Calls block until the adapter has answered, because the
-// simulator is synchronous. The adapter's output also carries the lines of its guard: see guard.js.
+// simulator is synchronous. The adapter's output also carries the status lines of the process that
+// supervises it: see guard.js.
 
 import { readlinkSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +18,7 @@ import { answerIn, lineOf } from './lines.ts';
 import { namedPipes, type Pipes, relayedPipes } from './pipes.ts';
 import { crashMessageIn, excerptOf } from './standard-error.ts';
 
-/** The longest answer, in bytes. */
+/** The size limit of one answer from the adapter, in bytes. */
 const ANSWER_MAX = 16 * 2 ** 20;
 /** The size of an answer, in bytes, above which the user is warned. */
 const ANSWER_LARGE = 2 ** 20;
@@ -39,7 +40,7 @@ const FIRST_ANSWER_MS = 5000;
  * supervising process (guard.js), so an adapter that answers goes on.
  */
 const ANSWER_AFTER_SIGTERM_MS = 1000;
-/** The signals that only come from outside, with their numbers. */
+/** The signals, with their numbers, that mean that the adapter was killed and did not crash. */
 const EXTERNAL_SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15 };
 const NEWLINE = 10;
 const NUL = 0;
@@ -56,7 +57,7 @@ interface AdapterExit {
   readonly error?: string;
   /** The end of the adapter's standard error. */
   readonly said: string;
-  /** Whether standard error was longer than `said`. */
+  /** Whether the start of the adapter's standard error was dropped to keep `said` short. */
   readonly isCut?: boolean;
 }
 
@@ -70,11 +71,14 @@ interface GuardNotice extends Partial<AdapterExit> {
 export interface ProcessOptions {
   /** The path of a file to which the adapter's standard error is appended. */
   readonly stderrPath?: string | undefined;
-  /** Called with the bytes of calls as they are sent. The bytes are valid only until it returns. */
+  /**
+   * Called with the encoded calls as they are sent to the adapter. The buffer is reused, so the
+   * callback must copy any bytes that it keeps.
+   */
   readonly onCalls?: ((bytes: Uint8Array, areFirst: boolean) => void) | undefined;
   /**
-   * Whether this thread may be pinned to a core. Threads and processes that it starts would inherit
-   * the pinning.
+   * Whether this thread may be pinned to one CPU core with the adapter, which speeds up calls.
+   * Threads and processes that this thread starts would inherit the pinning.
    */
   readonly sharesCore?: boolean;
   /** Whether a debugger may pause the adapter. Its standard error is then shown. */
@@ -179,7 +183,10 @@ export class AdapterProcess implements Connection {
       this.processOptions.onWarning?.(`the server is slow to simulate: ${printable(slow)}`);
   };
 
-  /** Whether the buffer holds the start of an answer. Blanks and guard lines do not count. */
+  /**
+   * Whether the buffer holds the start of an answer. White space and the status lines of guard.js
+   * do not count.
+   */
   private hasBegunLine(): boolean {
     return /^\s*[^\s\0]/.test(this.buffer.toString('utf8', 0, this.filled));
   }
@@ -194,7 +201,8 @@ export class AdapterProcess implements Connection {
   /** Sends the queued calls, and reads their answers. */
   private exchange(): void {
     if (this.unsent === '') return;
-    // Check here too: a livelock makes thousands of calls in one tick, and no answer is late.
+    // Check for a request to stop before each batch, and not only when an answer is late: a
+    // livelock makes thousands of quick calls in one tick.
     this.throwIfStopped();
     this.send(this.unsent);
     this.unsent = '';
@@ -218,14 +226,14 @@ export class AdapterProcess implements Connection {
         sent += this.pipes.write(bytes, sent, length - sent);
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw this.failure();
-        // The pipe is full.
+        // The pipe to the adapter is full, so wait a millisecond and write again.
         this.throwIfTimedOut();
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
       }
     }
   }
 
-  /** Waits for more bytes, and takes the lines that they complete. */
+  /** Blocks until the adapter has written more, and moves complete lines out of the buffer. */
   private read(): void {
     const { filled } = this;
     if (filled === this.buffer.length) this.buffer = Buffer.concat([this.buffer], 2 * filled);
@@ -251,8 +259,8 @@ export class AdapterProcess implements Connection {
       from += line.length + 1;
       if (line.trimStart() === '') continue;
       this.hasAnswered = true;
-      // Do not warn about an answer with `killStates`, the copies of a server's files that its kit
-      // makes. The warning suggests a lower log level, which would not shrink them.
+      // A large answer gets a warning that suggests a lower log level. Skip the warning if the
+      // answer has `killStates`, which are copies of a server's files and would not shrink.
       if (line.length > ANSWER_LARGE && !line.includes('"killStates":'))
         this.processOptions.onWarning?.(LARGE_ANSWER_WARNING);
       if (this.ignored > 0) this.ignored -= 1;
@@ -262,8 +270,8 @@ export class AdapterProcess implements Connection {
   }
 
   /**
-   * Handles and removes the guard's lines. They can be anywhere in the adapter's output, even
-   * inside a multi-byte character.
+   * Handles and removes the status lines of the supervising process (guard.js). They can be
+   * anywhere in the adapter's output, even inside a multi-byte character.
    */
   private takeLinesOfGuard(): void {
     for (;;) {
@@ -318,7 +326,7 @@ export class AdapterProcess implements Connection {
     return failure;
   }
 
-  /** Waits until the adapter has ended, and ends it if that takes too long. */
+  /** Waits until the adapter has ended, and kills it if that takes too long. */
   private waitForEnd(): AdapterExit {
     const since = performance.now();
     while (this.ending === null) {
@@ -340,7 +348,7 @@ function howItEnded(program: string, { code, signal, error }: AdapterExit): stri
 
 /**
  * Whether a signal from outside ended the adapter. A shell reports a signal as 128 plus its number.
- * If there is neither a status nor a signal, the guard was killed too.
+ * If there is neither a status nor a signal, the supervising process (guard.js) was killed too.
  */
 function wasKilled({ code, signal, error }: AdapterExit): boolean {
   if (typeof signal === 'string') return signal in EXTERNAL_SIGNALS;

@@ -1,5 +1,5 @@
-// A thread that talks to an adapter through ordinary pipes, while the simulator's thread blocks. See
-// pipes.ts. In JavaScript, so that it starts without a loader.
+// A thread that talks to an adapter through ordinary pipes, while the simulator's thread blocks.
+// See pipes.ts. It is plain JavaScript, so that it starts without a TypeScript loader.
 
 import { spawn } from 'node:child_process';
 import { workerData } from 'node:worker_threads';

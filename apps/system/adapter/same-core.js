@@ -7,19 +7,31 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 
-/** How often both threads must be scheduled between two checks to count as exchanging calls. */
+/**
+ * The simulator's and the adapter's threads are pinned to one core only if each was scheduled this
+ * often since the last check, which shows that they exchange calls.
+ */
 const TURNS_MIN = 100;
-/** The share of the time for which one of the two threads must run, or they are unpinned. */
+/**
+ * The simulator's and the adapter's threads stay pinned to one core only while together they run
+ * for this share of the time.
+ */
 const SHARE_MIN = 0.75;
-/** The share of one core that must be idle before the threads are pinned. */
+/**
+ * The share of one core that must be idle before the simulator and its adapter are pinned to one
+ * core.
+ */
 const IDLE_MIN = 0.25;
-/** The most checks that are skipped before the next attempt to pin the threads. */
+/**
+ * The limit of the backoff after the simulator and its adapter were unpinned from their core: the
+ * most periodic checks to skip before pinning them again.
+ */
 const PAUSE_MAX = 16;
 
 /** @typedef {{ readonly id: string, readonly ms: number, readonly turns: number }} Usage */
 
 /**
- * @typedef {object} Scheduler What is needed of the system.
+ * @typedef {object} Scheduler The operating system's means to measure and pin threads.
  * @property {() => { at: number, idle: number, core: string, simulator: Usage, adapter: readonly Usage[] }} observe
  *   The time and the idle time of all cores in milliseconds, the simulator's core, and what its
  *   thread and those of the adapter have used so far.
@@ -44,7 +56,10 @@ export class SameCore {
     this.#scheduler = scheduler;
   }
 
-  /** Pins or unpins the threads. Call it a few times a second. An error turns it off for good. */
+  /**
+   * Pins the simulator and the adapter to one core, or unpins them, by their recent CPU use. Call
+   * it a few times a second. After an error, nothing is pinned again.
+   */
   look() {
     try {
       if (--this.#pause < 0) this.#decide();
@@ -114,7 +129,8 @@ export function linux(simulator, thread, adapter) {
     const [nanoseconds, , turns] = read(`${folder}/${id}/schedstat`).split(' ').map(Number);
     return { id, ms: nanoseconds / 1e6, turns };
   };
-  // This throws once the thread has ended, when its id may belong to another thread.
+  // The core on which the simulator's thread last ran. It throws once that thread has ended, which
+  // keeps `taskset` away from another thread that has reused the id.
   const core = () =>
     read(`${own}/${thread}/stat`)
       .replace(/^.*\) /s, '')

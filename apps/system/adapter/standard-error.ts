@@ -16,8 +16,9 @@ export function crashMessageIn(said: string): string {
 }
 
 /**
- * Returns short output whole. Of long output, returns the start of the last crash, which a long
- * stack trace may follow, and the last lines.
+ * The part of an adapter's standard error that a report shows. Short output is shown whole. Long
+ * output is cut to the first lines of the last crash message with its stack trace, and the last
+ * lines.
  */
 export function excerptOf(said: string, isCut: boolean): string {
   const lines = said.trimEnd().split('\n');

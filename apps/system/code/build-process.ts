@@ -1,4 +1,5 @@
-// Runs the program of `build`, without a shell, and ends all of its processes if it is interrupted.
+// Runs the project file's `build` command without a shell, and ends all of the build's processes if
+// Whitewater is interrupted.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -12,9 +13,12 @@ import type { Host } from '../host.ts';
 
 /** Milliseconds after which a terminal shows a slow build's command, and then its output. */
 const SLOW_MS = { named: 1_000, shown: 10_000 };
-/** The most characters of output that are held back. */
+/** A build's output is buffered up to this many characters, and printed from then on. */
 const HELD_OUTPUT_MAX = 2 ** 24;
-/** Milliseconds to wait for the last output. A daemon that the build has started may keep the pipes open. */
+/**
+ * Milliseconds to wait for more output after the build has exited. A daemon that the build has
+ * started may keep the pipes open.
+ */
 const LAST_OUTPUT_MS = 200;
 
 const isWindows = process.platform === 'win32';
@@ -31,13 +35,16 @@ export interface BuildRequest {
   readonly shown: string;
   /** Flags that make the build tool print the path of each file that it reads. */
   readonly listFlags: readonly string[];
-  /** Whether a source is known to have changed. If not, a successful build prints only notes. */
+  /** Whether a source is known to have changed, so that `building: …` is printed at once. */
   readonly hasWork: boolean;
   /** Whether a preliminary build has already printed `building: …`. */
   readonly isAnnounced: boolean;
-  /** Whether another build follows at once, which prints the same notes. */
+  /**
+   * Whether a second build follows at once. The build tool's notes are then printed only for that
+   * second build.
+   */
   readonly isPreliminary?: boolean;
-  /** The path of the lock that this command holds. */
+  /** The path of the lock file that keeps other commands from building at the same time. */
   readonly lock: string;
 }
 
@@ -51,7 +58,7 @@ export interface BuildFailure {
   /** How the build failed, such as `exited with status 2`. */
   readonly how: string;
   readonly hasStarted: boolean;
-  /** Writes the output that was held back. */
+  /** Prints the build's buffered output. */
   readonly showOutput: () => void;
 }
 
@@ -63,7 +70,7 @@ export async function runBuild(
   const output = new HeldOutput(order, err);
   if (order.hasWork) output.announce();
   const guard = startGuard(order.lock);
-  // Windows has no groups of processes.
+  // Give the build its own process group, except on Windows, which has no process groups.
   const options = { cwd: folder, detached: !isWindows };
   const child = spawnForPlatform()(program, words, {
     ...options,
@@ -112,7 +119,10 @@ export async function runBuild(
   return { failure, listed };
 }
 
-/** Starts build-guard.js in a session of its own, so that Ctrl-C does not reach it. */
+/**
+ * Starts build-guard.js, which ends the build if this process is killed. It is detached, so that
+ * Ctrl-C does not reach it.
+ */
 function startGuard(lock: string): ChildProcess {
   const file = fileURLToPath(new URL('./build-guard.js', import.meta.url));
   const guard = spawn(process.execPath, [file, String(GRACE_MS), lock], {
@@ -122,7 +132,7 @@ function startGuard(lock: string): ChildProcess {
     // Clear both variables, which would only slow down the start of build-guard.js.
     env: { ...process.env, NODE_EXTRA_CA_CERTS: '', NODE_OPTIONS: '' },
   });
-  // The build also works without its guard.
+  // Ignore errors of build-guard.js, which only cleans up if this process is killed.
   guard.on('error', () => undefined).stdin.on('error', () => undefined);
   return guard;
 }
@@ -138,7 +148,7 @@ function signalAll({ pid }: ChildProcess, signal: NodeJS.Signals): void {
   try {
     if (pid !== undefined) process.kill(isWindows ? pid : -pid, signal);
   } catch {
-    // None of its processes is left.
+    // None of the build's processes is left.
   }
 }
 

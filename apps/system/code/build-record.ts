@@ -1,5 +1,5 @@
-// What the last build was made from, and the lock that lets one command build at a time. Neither
-// file stores a command to run.
+// Two files: the record of which sources the last build used, and the lock that lets one command
+// build at a time. Neither file stores a command to run.
 
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,8 +16,8 @@ const FOLDER = 'whitewater-out/.build';
 const HINT = 'Whitewater notes there what it has built; make that folder writable';
 
 /**
- * The lock's timing in milliseconds. Its holder renews it, so an old lock was left by a killed
- * process.
+ * In milliseconds: how often a waiting command tries the build lock, how often the holder renews
+ * it, and the age at which a lock counts as left behind by a killed process.
  */
 const LOCK_MS = { look: 50, renew: 1_000, abandoned: 10_000 };
 
@@ -33,8 +33,8 @@ export interface LastBuild extends LastBuildDates {
   readonly removed: readonly string[];
   readonly leftovers: readonly Leftover[];
   /**
-   * For a build that can be skipped (see `Footprint`): the files that its tool has read, and
-   * checksums of its inputs and outputs.
+   * The files that the build tool has read, and checksums of the build's inputs and outputs. They
+   * are recorded only for tsc and Maven, whose builds are skipped if nothing has changed.
    */
   readonly listed: readonly string[];
   readonly inputs?: string | undefined;

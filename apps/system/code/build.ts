@@ -1,4 +1,5 @@
-// `build` in the project file: runs before a command starts the adapter. The build tool decides what is out of date.
+// Runs the project file's `build` command before Whitewater starts the adapter. The build tool
+// decides what is out of date.
 
 import { dirname, resolve } from 'node:path';
 import { printable, type Project } from '../../../sim/view/index.ts';
@@ -35,7 +36,10 @@ import { unbuiltPackages } from './unbuilt-packages.ts';
 
 /** How many builds in a row are tried if the sources keep changing during the build. */
 const BUILDS_MAX = 3;
-/** These tools never compare the date of a generated source with that of its input. */
+/**
+ * These build tools never compare the date of a generated source with the date of its input, so a
+ * source can safely get a new date before they run.
+ */
 const SAFE_TO_TOUCH = ['go', 'cargo', 'tsc'];
 const SCRIPT_HINT = 'put the commands into a script or a Makefile, and name that';
 
@@ -60,7 +64,10 @@ export function sourcesOf(project: Project, folder: string): Checksums {
   return checksumsOf(sourcePathsOf(project, folder), folder);
 }
 
-/** The sources at one moment. */
+/**
+ * The state of the source files at one time: checksums of their contents (`files`), and their
+ * sizes, dates and inodes (`stamps`).
+ */
 interface Sources {
   readonly files: Checksums;
   readonly stamps: Checksums;
@@ -71,7 +78,7 @@ interface BuildAttempt {
   readonly failure: BuildFailure | undefined;
   readonly record: LastBuild;
   readonly after: Sources;
-  /** A checksum of all of the build's inputs, if they are known: see `Footprint`. */
+  /** A checksum of all of the build's inputs, which only tsc and Maven builds can list. */
   readonly inputs: string | undefined;
   /** The inputs that changed during the build. */
   readonly changes: readonly Change[];
@@ -120,7 +127,8 @@ class Builder {
   private sourcesIfUpToDate(): Checksums | undefined {
     const last = this.record.read();
     if (last?.succeeded !== checksumOfData(this.words)) return undefined;
-    // Shards and the test files of vitest start together, and share a build that began after they did.
+    // Reuse a build that began after this command did. Shards, and the test files of vitest, start
+    // together and so need only one build.
     const isShared = this.startedMs < last.beganMs && last.beganMs <= Date.now();
     if (!isShared && !this.isFootprintUnchanged(last)) return undefined;
     const { files, stamps } = this.sources();
@@ -219,7 +227,7 @@ class Builder {
     const stamps = this.stamps();
     const edits = changesBetween(last?.stamps ?? stamps, stamps);
     if (last?.outputs !== stateOfOutputs(footprint)) footprint?.distrustOutputs?.();
-    // Go compares contents, so dates do not matter.
+    // `go build` compares the contents of files, so their dates need no correction.
     if (this.words[0] === 'go' && this.words[1] === 'build') return { edits, isAnnounced: false };
     const files = sourcesWithMisleadingDates(stamps, last, folder);
     const haveArrived =
@@ -243,9 +251,9 @@ class Builder {
   }
 
   /**
-   * Makes a preliminary build with the true file dates, before `files` get new dates. Say that make
-   * generates raft.c from raft.y, which `sources` does not list, and that raft.y was edited. Once
-   * raft.c has a new date, make ignores that edit for good.
+   * Makes a preliminary build with the true file dates, before `files` get new dates. For example,
+   * make may generate raft.c from an edited raft.y that `sources` does not list. If raft.c got a
+   * new date first, make would never notice the edit.
    */
   private async generateSources(
     files: readonly string[],
@@ -270,7 +278,8 @@ class Builder {
       return failure;
     };
     if ((await build(false)) === undefined) return;
-    // The build may have failed on an outdated compiled file, which only a touch would rebuild.
+    // The build may have failed on an outdated compiled file, so retry with new dates on the
+    // sources.
     const failure =
       (await whileTouched(files, this.host.folder, () => build(true))) ?? (await build(true));
     if (failure !== undefined) throw this.explain(failure);
@@ -322,8 +331,8 @@ class Builder {
   }
 
   /**
-   * Only a change to a file listed in `sources` stops the command, because a build may well write
-   * into a library.
+   * Throws if a file listed in `sources` has changed during the build. Other changes are allowed,
+   * because a build may well write into a library's folder.
    */
   private throwIfSourcesChanged(changes: readonly Change[]): void {
     const { sources } = this.project;

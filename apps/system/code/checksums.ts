@@ -16,8 +16,8 @@ export interface Change {
 const CLOCK_STEP_MS = 2_000;
 
 /**
- * A cache of checksums by path. A command asks several times, and a library can have thousands of
- * files.
+ * A cache of checksums by path. One command needs them several times, and a library can have
+ * thousands of files.
  */
 const checksumCache = new Map<string, { readonly stamp: string; readonly checksum: string }>();
 
@@ -34,8 +34,8 @@ export function checksumsOf(files: readonly string[], folder: string): Checksums
 }
 
 /**
- * Like `checksumsOf`, but from metadata alone. A file's stamp also changes if the file is saved
- * with the same content, whatever date it is given.
+ * Each file's size, dates and inode as one string, by path. Unlike a checksum of the content, the
+ * string also changes if the file is saved unchanged, whatever date it is given.
  */
 export function stampsOf(files: readonly string[], folder: string): Checksums {
   return eachFile(files, folder, (_path, stats) => fullStampOf(stats));
@@ -52,7 +52,7 @@ export function changesBetween(before: Checksums, after: Checksums): Change[] {
     });
 }
 
-/** Such as `src/raft.ts has changed (and 2 more)`. Undefined without changes. */
+/** Formats changed files as `src/raft.ts has changed (and 2 more)`. Undefined without changes. */
 export function changesText(changes: readonly Change[]): string | undefined {
   const first = changes.at(0);
   const more = changes.length > 1 ? ` (and ${changes.length - 1} more)` : '';
@@ -105,7 +105,7 @@ function contentOf(path: string, stats: Stats): string {
       hash.update(piece.subarray(0, size));
     return hash.digest('hex').slice(0, 16);
   } catch {
-    // A program may be executable without being readable.
+    // Fall back on the file's metadata, because a program may be executable without being readable.
     return stampOf(stats);
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);

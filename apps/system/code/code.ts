@@ -16,18 +16,21 @@ import { namedFiles } from './named-files.ts';
 import { sourceFiles } from './sources.ts';
 
 /**
- * Identifies the code under test. It is stored in files, so it holds no command to run, and its
- * paths are only compared and shown.
+ * Checksums that identify the code under test. They are saved in files, which are not trusted, so
+ * no command is stored, and the paths are only compared and shown.
  */
 export interface Code {
   /** A checksum of the commands that build and start the adapter. */
   readonly commands: string;
   readonly files: Checksums;
-  /** The files of libraries outside the project's folder. Absent if there are none, and before 1.0.0. */
+  /**
+   * The files of libraries outside the project's folder. Absent if there are none, and in data
+   * saved before Whitewater 1.0.0.
+   */
   readonly libraries?: Checksums | undefined;
 }
 
-/** The project's `sources`, and the files of its libraries, by their paths from its folder. */
+/** The paths of the project's `sources` and of its libraries' files, relative to `folder`. */
 export function sourcePathsOf(project: Project, folder: string): string[] {
   const sources = sourceFiles(project.sources ?? [], folder);
   return [...new Set([...sources, ...librariesOf(project, sources, folder).files])];
@@ -58,7 +61,10 @@ export function codeOf(tested: TestTargetOptions, folder: string): Code {
   };
 }
 
-/** Describes the difference, such as `src/raft.ts has changed`. Undefined for the same code. */
+/**
+ * Describes how the code under test has changed, such as `src/raft.ts has changed`. Undefined for
+ * the same code.
+ */
 export function differenceOf(before: Code, after: Code): string | undefined {
   if (before.commands !== after.commands)
     return 'the command that builds or starts the adapter has changed';
@@ -68,7 +74,10 @@ export function differenceOf(before: Code, after: Code): string | undefined {
   );
 }
 
-/** The checksum ignores folders, because a library may be elsewhere on another machine. */
+/**
+ * One checksum for all files of the libraries. It ignores their folders, because a library may be
+ * elsewhere on another machine.
+ */
 export function checksumOfLibraries(libraries: Checksums): string {
   const named = Object.entries(libraries).map(([file, sum]) => `${posix.basename(file)} ${sum}`);
   return checksumOfData(named.sort());

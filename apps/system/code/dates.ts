@@ -5,24 +5,31 @@ import { utimesSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { changesBetween, type Checksums, statsOf } from './checksums.ts';
 
-/** Node sets times in whole microseconds. */
+/** The step between the dates of two touched files. Node sets file times in whole microseconds. */
 const STEP_SECONDS = 2e-6;
 
 export interface LastBuildDates {
-  /** The metadata of each source file when the last build began: see `stampsOf`. */
+  /**
+   * The size, dates and inode of each source file when the last build began, as one string per
+   * file.
+   */
   readonly stamps: Checksums;
   /** When the last build ended. Absent if the command was killed. */
   readonly endedMs?: number | undefined;
 }
 
-/** The sources whose dates could hide a change. `stamps` are the sources' current stamps. */
+/**
+ * The source files that a build tool might not rebuild, because their dates do not show a change
+ * since the last build. `stamps` has the current metadata of all source files.
+ */
 export function sourcesWithMisleadingDates(
   stamps: Checksums,
   last: LastBuildDates | undefined,
   folder: string,
 ): string[] {
   const changes = last && changesBetween(last.stamps, stamps);
-  // Without a record, any source may have changed. A removed source has no date to show it.
+  // Return all sources if the last build is unknown, since any may have changed, or if a source was
+  // removed, since no file's date shows a removal.
   if (changes === undefined || changes.some(({ how }) => how === 'was removed'))
     return Object.keys(stamps);
   return changes
@@ -40,8 +47,9 @@ export function hasArrivedSince(last: LastBuildDates | undefined, path: string):
 }
 
 /**
- * Like `touch`, but dates each file by its ctime, the time at which it arrived. That date cannot
- * hide a later edit of an input from which the file is generated.
+ * Sets each file's date to its ctime, the time at which it was written, moved or copied here.
+ * Unlike the current time, that date cannot hide a later edit of an input from which the file is
+ * generated. Returns the files whose date could not be set.
  */
 export function dateByArrival(files: readonly string[], folder: string): string[] {
   return inWrittenOrder(files, folder).filter((file) => {

@@ -1,21 +1,24 @@
-// A footprint lists all inputs and outputs of a build. Only a build with a footprint may be
-// skipped. That pays for tsc and Maven, which need seconds to find that nothing has changed.
+// Describes all inputs and outputs of a build (its "footprint"), so that the build can be skipped
+// if none has changed. That saves time with tsc and Maven, which need seconds to find that out.
 
 import { checksumOfData, stampsOf } from './checksums.ts';
 
 export interface Footprint {
-  /** Added to the command, so that the tool prints the path of each file that it reads. */
+  /**
+   * Flags to add to the build command, so that the build tool prints the path of each file that it
+   * reads.
+   */
   readonly listFlags: readonly string[];
   /**
-   * The build's inputs, given the paths that the tool printed for `listFlags`. Undefined if some
-   * input cannot be known.
+   * The build's inputs, given the paths of the files that the build tool says it has read.
+   * Undefined if some input cannot be known.
    */
   inputs(listed: readonly string[]): BuildInputs | undefined;
   /** The absolute paths of the build's outputs. */
   outputs(): string[];
   /**
-   * Makes the tool rebuild its outputs. Called before a build if something else has changed them,
-   * for a tool that would not notice.
+   * Forces the next build to rewrite its outputs. Called if something else has changed the output
+   * files, which an incremental build would not notice.
    */
   distrustOutputs?(): void;
 }
@@ -23,9 +26,9 @@ export interface Footprint {
 export interface BuildInputs {
   /** The absolute paths of the input files, including missing files that the build would read. */
   readonly files: readonly string[];
-  /** Further files, which the build itself may download. */
+  /** Further input files, such as dependencies, which the build itself may download. */
   readonly fetched?: readonly string[];
-  /** The names of environment variables. */
+  /** The names of the environment variables that affect the build. */
   readonly variables: readonly string[];
 }
 

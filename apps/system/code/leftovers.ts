@@ -14,7 +14,10 @@ export interface Leftover {
   readonly product: string;
 }
 
-/** Files that are named after a removed source, and older than the build that began at `beganMs`. */
+/**
+ * The compiled files that are named after a removed source, and are older than the build that began
+ * at `beganMs`.
+ */
 export function leftoversOf(
   removed: readonly string[],
   sources: readonly string[],

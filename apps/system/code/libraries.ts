@@ -12,7 +12,7 @@ import { exclusionsIn, SKIPPED_FOLDERS } from './sources.ts';
 import { foldersUp, isWithin } from './tree.ts';
 
 export interface Libraries {
-  /** The absolute paths that the manifests name. */
+  /** The absolute path of each library, as a manifest such as go.mod names it. */
   readonly roots: readonly string[];
   /** The libraries' files, relative to the project's folder. */
   readonly files: readonly string[];
@@ -21,8 +21,8 @@ export interface Libraries {
 }
 
 /**
- * Finds the project's libraries, and theirs in turn. `sources` are the files that the project's
- * `sources` match.
+ * Finds the libraries outside the project's folder on which the project depends, directly or
+ * indirectly. `sources` are the paths of the project's own source files.
  */
 export function librariesOf(
   project: Project | undefined,
@@ -50,7 +50,7 @@ export function librariesOf(
   return { roots: found.map(({ root }) => root), files, unplaced };
 }
 
-/** The paths at which the project may have a manifest. */
+/** The paths at which the project may have a manifest, such as go.mod or Cargo.toml. */
 function firstManifests(
   project: Project | undefined,
   sources: readonly string[],
@@ -94,8 +94,8 @@ function filesOf(
     ...skipped,
     ...SKIPPED_FOLDERS.map((name) => `**/${name}`),
     ...(isWithin(cwd, folder) ? [escapePath(fromThere('.'))] : []),
-    // Apply the project's exclusions only inside its own folder. A pattern that excludes `dist`
-    // means the project's output, whereas a library's `dist` may be what the adapter loads.
+    // The `!` patterns of `sources` are relative to the project's folder. So `!dist` excludes only
+    // the project's output, and not a library's `dist`, which the adapter may load.
     ...excluded.map((one) => fromThere(one) || '**').filter((one) => !one.startsWith('..')),
   ];
   const patterns = isFolder

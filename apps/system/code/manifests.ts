@@ -1,4 +1,4 @@
-// How each language's manifest names code by its path.
+// How each language's manifest, such as go.mod or Cargo.toml, refers to a library by its path.
 
 import { artifactsIn, elementsOf, localRepository, pomAt, SOURCE_ROOTS } from './pom.ts';
 import { capturesOf, textOf } from './tree.ts';
@@ -9,7 +9,10 @@ export interface Manifest {
   readonly code: string;
   /** Globs for the files and folders that are not part of a library. */
   readonly skipped: readonly string[];
-  /** Words that may be paths from the manifest's folder. Only those that exist count. */
+  /**
+   * The words in a manifest that may be paths of libraries, relative to the manifest's folder. The
+   * caller drops paths that do not exist.
+   */
   paths(file: string): string[];
   /** The names of local libraries whose sources we cannot locate, though the build tool may. */
   unplaced?(file: string): string[];

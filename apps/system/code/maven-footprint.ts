@@ -1,4 +1,5 @@
-// The footprint of `mvn package`, for one module that uses only the plugins of the Java template.
+// Lists the inputs and outputs of `mvn package`, so that the build can be skipped if none has
+// changed. It handles only a single module that uses no plugins beyond the Java template's.
 
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -18,7 +19,10 @@ import { filesAt, foldersUp, isWithin, textOf } from './tree.ts';
 
 const COMMAND = /^mvn(?: -[qBo]| -DskipTests| -P ?[\w,-]+| -f \S+)* package$/;
 const PLUGIN = /^maven-(resources|compiler|surefire|jar|shade)-plugin$/;
-/** If a pom matches any of these patterns, it alone does not say what the build reads or writes. */
+/**
+ * If a pom matches any of these patterns, the pom alone does not say what the build reads or
+ * writes.
+ */
 const UNPREDICTABLE_POM_PATTERNS = [
   /<(parent|modules|extensions|activation|filtering|annotationProcessor\w*|output\w+)>/,
   /<version>\s*([[(]|LATEST|RELEASE)/,
@@ -26,7 +30,7 @@ const UNPREDICTABLE_POM_PATTERNS = [
 ];
 /** Matches the metadata of a remote snapshot, which Maven checks for updates every day. */
 const REMOTE_SNAPSHOT = /-SNAPSHOT[\\/]maven-metadata-(?!local\.)/;
-/** Options with which the local repository may be elsewhere. */
+/** Matches the options that may move Maven's local repository, such as another settings file. */
 const OTHER_SETTINGS = /(^|[\s,"'])(-g?s\b|--\S*settings|-Duser\.home)|MAVEN_.*repo\.local/;
 const VARIABLES = ['JAVA_HOME', 'JAVA_TOOL_OPTIONS', 'MAVEN_ARGS', 'MAVEN_OPTS'];
 

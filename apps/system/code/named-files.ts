@@ -1,4 +1,5 @@
-// The files that the command of an adapter names. Without `sources`, nothing else is known of its code.
+// Finds the files that an adapter's command names. If the project file lists no `sources`, these
+// files are the only known code of the adapter.
 
 import { delimiter, resolve } from 'node:path';
 import { wordsOf } from '../adapter/command.ts';

@@ -1,4 +1,4 @@
-// What a pom.xml names: paths, and artifacts in Maven's local repository.
+// Reads from a pom.xml the paths that it names, and its dependencies in Maven's local repository.
 
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -6,15 +6,15 @@ import { join, resolve } from 'node:path';
 import { programOnPath } from './named-files.ts';
 import { capturesOf, textOf } from './tree.ts';
 
-/** The elements that name a folder of sources or resources. */
+/** The elements of a pom.xml that name a folder of sources or resources, separated by `|`. */
 export const SOURCE_ROOTS = 'root|compileSourceRoot|sourceDirectory|directory';
 
 export interface Artifact {
-  /** `GROUP:ARTIFACT`. */
+  /** The Maven coordinates without a version: `GROUP:ARTIFACT`. */
   readonly name: string;
   /** The artifact's folder in the local repository, which holds all of its versions. */
   readonly folder: string;
-  /** Whether `mvn install` has put a version there. */
+  /** Whether `mvn install` has put a version of the artifact into the local repository. */
   readonly isInstalled: boolean;
 }
 
@@ -34,14 +34,17 @@ export function elementsOf(xml: string, names: string): string[] {
   return capturesOf(xml, element).map((text) => text.trim());
 }
 
-/** Every word that could be a path from the pom's folder. */
+/** Every word in a pom.xml that could be a path relative to the pom's folder. */
 export function pathsIn(pom: string): string[] {
   const texts = capturesOf(withoutElements(pom, 'groupId|artifactId|finalName'), />([^<]+)</g);
   const words = texts.flatMap((text) => [text.trim(), ...text.split(/[\s=:;,@]+/)]);
   return [...new Set(words)].filter((word) => /\w|\.\./.test(word));
 }
 
-/** The dependencies that can end up in a program, and the poms that choose their versions. */
+/**
+ * A pom's dependencies, without those for tests, and the parent and imported poms that choose their
+ * versions.
+ */
 export function artifactsIn(pom: string, repository: string, ownGroup = ''): Artifact[] {
   const used = withoutElements(pom, 'dependencyManagement|build|reporting');
   const imported = elementsOf(pom, 'dependency').filter((one) => one.includes('>import<'));

@@ -8,7 +8,10 @@ import { mistakeAt, PROJECT_FILE } from '../project-file.ts';
 
 type Sources = NonNullable<Project['sources']>;
 
-/** Folders that are skipped unless a pattern names them. Hidden folders are skipped likewise. */
+/**
+ * Folders that the search for source files skips, unless a glob in `sources` names them. Hidden
+ * folders are skipped likewise.
+ */
 export const SKIPPED_FOLDERS = [
   'node_modules',
   '__pycache__',
@@ -16,7 +19,10 @@ export const SKIPPED_FOLDERS = [
   'whitewater-pages',
 ];
 
-/** The matching files, relative to `folder`. A pattern that begins with `!` excludes files. */
+/**
+ * The files that the globs of `sources` match, relative to `folder`. A glob that begins with `!`
+ * excludes files.
+ */
 export function sourceFiles(sources: Sources, folder: string): string[] {
   const excluded = exclusionsIn(sources);
   return [
@@ -27,8 +33,8 @@ export function sourceFiles(sources: Sources, folder: string): string[] {
 }
 
 /**
- * Checks the patterns of `sources`. Errors: a `UsageError` for a pattern that matches nothing,
- * since the edits that it is meant for would go unnoticed.
+ * Checks the globs of `sources`. Errors: a `UsageError` for a glob that matches nothing, because
+ * changes to the intended files would go unnoticed.
  */
 export function checkSources(sources: Sources, folder: string): void {
   const [included, excluded] = [inclusionsIn(sources), exclusionsIn(sources)];
@@ -66,7 +72,7 @@ function hintFor(pattern: string, folder: string): string {
     : `did you mean ${JSON.stringify(meant)}?`;
 }
 
-/** Corrections of a pattern that matches nothing, the likeliest first. */
+/** Suggested corrections of a glob that matches no file, the likeliest first. */
 function patternCorrectionsOf(typed: string, folder: string): string[] {
   const pattern = withSimilarExistingNames(
     typed.trim().replaceAll('\\', '/').replace(/^\/+/, ''),

@@ -21,7 +21,7 @@ export function filesAt(path: string): string[] {
   return globSync('**', { cwd: path, absolute: true, dot: true, ignore });
 }
 
-/** A folder and all above it, the nearest first. */
+/** A folder and all its ancestors, the nearest first. */
 export function foldersUp(folder: string): string[] {
   return dirname(folder) === folder ? [folder] : [folder, ...foldersUp(dirname(folder))];
 }

@@ -1,4 +1,6 @@
-// The footprint of `npm run SCRIPT`, if that script is only tsc, which then lists its own inputs.
+// Lists the inputs and outputs of `npm run SCRIPT`, so that the build can be skipped if none has
+// changed. It handles only a script that just runs tsc, because tsc can list the files that it
+// reads.
 
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -13,7 +15,7 @@ const SCRIPT = /(\.d)?\.[cm]?[jt]sx?$/;
 const RESOLUTION_FILES = ['package.json', '.npmrc', 'node_modules/.package-lock.json'];
 
 interface Config {
-  /** The tsconfig.json, and those that it extends. All paths are absolute. */
+  /** The path of tsconfig.json, and of each file that it extends. All paths are absolute. */
   readonly files: readonly string[];
   readonly include: readonly string[] | undefined;
   readonly outDir: string | undefined;
@@ -85,14 +87,15 @@ function configAt(path: string): Config {
   };
 }
 
-/** tsconfig.json may have comments, and commas at the end of a list. */
+/** Reads a JSON file that may have comments and trailing commas, as tsconfig.json may. */
 function jsonAt(path: string): unknown {
   const bare = textOf(path).replace(/("(?:\\.|[^"\\])*")|\/\/.*|\/\*[^]*?\*\//g, '$1');
   return JSON.parse(bare.replace(/,(?=\s*[\]}])/g, ''));
 }
 
 /**
- * The files that `include` matches now. They cover new files, which the last build did not list.
+ * The files that the `include` of a tsconfig.json matches now. Unlike the last build's list of
+ * inputs, this finds new files.
  */
 function includedBy({ files, include }: Config, outDir: string): string[] {
   const cwd = dirname(files[0]);

@@ -1,5 +1,5 @@
-// A linked npm package can have a build of its own, which the project's build does not run. The adapter
-// then loads the package's old `dist`, however often the project is built.
+// A linked npm package can have a build of its own, which the project's build does not run. The
+// adapter then loads the package's old `dist`, however often the project is built.
 
 import { realpathSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
@@ -17,7 +17,9 @@ const NOT_COMPILED = [
   '**/{test,tests,__tests__,examples}',
 ];
 
-/** A warning for each linked package that has a source which is newer than all its compiled files. */
+/**
+ * A warning for each linked package that has a source which is newer than all its compiled files.
+ */
 export function unbuiltPackages(folder: string): string[] {
   const project = realpathSync(folder);
   const shown = (path: string): string => withSlashes(relative(project, path));
@@ -32,7 +34,10 @@ export function unbuiltPackages(folder: string): string[] {
   });
 }
 
-/** `file:`, `link:`, workspaces and `npm link` all leave a link that leads out of node_modules. */
+/**
+ * The folders of a package's linked dependencies. `file:`, `link:`, workspaces and `npm link` all
+ * leave a symbolic link that leads out of node_modules.
+ */
 function linkedPackages(root: string): string[] {
   const { dependencies, devDependencies } = manifestIn(root);
   const names = Object.keys({ ...(dependencies as object), ...(devDependencies as object) });
@@ -86,7 +91,7 @@ function manifestIn(root: string): Record<string, unknown> {
   try {
     return { ...(JSON.parse(textOf(join(root, 'package.json'))) as object) };
   } catch {
-    // The file is missing, or npm and Node will say what is wrong with it.
+    // package.json is missing or invalid. If it is invalid, npm and Node will say so.
     return {};
   }
 }

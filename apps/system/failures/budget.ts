@@ -1,12 +1,15 @@
-// The budgets of the searches that must all pass before a bug is called fixed. Each search ends
-// when it reaches its limit of runs or its limit of ticks.
+// Before a bug is called fixed, three searches try to reproduce it: with an added fault, with
+// changed scenarios, and with random runs. Each search ends at its limit of runs or of ticks.
 
 export interface Budget {
   runs: number;
   ticks: number;
 }
 
-/** Mutable, so that tests can lower the budgets. */
+/**
+ * The limits of the searches that try to reproduce a bug before it is called fixed. They are
+ * mutable, so that tests can lower them.
+ */
 export const BUDGETS: Record<'faults' | 'edits' | 'related', Budget> = {
   faults: { runs: 300, ticks: 100_000 },
   edits: { runs: 400, ticks: 100_000 },

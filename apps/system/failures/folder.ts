@@ -1,4 +1,5 @@
-// A folder of saved failures. Every file is written whole and in one step, and no scenario is saved that does not parse.
+// A folder of saved failures. Every file is written whole and in one step, and no scenario is saved
+// that does not parse.
 
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -14,9 +15,9 @@ import { brokenSeal, isSealed, sealed } from '../files/seal.ts';
 const RECORDED_RUN = '.plan.raft';
 const SCENARIO = '.raft';
 
-/** The two files of a bug. */
+/** The names of the two files in which a bug is saved: its recorded run and its shrunk scenario. */
 export interface BugFiles {
-  /** The whole recorded run. */
+  /** The name of the file with the whole recorded run. */
   readonly plan: string;
   readonly shrunk: string;
 }
@@ -36,8 +37,8 @@ export function isRecordedRun(file: string): boolean {
 }
 
 /**
- * Whether a saved failure is as Whitewater wrote it. A file from before 1.2.0 has no fingerprint,
- * only a seal, which covers the statements.
+ * Whether a saved failure is unedited, judged by its checksum comment. In a file from before 1.2.0,
+ * the checksum covers only the statements, and not the comments.
  */
 function isUneditedFailure(path: string): boolean {
   const read = readText(path, path);
@@ -58,7 +59,8 @@ export class FailureFolder {
   private readonly hint: string | undefined;
 
   /**
-   * `shown` is relative to `current`. `hint` tells the user what to do if the folder is unusable.
+   * `shown` is the folder's path, relative to the current folder `current`. `hint` tells the user
+   * what to do if the folder is unusable.
    */
   constructor(shown: string, current: string, hint?: string) {
     this.shown = shown;
@@ -87,8 +89,8 @@ export class FailureFolder {
   }
 
   /**
-   * Seals and writes a scenario. If the name is taken or the text does not parse, writes nothing
-   * and returns the reason.
+   * Adds checksum comments to a scenario, and writes it. If the user has edited a file of that
+   * name, or the text does not parse, writes nothing and returns the reason.
    */
   save(name: string, text: string): string | undefined {
     if (!this.isFree(name)) return `${this.shownFile(name)} was edited, so it was not replaced`;

@@ -1,5 +1,6 @@
-// A step before a bug is called fixed: its scenarios are repeated with one more fault. A first attempt at a fix
-// often covers just the path that a scenario takes, and a crash or a lost message next to that path still finds the bug.
+// Before a bug is called fixed, its scenarios are rerun many times, each time with one fault added.
+// A first attempt at a fix often covers just the path that a scenario takes, and an added crash or
+// lost message still triggers the bug.
 
 import type { RunOptions, TestCase, TestResult } from '../../../dsl/index.ts';
 import type { FaultSurvey, Variants } from '../../../fuzz/index.ts';
@@ -34,14 +35,15 @@ type CompletedSurvey = Exclude<FaultSurvey, { outcome: 'skipped' }>;
 const RECOVERY_STATEMENTS = 'calm\ntick 3 timeouts\n';
 
 /**
- * A moment is a point in a test at which a fault can be added. At roughly this many of the rarest
- * moments, every kind of fault is tried.
+ * An added fault is tried at the rarest points of a test first. At roughly this many of those
+ * points, every kind of fault is tried.
  */
 const FULLY_TRIED_MOMENTS = 10;
 
 /**
- * Reruns the scenarios with one added fault each. `checked` counts the runs that have passed so
- * far. An inconclusive run does not end the search, because a later run may show the bug itself.
+ * Reruns a bug's scenarios with one added fault per run, to see whether the bug is really fixed.
+ * `checked` counts the runs that earlier rechecks have passed. An inconclusive run does not end the
+ * search, because a later run may reproduce the bug.
  */
 export async function withOneMoreFault<Scenario>(
   search: FaultSearch<Scenario>,
@@ -65,8 +67,8 @@ export async function withOneMoreFault<Scenario>(
     const variant = { text, fault: fault ?? '' };
     const run = async (impatient: boolean) =>
       (await runText(text, { known: options.known, staysInModel, impatient }, search)).result;
-    // Stalls from other bugs would use up the budget, so a run first gets little time to recover.
-    // Only a relevant failure is repeated with the full time.
+    // Stalls from other bugs would use up the budget, so the cluster first gets little time to
+    // recover. The run is repeated with the full time, unless it passes or fails by another bug.
     const quick = await run(true);
     const counts =
       quick.failure !== undefined &&
@@ -95,9 +97,9 @@ export async function withOneMoreFault<Scenario>(
 }
 
 /**
- * Chooses as many of the runs with one added fault as fit the budget, and returns their indexes.
- * Trying all faults at the rarest points of a test would leave out most other points, so the later
- * a point is in that order, the fewer of its faults are tried.
+ * Chooses which runs with an added fault to make within the budget, and returns their indexes. The
+ * runs are grouped by the point in the test where the fault hits, rarest point first. Later points
+ * get fewer faults, because trying all faults at the first points would use up the budget.
  */
 function variantsWithinBudget(variants: Variants): number[] {
   const { runs } = BUDGETS.faults;
@@ -105,7 +107,7 @@ function variantsWithinBudget(variants: Variants): number[] {
   for (let [moment, first] = [0, 0]; first < variants.length && moment < runs; moment += 1) {
     let count = 1;
     while (!variants.at(first + count - 1).endsMoment) count += 1;
-    // Rotate the faults, so that each moment begins with a different kind.
+    // Rotate the faults, so that each point in the test gets a different kind of fault first.
     for (let turn = 0; turn < count; turn += 1)
       ranked.push({
         at: first + ((moment + turn) % count),
@@ -119,7 +121,10 @@ function variantsWithinBudget(variants: Variants): number[] {
     .map(({ at }) => at);
 }
 
-/** Finds the moments at which a fault can be added: in the test, and in a recovery after it. */
+/**
+ * Finds the points at which a fault can be added: during the test, and while the cluster recovers
+ * after it.
+ */
 async function surveysOf<Scenario>(
   { test, options }: ScenarioTest<Scenario>,
   search: FaultSearch<Scenario>,
@@ -135,7 +140,8 @@ async function surveysOf<Scenario>(
 function momentsFrom(survey: FaultSurvey, tick: number): CompletedSurvey[] {
   if (survey.outcome === 'skipped') return [];
   const moments = survey.moments.filter(({ faults }) => faults[0][0].point.tick >= tick);
-  // A test that fails by another bug still has moments that are worth trying.
+  // Mark the test as passed even if another bug fails it, since faults are still worth adding to
+  // it.
   return [{ ...survey, outcome: 'passed', moments }];
 }
 
@@ -158,8 +164,8 @@ export async function runText<Scenario>(
   const test = testIn(text, modules);
   const run = new modules.TestRun(test, { ...options, raft: modules.raft });
   const result = await runToEnd(run, signal, {});
-  // Ctrl-C also ends the adapter, which is not a finding. Yield twice, because the first turn of
-  // the event loop may end before signals are read.
+  // Ctrl-C also ends the adapter, which must not count as a failure. Yield twice, because the first
+  // turn of the event loop may end before signals are read.
   await yieldToEventLoop();
   await yieldToEventLoop();
   return { test, run, result };

@@ -1,6 +1,6 @@
-// The last step before a bug is called fixed. A partial fix often leaves a path open that needs
-// another operation, role or setting. So the bug's scenarios are edited, and then continued or
-// replaced by random runs with related faults. These derived scenarios are called neighbours.
+// The last check before a bug is called fixed. A partial fix often misses a path that needs another
+// operation, role or setting. So the bug's scenarios are mutated, and then continued or replaced by
+// random runs with similar faults. These derived scenarios are called neighbours.
 
 import type { NeighbourScenario } from '../../../fuzz/index.ts';
 import type { Variation } from '../../../sim/index.ts';
@@ -11,8 +11,9 @@ import { isKilled, whyNoAnswer } from './recheck-run.ts';
 import { type RecheckCounts, INTERRUPTED, type Recheck } from './recheck.ts';
 
 /**
- * Runs edited scenarios, and then related random runs. `checked` counts the runs that have passed
- * so far. An inconclusive run does not end the search, because a later run may show the bug itself.
+ * Tries to reproduce a bug with mutations of its scenarios, and then with random runs that have
+ * similar faults. `checked` counts the runs that earlier rechecks have passed. An inconclusive run
+ * does not end the search, because a later run may reproduce the bug.
  */
 export async function recheckWithSimilarScenarios<Scenario>(
   search: FaultSearch<Scenario>,
@@ -62,9 +63,9 @@ export async function recheckWithSimilarScenarios<Scenario>(
 }
 
 /**
- * Runs an edited scenario or a related random run, and says whether it shows the bug. Stalls from
- * other bugs would use up the budget, so only a relevant failure is repeated with the full time to
- * recover.
+ * Runs a mutated scenario or a random run, and says whether it reproduces the bug. Stalls from
+ * other bugs would use up the budget, so the cluster first gets little time to recover. Only a run
+ * that may show this bug is repeated with the full time.
  */
 async function runSimilarScenario<Scenario>(
   { script: { place, staysInModel }, what, text }: NeighbourScenario,

@@ -4,7 +4,7 @@
 
 import { functionOfPausePoint, type PausePoint } from '../../../sim/index.ts';
 
-/** Moves a scenario's pauses from one pause point to another. */
+/** A change to a scenario: it pauses goroutines at the code location `to` instead of `from`. */
 export interface PauseMove {
   readonly from: string;
   readonly to: string;
@@ -12,12 +12,14 @@ export interface PauseMove {
 
 const PAUSE = /(\bgoroutines? at ")([^"]+)/g;
 
-/** The places at which a scenario pauses goroutines. */
+/** The names of the code locations at which a scenario pauses goroutines. */
 export function pausePointsIn(text: string): string[] {
   return [...new Set([...text.matchAll(PAUSE)].map(([, , place]) => place))];
 }
 
-/** Every move from one of the scenario's pause points to another in the same function. */
+/**
+ * Every way to move one of a scenario's goroutine pauses to another location in the same function.
+ */
 export function pauseMovesIn(text: string, places: readonly PausePoint[]): PauseMove[] {
   return pausePointsIn(text).flatMap((from) =>
     places

@@ -24,8 +24,8 @@ export function isCommonCause(count: number, total: number, raft: 'built-in' | '
 }
 
 /**
- * Groups bugs by name into families. Each family is sorted worst first, and the families are sorted
- * by their worst bugs.
+ * Groups the bugs for which `nameOf` returns the same name. Each group is sorted worst first, and
+ * the groups are sorted by their worst bugs.
  */
 export function familiesOf<Bug>(
   bugs: readonly Bug[],
@@ -36,7 +36,7 @@ export function familiesOf<Bug>(
   return partitioned(worstFirst, nameOf);
 }
 
-/** A comparator that sorts the worst symptom first. */
+/** A comparator that sorts the most severe failure first. */
 export function bySeverity(one: Symptom, other: Symptom): number {
   const [ours, theirs] = [one, other].map(ranksOf);
   return ours.map((rank, at) => rank - theirs[at]).find((difference) => difference !== 0) ?? 0;
@@ -54,14 +54,14 @@ function ranksOf(symptom: Symptom): readonly number[] {
 }
 
 /**
- * Whether the bug needs an invalid request, which a host could reject. Such a bug is reported last,
- * and is never grouped with other bugs.
+ * Whether the bug occurs only after an invalid request, which the application around the library
+ * could reject. Such a bug is reported last, and is never grouped with other bugs.
  */
 export function needsInvalidRequest({ finding }: Symptom): boolean {
   return finding !== undefined && followsInvalidRequest(finding);
 }
 
-/** Options of `cluster of`, such as `leaseReads on`. */
+/** The options of `cluster of`, such as `leaseReads on`, that a shrunk scenario needs to fail. */
 export interface ClusterOptionNeeds {
   /** The test passes if any one of these options is removed. */
   readonly needed: readonly string[];

@@ -16,21 +16,21 @@ import {
 export type RuleId = Pick<Finding, 'property' | 'rule'>;
 
 /**
- * What decides which rules can fail a run. `failOn` and `waive` come from the command, or else from
- * the scenario.
+ * The settings that decide which rules can fail a run. `failOn` and `waive` come from the command
+ * line, or else from the scenario.
  */
 export interface RuleSettings extends Strictness {
-  /** Absent for the built-in Raft. */
+  /** The library under test. Absent for the built-in Raft. */
   readonly implementation?: Implementation | undefined;
 }
 
-/** Why a run says nothing about a bug. */
+/** Why a run that did not reproduce a bug is still no evidence that the bug is fixed. */
 export interface RecheckObstacle {
   readonly reason: string;
   /**
-   * `no-answer`: the adapter did not answer, and other seeds would do no better. `ended-early`:
-   * this run did not get far enough, but another may. `not-silent`: the bug's rule was violated,
-   * though not as in this bug.
+   * `no-answer`: the run gave no usable result, as after a timeout, and other seeds would do no
+   * better. `ended-early`: this run did not get far enough, but another seed may. `not-silent`: the
+   * bug's rule was violated, but with another signature or only as a warning.
    */
   readonly kind: 'no-answer' | 'ended-early' | 'not-silent';
 }
@@ -69,7 +69,7 @@ export function obstacleIn(result: TestResult, id: RuleId): RecheckObstacle | un
   return early === undefined ? undefined : { kind: 'ended-early', reason: early };
 }
 
-/** Whether the adapter was killed from outside, which shows as a crash without a finding. */
+/** Whether the adapter was killed from outside, which shows as a violation that names no rule. */
 export function isKilled({ verdict, failure }: TestResult): boolean {
   return verdict === 'violated' && failure?.finding === undefined;
 }

@@ -27,35 +27,40 @@ export interface ReproducingRun<Scenario> {
   readonly result: TestResult;
   /** The seed that showed the bug, if that was not the scenario's own. */
   readonly seed?: string;
-  /** Present if the bug showed only with one more fault, an edit or random faults. */
+  /**
+   * The changed scenario, if the bug showed only after a fault was added or the scenario was
+   * mutated.
+   */
   readonly variant?: FaultedRun;
 }
 
-/** A variant of a scenario: with one more fault, with an edit, or with related random faults. */
+/**
+ * A scenario that was changed to reproduce a bug: by an added fault, a mutation or random faults.
+ */
 export interface FaultedRun {
   /** What was changed, such as "`crash 2 for 3` in tick 83". */
   readonly fault: string;
-  /** The variant, as the text of a scenario file. */
+  /** The changed scenario, as the text of a `.raft` file. */
   readonly text: string;
 }
 
-/** Counts of the runs that did not show a bug. */
+/** How many runs of each kind tried to reproduce a bug, and did not. */
 export interface RecheckCounts {
   readonly scenarios: number;
   /** On how many seeds each scenario ran. */
   readonly seeds: number;
   /**
    * How many runs with one added fault missed the bug, apart from those that another bug has ended.
-   * Absent if such runs cannot show the bug.
+   * Absent if such runs were not tried.
    */
   readonly faults?: number;
   /**
-   * How many edited scenarios, and random runs with related faults, have passed. Only for an entry
-   * in a list of known bugs.
+   * How many mutated scenarios (`edits`), and random runs with similar faults (`related`), have
+   * passed. These runs are made only for a known bug.
    */
   readonly edits?: number;
   readonly related?: number;
-  /** How many random runs missed the bug, if the answer relies on them. */
+  /** How many random runs missed the bug, if the verdict relies on random runs. */
   readonly runs?: number;
 }
 
@@ -64,13 +69,14 @@ interface Inconclusive<Scenario> {
   readonly reason: string;
   /** What the user can run to learn more. Absent if no scenario can be run. */
   readonly next?: NextStep<Scenario> | undefined;
-  /** Present if all that is missing is a long enough fuzz session. */
+  /** Set if only a longer fuzz session is still needed to decide whether the bug is fixed. */
   readonly needsSearch?: true;
 }
 
 /**
- * What the user can run to learn more: a longer fuzz session, a run that has yet to be saved, or a
- * scenario with all checks on, with one more fault, or with its trace.
+ * What the user can run to decide whether a bug is fixed: a longer fuzz session, a derived scenario
+ * that has yet to be saved, or the bug's scenario with all checks on, with added faults, or with
+ * its trace.
  */
 export type NextStep<Scenario> =
   | { readonly kind: 'search'; readonly search: string; readonly runs: number }
@@ -94,8 +100,9 @@ export interface Rate {
 }
 
 /**
- * The random runs that can show that a bug is gone: how many this command has made, the bug's rate
- * in earlier fuzz sessions, and the arguments for more (`words`), such as `fuzz --edition 0.8`.
+ * What fuzzing says about whether a bug is gone: how many random runs this command has made, the
+ * bug's rate in earlier fuzz sessions, and the arguments of a command that makes more runs
+ * (`words`), such as `fuzz --edition 0.8`.
  */
 export interface RandomRunEvidence {
   readonly runs: number;
@@ -103,11 +110,14 @@ export interface RandomRunEvidence {
   readonly words?: string | undefined;
 }
 
-/** A bug to recheck, and the means to run its scenarios. `Scenario` is whatever `run` takes. */
+/**
+ * A bug that may have been fixed, with the callbacks that run its scenarios. `Scenario` is the
+ * caller's way to refer to a scenario.
+ */
 export interface BugToRecheck<Scenario> {
   /** The rule that the bug violated. A failed statement has the property `statement`. */
   readonly rule: RuleId;
-  /** What decides whether that rule is on in these runs. */
+  /** The settings that decide whether the bug's rule can fail these runs, such as waivers. */
   readonly checks: RuleSettings;
   readonly scenarios: readonly Scenario[];
   /** The random run in which the bug was found. It is rerun on its own seed only. */
@@ -116,12 +126,13 @@ export interface BugToRecheck<Scenario> {
   needsSeed(scenario: Scenario): boolean;
   /**
    * Runs a scenario on its own seed, or on `seed`, which also overrides its `seed` line. Returns
-   * the reason if the scenario cannot be run. `move` is passed only if `textOf` exists.
+   * the reason if the scenario cannot be run. `move` relocates a goroutine pause, and is passed
+   * only if this object has the method that returns a scenario's text.
    */
   run(scenario: Scenario, seed?: string, move?: PauseMove): Promise<TestResult | string>;
   /**
-   * A scenario's text. If this method exists, each goroutine pause is also tried at the other pause
-   * points of its function.
+   * A scenario's text. If this method exists, a scenario that pauses a goroutine is also rerun with
+   * the pause at each other location in the same function.
    */
   textOf?(scenario: Scenario): string;
   shows(result: TestResult): boolean;
@@ -131,7 +142,7 @@ export interface BugToRecheck<Scenario> {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** On how many seeds, besides its own, each scenario must pass. */
+/** On how many seeds, besides its own, each scenario must pass before its bug counts as fixed. */
 const MORE_SEEDS = 10;
 /** If another bug ends a run early, the next seed is tried instead, up to this seed. */
 const SEED_MAX = 30;
@@ -218,12 +229,15 @@ async function attempt<Scenario>(
   return { isShown: false, result, obstacle: obstacleIn(result, bug.rule) };
 }
 
-/** The run that shows the bug, or why some runs prove nothing; undefined if they passed. */
+/**
+ * The result of rerunning a scenario on more seeds: the run that reproduces the bug, or why the
+ * runs prove nothing. Undefined if they passed.
+ */
 type SeedsOutcome = TestResult | { readonly reason: string; readonly seed?: string } | undefined;
 
 /**
- * Reruns a scenario on more seeds. If it pauses a goroutine, it is also run with that pause moved
- * to each other pause point of the same function.
+ * Reruns a scenario on more seeds. If the scenario pauses a goroutine, it is also run with the
+ * pause at each other location in the same function.
  */
 async function onMoreSeedsAndPauses<Scenario>(
   bug: BugToRecheck<Scenario>,

@@ -1,5 +1,5 @@
-// Remarks are the comments at the end of a saved scenario: which bug it shows, how often the bug
-// occurred, and whether shrinking finished. docs/reference/files.md describes them.
+// Reads and writes the footer comments ("remarks") of a saved scenario: which bug it shows, how
+// often the bug occurred, and whether shrinking finished. docs/reference/files.md describes them.
 
 import { printable } from '../../../sim/view/index.ts';
 import type { RuleId } from './recheck-run.ts';
@@ -25,7 +25,10 @@ export interface Remarks {
 
 const REMARK = /^# (Bug: |Seen in \d|The budget for shrinking|Shrinking was interrupted).*\r?\n/gm;
 
-/** Writes remarks into a scenario. Its existing remarks stay unless `given` overrides them. */
+/**
+ * Writes a saved scenario's footer comments: its bug's key and rate, and why shrinking stopped.
+ * Existing values stay unless `given` overrides them.
+ */
 export function withRemarks(text: string, given: Remarks): string {
   const old = remarksIn(text);
   const { key = old.key, rate = old.rate, unfinished = old.unfinished } = given;
@@ -42,7 +45,10 @@ export function withRemarks(text: string, given: Remarks): string {
   );
 }
 
-/** Reads a scenario's remarks. The key is returned as it was written, escaped by `printable`. */
+/**
+ * Parses a saved scenario's footer comments. The bug's key is returned as it was written, with
+ * unprintable characters still escaped.
+ */
 export function remarksIn(text: string): Remarks {
   const [, last] = partsOf(text);
   const [, count, runs, options] = /^# Seen in (\d+) of (\d+) runs of (.*)/m.exec(last) ?? [];
@@ -55,7 +61,7 @@ export function remarksIn(text: string): Remarks {
   };
 }
 
-/** The text up to its last statement, and the comments after that. */
+/** Splits a scenario into the text up to its last statement, and the comments that follow. */
 function partsOf(text: string): readonly [string, string] {
   const lines = text.split(/(?<=\n)/);
   const end = lines.findLastIndex((line) => !/^(#|\s*$)/.test(line)) + 1;
@@ -87,7 +93,7 @@ export function ruleIn(key: string): RuleId {
   return { property, rule };
 }
 
-/** Whether a file says that it shows its bug only with some seeds. */
+/** Whether a scenario has a `seed` line, which means that it shows its bug only with some seeds. */
 export function needsSeed(text: string): boolean {
   return /^seed /m.test(text);
 }

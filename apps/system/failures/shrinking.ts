@@ -12,7 +12,7 @@ const SLICE_TICKS = 2_000;
 
 export interface ShrinkWatcher {
   isStopped(): boolean;
-  /** Called after each candidate. */
+  /** Called after each candidate scenario that the shrinker tries. */
   advanced?(progress: ShrinkProgress): void;
 }
 
@@ -26,7 +26,7 @@ export interface Shrunk {
   readonly problem: string | undefined;
 }
 
-/** Shrinks a text that needs no other file. Undefined if the text does not fail. */
+/** Shrinks a scenario that uses no other file. Undefined if the scenario does not fail. */
 export async function shrinkText(
   modules: Pick<
     Modules,
@@ -77,7 +77,8 @@ export async function shrinkTest(
   }
   if (run.result().failure === undefined) return undefined;
   const recording = modules.recordingText(test, run.recording, { withoutExpectation: true });
-  // Count the statements as `replay --save` does, except a `seed` line that recording has added.
+  // Count the statements as `replay --save` does, but without a `seed` line that only the recording
+  // has.
   const before = statementsIn(recording) - (test.seed === null ? 1 : 0);
   // If a test uses another file or generates random steps, shrink its recorded run and not its
   // text.

@@ -16,7 +16,9 @@ export function statementsIn(text: string): number {
   return statementLines(text).length;
 }
 
-/** The options of `cluster of`, as the shrinker writes them: on one line. */
+/**
+ * The options on a scenario's `cluster of` line. The shrinker writes all of them on that one line.
+ */
 export function optionsIn(text: string): string[] {
   return /^cluster of \d+ with (.+)$/m.exec(text)?.[1].split(', ') ?? [];
 }

@@ -6,7 +6,7 @@ import type { BugFiles, FailureFolder } from './folder.ts';
 import { remarksIn, type SearchRate, withRemarks } from './remarks.ts';
 import { statementsIn } from './statements.ts';
 
-/** A failed run. */
+/** A failed run of a fuzz session, with its number in the session and its recording. */
 export interface RecordedRun extends Symptom {
   readonly index: number;
   /** Everything that the run did, as a scenario. Null if its worker returned no result. */
@@ -25,7 +25,7 @@ export interface TriageContext<Run> {
   readonly folder: FailureFolder;
   readonly signal: AbortSignal;
   filesOf(run: Run): BugFiles;
-  /** Absent for `--no-shrink`. */
+  /** Shrinks a run, given its recording (`plan`). Absent with `--no-shrink`. */
   readonly shrink?: ((run: Run, plan: string) => Promise<ShrinkAnswer>) | undefined;
 }
 
@@ -59,7 +59,10 @@ export class Triage<Run extends RecordedRun> {
     return folder.save(plan, withRemarks(run.plan, { key: bugKeyOfSymptom(run) }));
   }
 
-  /** Removes a recorded run once a shorter run of the same bug is on disk, unless it was shrunk. */
+  /**
+   * Removes the file of a recorded run once a shorter run of the same bug is on disk. The file
+   * stays if the run already has a shrunk scenario.
+   */
   replace(run: Run, shorter: Run): void {
     const { folder } = this.ports;
     const [old, kept] = [run, shorter].map((one) => this.ports.filesOf(one));
@@ -86,7 +89,8 @@ export class Triage<Run extends RecordedRun> {
     const saved = folder.textOf(name);
     if (!folder.isFree(name)) return undefined;
     if (saved !== null && remarksIn(saved).unfinished !== 'interrupted') {
-      // A shard or a shorter session may have saved the scenario with a rate from fewer runs.
+      // Update the bug's rate in the saved scenario if a shard or a shorter fuzz session has
+      // recorded it from fewer runs.
       const isOlder = (remarksIn(saved).rate?.runs ?? Infinity) < (rate?.runs ?? 0);
       const text = withRemarks(saved, { rate });
       if (isOlder) folder.write(name, hasFingerprint(saved) ? fingerprinted(text) : text);
@@ -123,7 +127,7 @@ export async function* resultsAsReady<Item, Result>(
     for (; underWay.size < width && next < items.length; next += 1) {
       const item = items[next];
       const done = work(item).then((result) => [item, result] as const);
-      // The race below receives the error, but may start too late to prevent an unhandled
+      // `Promise.race` below receives the error, but may start too late to prevent an unhandled
       // rejection.
       done.catch(() => undefined);
       underWay.set(item, done);

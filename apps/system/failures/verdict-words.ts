@@ -1,4 +1,5 @@
-// What reports say about a recheck: what was checked, or the command that would tell more.
+// What reports say after checking whether a bug is fixed: which runs were made, or which command
+// would decide.
 
 import {
   commandName,
@@ -11,7 +12,10 @@ import {
 } from '../../../sim/view/index.ts';
 import type { RecheckCounts, NextStep } from './recheck.ts';
 
-/** A clause such as `not seen in its scenario on 11 seeds, or in 180 runs with one more fault`. */
+/**
+ * Formats the runs that did not reproduce a bug, such as `not seen in its scenario on 11 seeds, or
+ * in 180 runs with one more fault`.
+ */
 export function checkedText(checked: RecheckCounts): string {
   const { scenarios, seeds, faults, edits, related, runs } = checked;
   const own = scenarios === 1 ? 'its scenario' : `its ${scenarios} scenarios`;
@@ -31,7 +35,8 @@ export function checkedText(checked: RecheckCounts): string {
 }
 
 /**
- * The command line for a next step. `replayOf` selects a scenario's test, or a saved run's file.
+ * The command that a report suggests to learn whether a bug is fixed. `replayOf` gives the file,
+ * test and seed with which a scenario is run.
  */
 export function commandFor<Scenario>(
   next: NextStep<Scenario>,
@@ -47,8 +52,8 @@ export function commandFor<Scenario>(
   if (next.kind === 'more-faults')
     return `${commandName()} fuzz ${shellQuoted(replay.file)}${targetFlagsText(tested)}`;
   if (next.kind === 'saved') {
-    // The command leaves out the list of known bugs, so that its report explains the failure. It
-    // keeps the list if the run must first get past an earlier bug.
+    // The command leaves out the list of known bugs, so that its report explains the failure. The
+    // list stays if the run must first get past an earlier known bug.
     const { tolerated = [], failure } = next.result;
     const isAlone = tolerated.length + (failure === undefined ? 0 : 1) <= 1;
     return reproduceCommandLine({

@@ -9,7 +9,7 @@ import type { Host } from '../host.ts';
 import { shownPath } from './port.ts';
 import { FILE_BYTES_MAX, readText } from './read.ts';
 
-/** A file to work on. */
+/** An input file that a path, folder or glob on the command line has selected. */
 export interface FoundFile {
   /** The absolute path. */
   readonly path: string;
@@ -24,7 +24,7 @@ export interface FoundFile {
 /** The extension of scenario files. */
 const SCENARIO_EXTENSION = '.raft';
 
-/** Folders never looked into unless they are named. */
+/** Folders that a search for scenario files skips, unless the user names them. */
 const SKIPPED_FOLDERS = ['**/node_modules/**', '**/.*/**'];
 
 /**
@@ -33,11 +33,11 @@ const SKIPPED_FOLDERS = ['**/node_modules/**', '**/.*/**'];
  */
 const IGNORE_FILE = '.whitewaterignore';
 
-/** How files are found. */
+/** Options for expanding the paths on a command line into files. */
 export interface SearchOptions {
-  /** Whether a file may be followed by the line of one of its tests. */
+  /** Whether a path may end in a line number that selects one test, as in `my-test.raft:4`. */
   readonly picksTests?: boolean;
-  /** The endings of files that a folder is searched for. */
+  /** The extensions of the files to collect from a folder. */
   readonly endings?: readonly string[];
 }
 
@@ -62,14 +62,20 @@ export async function collectFiles(
   return [...found.values()];
 }
 
-/** The file that a path names, perhaps with the line of a test. Errors: a `UsageError` unless it is exactly one. */
+/**
+ * The one file that a path names, perhaps with the line of a test. Errors: a `UsageError` unless
+ * the path matches exactly one file.
+ */
 export async function theFile(typed: string, folder: string): Promise<FoundFile> {
   const [file, ...others] = await collectFiles([typed], folder, { picksTests: true });
   if (file !== undefined && others.length === 0) return file;
   throw new UsageError(`${typed} matches ${others.length + 1} files`, 'name one of them');
 }
 
-/** The files that paths name, or standard input for `-`. Errors: a `UsageError` if they cannot be read. */
+/**
+ * The files that paths name, or standard input for `-`. Errors: a `UsageError` if they cannot be
+ * read.
+ */
 export async function filesOrInput(paths: readonly string[], host: Host): Promise<FoundFile[]> {
   if (!paths.includes('-')) return collectFiles(paths, host.folder);
   if (paths.length > 1) {
@@ -155,7 +161,10 @@ async function filesInFolder(
   return byPath(left);
 }
 
-/** The files that an ignore file leaves out. A line is a path or a glob from its folder; `#` begins a comment. */
+/**
+ * The files that an ignore file leaves out. A line is a path or a glob from its folder; `#` begins
+ * a comment.
+ */
 async function ignoredBy(ignoreFile: string): Promise<readonly string[]> {
   const read = readText(ignoreFile, IGNORE_FILE);
   if (!read.ok) throw new UsageError(read.problem);

@@ -9,9 +9,9 @@ const FINGERPRINT = new RegExp(`(?:^${OWN_LINE} (\\w+)\\r?\\n?|, fingerprint (\\
 const END_OF_SEAL = /^edition .*# saved by Whitewater \S+, checksum \w+/m;
 
 /**
- * Adds or renews the checksum comment that marks a scenario as unedited. It goes on the `edition`
- * line if that has a seal (see seal.ts), or else after the last line, so no line changes its
- * number.
+ * Adds or renews the checksum comment that marks a scenario as unedited. The comment joins the
+ * `saved by Whitewater` comment on the `edition` line, or else goes after the last line, so that no
+ * line changes its number.
  */
 export function fingerprinted(scenario: string): string {
   const text = scenario.replace(FINGERPRINT, '');
@@ -29,7 +29,7 @@ export function isUnedited(text: string): boolean {
   return found?.slice(1).includes(sumOf(text.replace(FINGERPRINT, ''))) === true;
 }
 
-/** The checksum ignores differences in white space, which Git and `fmt` both change. */
+/** A checksum of a scenario's text. It ignores white space, which Git and `fmt` both change. */
 function sumOf(text: string): string {
   return createHash('sha256').update(text.trim().replace(/\s+/g, ' ')).digest('hex').slice(0, 8);
 }

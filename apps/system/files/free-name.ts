@@ -6,8 +6,9 @@ import { readText } from './read.ts';
 import { type OutputKind, usersWorkAt } from './users-work.ts';
 
 /**
- * The first of `a.raft`, `a-2.raft` and so on that is unused, or whose file `replaces` allows to be
- * overwritten. Names are relative to `folder`. A symbolic link is never free.
+ * The first of the names `a.raft`, `a-2.raft` and so on that has no file yet, or whose file may be
+ * overwritten according to `replaces`. Names are relative to `folder`. A symbolic link is never
+ * overwritten.
  */
 export function freeName(
   wanted: string,
@@ -44,7 +45,10 @@ function numbered(name: string, count: number): string {
   return name.replace(/((\.plan|\.shrunk)?\.\w+)?$/, `-${count}$&`);
 }
 
-/** A path that cannot be examined counts as unused. The write will then report what is wrong. */
+/**
+ * What is at a path. A path that cannot be examined counts as unused, and the later write will
+ * report what is wrong.
+ */
 function pathKindAt(path: string): 'nothing' | 'file' | 'other' {
   try {
     return lstatSync(path).isFile() ? 'file' : 'other';

@@ -5,11 +5,11 @@
 interface JsonMistake {
   readonly line: number;
   readonly column: number;
-  /** Such as `a comma must not come before ]`. */
+  /** What is wrong, such as `a comma must not come before ]`. */
   readonly problem: string;
 }
 
-/** The value of a text, or its first mistake. */
+/** Parses JSON, and returns its value or its first syntax error with line and column. */
 export function parseJson(
   text: string,
 ): { readonly ok: true; readonly value: unknown } | ({ readonly ok: false } & JsonMistake) {

@@ -15,7 +15,7 @@ export function makeFolder(path: string, mode = 0o777): void {
   try {
     mkdirSync(path, mode);
   } catch (error) {
-    // Another process may have made it just now.
+    // Another process may have just created the folder, which is no error.
     if (!isFolder(path)) throw error;
   }
 }

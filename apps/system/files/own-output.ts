@@ -1,5 +1,6 @@
-// Recognizes the reports, traces, diagrams and pages of every release. Most have no mark of their
-// own, so the patterns describe how they begin. A format that changes keeps its old pattern too.
+// Recognizes the reports, traces, diagrams and HTML pages that any release of Whitewater wrote, so
+// that they may be overwritten. Most have no marker, so regular expressions match how they begin.
+// When a format changes, keep its old expression too.
 
 /** The first and the last few thousand characters of a file. */
 export interface FileEnds {
@@ -7,7 +8,7 @@ export interface FileEnds {
   readonly tail: string;
 }
 
-/** Begins the file of `--stderr-out`, unless its name shows that it is a log. */
+/** The first line of the file of `--stderr-out`, unless the file's name shows that it is a log. */
 export const STDERR_HEADING = '# Whitewater: the standard error of the adapter\n';
 
 const BEGINNINGS = [
@@ -16,14 +17,15 @@ const BEGINNINGS = [
   /^<\?xml [^>]*>\s*<testsuites( name="whitewater"|>\s*<testsuite |>\s*<\/testsuites>)/,
   /^TAP version 1[34]\r?\n/,
   /^### [✓✗] /,
-  // The table of `zoo --out`.
+  // The mutation benchmark's table, which `zoo --out` writes.
   /^# Bugs planted in the built-in Raft\s/,
-  // The calls of `--calls-out`.
+  // The protocol calls that `--calls-out` saves.
   /^\{"call":"hello"/,
-  // The viewer and the overview.
+  // The HTML pages: the viewer for one run, and the overview of a command's results.
   /^<!doctype html>[^]*?Content-Security-Policy[^]*?<title>Whitewater<\/title>/,
   /^<!doctype html><!-- Whitewater overview /,
-  // Diagrams as text, SVG, Mermaid, PlantUML and ShiViz. Users write the last four too.
+  // Diagrams as text, SVG, Mermaid, PlantUML and ShiViz. These matches are strict, because users
+  // also write files in the last four formats.
   /^(.*\r?\n){1,20}?█ leader,\s+┃\s+candidate,/,
   /^<svg xmlns="[^"]+" viewBox="0 0 [\d. ]+" width="[\d.]+" height="[\d.]+" role="img">\s+<title>.*\s+<style>\s+text\{font-family:/,
   /^sequenceDiagram\s+(title .*\s+)?(actor .*\s+)*participant n\d+\s/,

@@ -1,12 +1,16 @@
 // Limits the files that a scenario's `use` statement can read, after symbolic links are followed.
-// They must be below the current folder, or below the scenario's own folder if that is elsewhere.
+// The files must be below the current folder, or below the scenario's own folder if that is
+// elsewhere.
 
 import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import type { FilePort } from '../../../dsl/index.ts';
 import { readText } from './read.ts';
 
-/** Reads files for `use`, and records which were requested and which were refused. */
+/**
+ * Reads the files of a scenario's `use` statements, and records which files were requested and
+ * which were refused.
+ */
 export interface GuardedFileReader extends FilePort {
   /** Absolute paths of all files that were asked for, existing or not. */
   readonly asked: ReadonlySet<string>;
@@ -14,7 +18,10 @@ export interface GuardedFileReader extends FilePort {
   readonly refusals: readonly string[];
 }
 
-/** The folder below which `use` may read: the current one if the file is in it, else the file's. */
+/**
+ * The folder below which a scenario's `use` statements may read: the current folder if the scenario
+ * is inside it, or else the scenario's own folder.
+ */
 export function runFolder({ path }: { readonly path: string }, folder: string): string {
   return isInside(folder, path) ? folder : dirname(path);
 }
@@ -48,12 +55,12 @@ export function fileReaderFor(file: { readonly path: string }, folder: string): 
   };
 }
 
-/** A path as reports write it: relative to the folder if it is in it, with `/` between its parts. */
+/** A path as reports print it: with forward slashes, and relative to `folder` if it is inside. */
 export function shownPath(path: string, folder: string): string {
   return withSlashes(isInside(folder, path) ? relative(folder, path) : path);
 }
 
-/** Converts a path to forward slashes, by which the language finds a file's folder. */
+/** Converts a path to forward slashes, which the scenario parser needs to find a file's folder. */
 export function withSlashes(path: string, separator = sep): string {
   return path.replaceAll(separator, '/');
 }

@@ -12,10 +12,13 @@ export type FileText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: string; readonly isTooLarge?: true };
 
-/** Turns the bytes of a file into its text. `shown` names the file in a problem. */
+/** Turns the bytes of a file into its text. `shown` is the file's name for error messages. */
 export type Decode = (bytes: Buffer, shown: string) => FileText;
 
-/** How to treat bytes that are not UTF-8. For a file that we may rewrite, never guess. */
+/**
+ * How to treat bytes that are not UTF-8: refuse the file, or read them as Latin-1. A file that may
+ * be rewritten must be refused, since a wrong guess would damage it.
+ */
 type InvalidUtf8Policy = 'refused' | 'latin1';
 
 /** Reads a file. Never throws. `shown` is the path as messages write it. */
@@ -80,7 +83,7 @@ const BYTE_ORDER_MARKS = new Map([
   ['feff', 'utf-16be'],
 ]);
 
-/** Bytes, read as Latin-1, that have the form of one character of UTF-8. */
+/** Matches the bytes of one multi-byte UTF-8 character, in a text that was decoded as Latin-1. */
 const UTF8_SEQUENCE = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/g;
 
 function utf8IfValid(letters: string): string {

@@ -4,9 +4,10 @@ import { systemReason, UsageError } from '../exit.ts';
 import { writeText } from './write.ts';
 
 /**
- * Replaces a file's contents in one step, and keeps its mode. Unless this is an edit in place, the
- * path comes from `targetPath` or `freeName`. Errors: a `UsageError` if it cannot be written, or if
- * it is no ordinary file. `followLinks` resolves a link that the user has named.
+ * Replaces a file's contents atomically, and keeps its mode. Unless the file is being edited in
+ * place, get `path` from `targetPath` or `freeName`, which protect the user's own files. Errors: a
+ * `UsageError` if the file cannot be written or is not a regular file, so resolve a symbolic link
+ * with `followLinks` first.
  */
 export function replaceFile(path: string, text: string, shown: string, hint?: string): void {
   try {

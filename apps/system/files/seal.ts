@@ -8,7 +8,7 @@ import { packageVersion } from '../version.ts';
 
 const SEAL = /^(edition [\d.]+\s+)# saved by Whitewater \S+, checksum (\w+)/m;
 
-/** Adds the seal to a scenario's `edition` line. */
+/** Adds a comment with a checksum of the statements to a scenario's `edition` line. */
 export function sealed(text: string): string {
   const comment = `# saved by Whitewater ${packageVersion()}, checksum ${checksumOf(text)}`;
   return text.replace(/^edition [\d.]+$/m, `$&  ${comment}`);
@@ -18,7 +18,9 @@ export function isSealed(text: string): boolean {
   return SEAL.test(text);
 }
 
-/** A warning if a scenario has a seal, but its statements have changed since it was saved. */
+/**
+ * A warning if a saved scenario's statements no longer match the checksum on its `edition` line.
+ */
 export function brokenSeal(file: string, text: string): Diagnostic | undefined {
   const found = SEAL.exec(text);
   if (found === null || found[2] === checksumOf(text)) return undefined;

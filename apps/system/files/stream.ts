@@ -1,4 +1,4 @@
-// An output that the user has named, and that is written while the tests run.
+// Writes to an output file that the user has named, piece by piece while the tests run.
 
 import { resolve } from 'node:path';
 import { systemReason, UsageError } from '../exit.ts';
@@ -6,8 +6,8 @@ import { isStream, refuseUsersWork } from './target.ts';
 import { openToWrite } from './write.ts';
 
 /**
- * Opens the output, which may be a device or a pipe. Errors: a `UsageError`, also from the returned
- * functions.
+ * Opens the output file that `option` names, which may be a device or a pipe. Errors: a
+ * `UsageError`, also from the returned functions.
  */
 export function openStream(
   typed: string,
@@ -23,7 +23,8 @@ export function openStream(
     }
   };
   const path = resolve(folder, typed);
-  // With `>> ci.log`, truncating /dev/stdout would empty that log.
+  // Append to a stream such as /dev/stdout. If the shell has redirected it with `>> ci.log`,
+  // truncating it would empty that log.
   const existing = isStream(path) && path.startsWith('/') ? 'append' : 'truncate';
   const file = tried(() => openToWrite(path, { existing }));
   return { write: (text) => tried(() => file.write(text)), close: () => tried(() => file.close()) };

@@ -30,7 +30,10 @@ export function targetPath(typed: string, options: TargetOptions): string {
   return writablePath(typed, options);
 }
 
-/** Like `targetPath`, for a file that is edited in place and so may be the user's work. */
+/**
+ * Checks that a file can be written, and returns its absolute path. Unlike `targetPath`, it accepts
+ * a file that the user wrote, so it suits files that are edited in place.
+ */
 export function writablePath(typed: string, { option, folder }: OutputOption): string {
   if (typed === '') {
     throw new UsageError(`${option} needs the name of a file`, `such as ${option} found.raft`);
@@ -55,7 +58,8 @@ export function refuseUsersWork(typed: string, { option, folder, writes }: Targe
   const path = resolve(folder, typed);
   const work = isStream(path) ? undefined : usersWorkAt(followLinks(path), writes);
   if (work === undefined) return;
-  // With `-o tests/*.raft`, the user forgot the report's name, so do not suggest a .raft name.
+  // With `-o tests/*.raft`, the user forgot the report's name and the shell put a test in its
+  // place. So do not suggest another .raft name.
   const isMisplaced = writes !== 'scenario' && /\.raft$/i.test(typed);
   const other = isMisplaced
     ? freeName(`${writes}.txt`, folder, () => false)

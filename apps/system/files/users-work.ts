@@ -8,14 +8,16 @@ import { hasFingerprint, isUnedited } from './fingerprint.ts';
 import { type FileEnds, isNameOfLog, isOwnOutput } from './own-output.ts';
 import { decoded, readText } from './read.ts';
 
-/** What is to be written. A `report` is also a trace, a diagram or a page. */
+/**
+ * The kind of file that a command is about to write. `report` includes traces, diagrams and pages.
+ */
 export type OutputKind = 'report' | 'scenario' | 'log' | 'history';
 
 const END_BYTES = 16_384;
 
 /**
- * Says what a path holds, such as "is a project file", if an output of this kind must leave it
- * alone. Follows links. Devices, pipes and folders hold nobody's work.
+ * Why an output of this kind must not overwrite a file, such as "is a list of known bugs".
+ * Undefined if it may, as for a device, a pipe or a folder. Follows symbolic links.
  */
 export function usersWorkAt(path: string, kind: OutputKind): string | undefined {
   if (basename(path).toLowerCase() === PROJECT_FILE) return 'is the name of a project file';

@@ -1,5 +1,6 @@
-// Converts between findings and the cases of a list of known bugs. An entry of the list is one bug,
-// and each of its cases is one way in which the bug shows, with a scenario that shows it.
+// Converts between the failures that runs show ("findings") and the cases of a list of known bugs.
+// An entry of the list is one bug, and each of its cases is one way in which the bug shows, with a
+// scenario that shows it.
 
 import {
   type Finding,
@@ -11,7 +12,7 @@ import type { KnownCase, KnownEntry, KnownFile } from './format.ts';
 import { currentPatternsOfLine } from './former-lines.ts';
 import { type TestReference, shippedName } from './scenarios.ts';
 
-/** A case, with the index of its entry in the list. */
+/** One case of a known bug, with the index of that bug's entry in the list of known bugs. */
 export interface ListedCase {
   readonly one: KnownCase;
   readonly entry: number;
@@ -21,7 +22,7 @@ export function casesOf({ findings }: KnownFile): ListedCase[] {
   return findings.flatMap(({ cases }, entry) => cases.map((one) => ({ one, entry })));
 }
 
-/** What reports call an entry. */
+/** The name of a known bug in reports: its title, or else the reason why it is accepted. */
 export function titleOf({ title, reason }: KnownEntry): string {
   return title ?? reason;
 }
@@ -33,9 +34,9 @@ export function patternOf(one: KnownCase): FindingPattern {
 }
 
 /**
- * The failures that a case of a known bug matches, as patterns, with the listed one first. From
- * format 2 of the list, a failed statement does not depend on earlier violations: it applies only
- * in its own test anyway, and must stay known when an unrelated bug is fixed.
+ * Describes the failures that a case of a known bug matches: first as the list has it, then with
+ * any newer wording of its failed statement. From format 2 of the list, a failed statement needs no
+ * earlier violations to match, so that it stays known when an unrelated bug is fixed.
  */
 export function patternsOfCase(one: KnownCase, version: KnownFile['version']): FindingPattern[] {
   const [pattern, scenario] = [patternOf(one), shippedName(one)];
@@ -44,7 +45,7 @@ export function patternsOfCase(one: KnownCase, version: KnownFile['version']): F
   return [version === 1 ? pattern : { ...pattern, after: [] }];
 }
 
-/** The signatures of an entry that a random run can show. */
+/** The signatures of a known bug that a random run can show. */
 export function signaturesOf({ cases }: KnownEntry): string[] {
   return cases.map(patternOf).filter(isRecognizableInAnyTest).map(findingName);
 }
@@ -66,7 +67,7 @@ export function fieldsOf(finding: Finding): Omit<KnownCase, 'scenario'> {
   };
 }
 
-/** Rewrites a case in place to describe another finding. The case keeps its `details`. */
+/** Rewrites a case of a known bug in place, to describe another failure. Its `details` stay. */
 export function rewriteCase(one: KnownCase, { property, rule, facts, after }: Finding): void {
   delete one.facts;
   delete one.after;
@@ -77,7 +78,10 @@ export function referenceOf({ scenario, test, seed, edition }: KnownCase): TestR
   return { scenario, ...(test && { test }), ...(seed && { seed }), ...(edition && { edition }) };
 }
 
-/** A key that is equal for cases with the same test, seed and edition. One run checks them all. */
+/**
+ * A key that is equal for cases with the same test, seed and edition. One run checks all cases with
+ * the same key.
+ */
 export function runKeyOf({ scenario, test, seed, edition }: TestReference): string {
   return JSON.stringify([scenario, test, seed, edition]);
 }

@@ -1,4 +1,5 @@
-// Rechecks an entry as a whole. After any change to a library, some scenarios of a bug miss it, while others still show it.
+// Decides whether a known bug is fixed, from the scenarios of all its cases. After any change to a
+// library, some of a bug's scenarios may miss the bug while others still show it.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { type FaultSearch, withOneMoreFault } from '../failures/more-faults.ts';
@@ -16,7 +17,7 @@ import { areSafeFuzzArguments } from '../failures/verdict-words.ts';
 import { isFailedStatement, patternOf, runKeyOf, signaturesOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile, Rates } from './format.ts';
 
-/** An entry to recheck, and the means to run its scenarios. */
+/** A known bug that may have been fixed, with the callbacks that run its scenarios. */
 export interface EntryToRecheck extends Pick<
   BugToRecheck<KnownCase>,
   'run' | 'search' | 'signal' | 'isMetElsewhere'
@@ -25,15 +26,15 @@ export interface EntryToRecheck extends Pick<
   readonly checks: RuleSettings;
   /** The test of a case, or the reason why it cannot be read. */
   testOf(one: KnownCase): TestCase | string;
-  /** Whether a run of a case's scenario shows any case of the entry. */
+  /** Whether a run of a case's scenario shows this known bug, in the form of any of its cases. */
   shows(one: KnownCase, result: TestResult): boolean;
-  /** Sets up the search that reruns the cases' scenarios with one more fault, and with edits. */
+  /** Sets up the search that reruns the cases' scenarios with added faults and with mutations. */
   faultSearch(cases: readonly KnownCase[]): FaultSearch<KnownCase>;
 }
 
 /**
- * An entry is fixed only if no case's rule is violated in that case's own scenario, and no variant
- * of the scenarios shows the bug.
+ * Decides whether a known bug is fixed. Each case's scenario must run without violating that case's
+ * rule, and the bug must not return when faults are added or the scenarios are mutated.
  */
 export async function recheckEntry(entry: EntryToRecheck): Promise<Recheck<KnownCase>> {
   const { cases, checks } = entry;
@@ -63,8 +64,8 @@ export async function recheckEntry(entry: EntryToRecheck): Promise<Recheck<Known
     (one, at) => cases.findIndex((other) => runKeyOf(other) === runKeyOf(one)) === at,
   );
   const checked = { ...whole.checked, scenarios: scenarios.length };
-  // Runs with one more fault and edited scenarios leave out the test's own assertions, so they
-  // cannot show a failure of such a line.
+  // Stop here if the bug shows only as a failed statement. Runs with added faults or mutations
+  // leave out the test's assertions, so they could not reproduce it.
   if (cases.every(isFailedStatement)) return { answer: 'fixed', checked };
   const search = entry.faultSearch(scenarios);
   const faulted = await withOneMoreFault(search, checked);
@@ -77,7 +78,7 @@ export async function recheckEntry(entry: EntryToRecheck): Promise<Recheck<Known
   return { ...last, reason: `${last.next.scenario.scenario}: ${last.reason}` };
 }
 
-/** The rate of an entry's most frequent signature. */
+/** In how many runs of a recorded fuzz session a known bug's most frequent signature occurred. */
 export function rateOf(entry: KnownEntry, { runs, signatures }: Rates): Rate {
   return { count: Math.max(0, ...signaturesOf(entry).map((name) => signatures[name] ?? 0)), runs };
 }
@@ -88,8 +89,8 @@ export function fuzzArgumentsOf({ edition, options }: Pick<Rates, 'edition' | 'o
 }
 
 /**
- * The shortest fuzz session that could show that an entry's bug is gone, judged by the list's
- * rates. It is suggested by commands that make no random runs.
+ * The shortest fuzz session that could show that a known bug is gone, judged by the bug's recorded
+ * rates. Commands that make no random runs suggest this session to the user.
  */
 export function shortestSessionToRuleOut(
   { findings, rates = [] }: KnownFile,

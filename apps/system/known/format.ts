@@ -1,4 +1,5 @@
-// The file of known bugs, which docs/reference/files.md describes. It names scenarios, and never a program.
+// The file of known bugs, which docs/reference/files.md describes. The file names scenarios, and
+// never a program to run.
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Errors, type ValueError, ValueErrorType } from '@sinclair/typebox/errors';
@@ -110,8 +111,8 @@ const KnownFileSchema = Type.Object(
 );
 
 /**
- * One way in which a known bug shows, with a test that shows it. `line` is the source line at which
- * that test now panics, and is not stored.
+ * One way in which a known bug shows, with a test that shows it. For a panic, `line` is its current
+ * line in the library's code, which is not saved in the file.
  */
 export type KnownCase = Static<typeof Case> & { line?: number };
 /** One known bug that a team has accepted, with its cases. */
@@ -126,7 +127,7 @@ export const UNEXPLAINED = 'Not explained yet';
 const REPAIR_HINT = 'correct it or restore it; docs/reference/files.md describes the file';
 const CREATE_HINT = 'to start a list, name a file that does not exist, and add --update-known';
 
-/** Reads a list. Errors: a `UsageError` that names the first mistake. */
+/** Reads a list of known bugs. Errors: a `UsageError` that names the first mistake. */
 export function readKnownFile(path: string, shown: string): KnownFile {
   const read = readText(path, shown);
   if (!read.ok) throw new UsageError(read.problem, CREATE_HINT);

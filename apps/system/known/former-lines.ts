@@ -1,6 +1,6 @@
 // A list of known bugs names a failed statement by its text. Lists outlive releases, but a release
-// may reword the bundled scenarios. `scenarios/former-lines.json` therefore maps each released line
-// to its successor.
+// may reword the bundled scenarios. `scenarios/former-lines.json` therefore maps each statement's
+// old text to its new text.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,8 +8,8 @@ import type { FindingPattern } from '../../../sim/index.ts';
 import { packageRoot } from '../version.ts';
 
 /**
- * By scenario, pairs of a former line and its successor. If a test has two equal lines, the second
- * is written with the suffix ` #2`.
+ * For each bundled scenario, the reworded statements as pairs of old and new text. If a test has
+ * two equal statements, the second has the suffix ` #2`.
  */
 export type FormerLines = Readonly<Partial<Record<string, readonly (readonly [string, string])[]>>>;
 
@@ -21,8 +21,8 @@ export function formerLines(): FormerLines {
 }
 
 /**
- * The patterns that a listed line of a bundled scenario, such as `commit/figure-8.raft`, may match
- * today: the line itself and its successors, since a list does not say which release wrote it.
+ * The failures that a known bug matches if it names a failed statement of a bundled scenario: the
+ * statement as listed, and its later rewordings, since a list does not say which release wrote it.
  * Earlier violations are ignored, because a newer release may report a rule later.
  */
 export function currentPatternsOfLine(scenario: string, listed: FindingPattern): FindingPattern[] {

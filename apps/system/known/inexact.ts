@@ -1,13 +1,17 @@
-// A known panic whose message or function is not the listed one may be another bug, so reports quote it.
+// A panic can be accepted as a known bug although its message or function differs from the listed
+// panic's. It may then be another bug, so reports quote its message.
 
 import { crashFacts, type InexactPanicMatch } from '../../../sim/index.ts';
 
-/** The most messages that are quoted for an entry, because a message with a random word is new in every run. */
+/**
+ * The most panic messages that a report quotes for one known bug. A message that contains a random
+ * word would be new in every run.
+ */
 const QUOTED_MAX = 5;
 
 /**
- * Keeps each entry's first few messages that differ in more than numbers. `index` is the number of
- * the random run that had the message.
+ * Of the panics that match a known bug only inexactly, keeps each bug's first few whose messages
+ * differ in more than numbers. `index` is the number of the random run that panicked.
  */
 export function distinctInexactMatches<One extends InexactPanicMatch & { readonly index?: number }>(
   all: readonly One[],

@@ -52,10 +52,10 @@ import type { KnownSummary } from './summary.ts';
 import { Updater } from './updater.ts';
 import { Verifier } from './verifier.ts';
 
-/** The known bugs that a test's result matches, with the title or reason of each entry. */
+/** The known bugs that a test's result matches, with each bug's title, or else its reason. */
 export type KnownMatch = KnownBugMatch & { readonly reasons: readonly string[] };
 
-/** The scenario of an entry, which now ends in a user-visible failure that the list does not have. */
+/** A known bug's scenario that now ends in a user-visible failure that the list does not accept. */
 export interface FailingScenario extends TestName {
   readonly title: string;
   /** The test's index among the tests of its file. */
@@ -66,7 +66,8 @@ export interface FailingScenario extends TestName {
 
 export class KnownFindings {
   /**
-   * The patterns of the known bugs that have not been found fixed. The array is updated in place.
+   * The signatures that accept failures: those of all known bugs that have not been found fixed.
+   * The array is updated in place.
    */
   readonly patterns: readonly KnownPattern[];
   private readonly shown: string;
@@ -81,11 +82,13 @@ export class KnownFindings {
   private readonly read: KnownFile | undefined;
   private readonly versionRead: number;
   /**
-   * The optional data about nodes that the list's adapter may have reported, and this one omits.
+   * The kinds of optional node data that the current adapter omits, but that the adapter which
+   * wrote the list of known bugs may have reported.
    */
   private readonly lost: readonly AdapterReport[];
   /**
-   * A run with `--stage` cannot show every bug, so it neither updates the list nor uses its rates.
+   * A run with `--stage` cannot show every bug, so it neither updates the list of known bugs nor
+   * uses the list's rates.
    */
   private readonly isStaged: boolean;
   private readonly whyUnchanged: string | undefined;
@@ -94,7 +97,10 @@ export class KnownFindings {
   private recording: RateRecordingResult | undefined;
   private saved: (Pick<KnownSummary, 'needsSuite'> & RateRecordingResult) | undefined;
 
-  /** Reads a list. Errors: a `UsageError` if it is damaged, or for another implementation. */
+  /**
+   * Reads a list of known bugs. Errors: a `UsageError` if the list is damaged, or is for another
+   * implementation.
+   */
   constructor(shown: string, options: EngineOptions, modules: Modules, folder: string) {
     const { updateKnown: isUpdated = false, failOn, stage } = options;
     const about = modules.raft?.about;
@@ -155,14 +161,15 @@ export class KnownFindings {
     return this.verifier.revision;
   }
 
-  /** Runs the scenario of each case, to see whether its bug is still there. */
+  /** Runs the scenarios of all known bugs, to see whether each bug is still there. */
   verify(signal?: AbortSignal): Promise<void> {
     return this.verifier.verify(() => true, signal);
   }
 
   /**
-   * Reruns the scenarios of the cases that may have accepted these violations. That includes known
-   * panics that may accept a violation once the rerun has shown their function and line.
+   * Reruns the scenarios of the known bugs that may have accepted these violations. For a panic,
+   * that includes known panics that might match once their rerun has shown their current function
+   * and line.
    */
   verifyFindings(findings: readonly Finding[], signal: AbortSignal): Promise<void> {
     const hasNewPanic = findings.some(
@@ -181,8 +188,9 @@ export class KnownFindings {
   }
 
   /**
-   * Reruns the cases that may have this test as their scenario. Call it before the test runs,
-   * because a known failure of a statement is accepted only after its own scenario has shown it.
+   * Reruns the scenarios of known bugs that may be this very test. Call it before the test runs,
+   * because a failed statement is accepted as a known bug only after the bug's scenario has shown
+   * it.
    */
   verifyTest({ file, name }: Pick<TestCase, 'file' | 'name'>, signal: AbortSignal): Promise<void> {
     const path = resolve(this.folder, file);
@@ -202,7 +210,9 @@ export class KnownFindings {
     return () => this.verifier.openRuns();
   }
 
-  /** Whether a test is the scenario of a case. */
+  /**
+   * Whether the list of known bugs names a test as the scenario that reproduces one of its bugs.
+   */
   isScenario({ file, name, namesakeLine }: TestCase): boolean {
     if (namesakeLine !== undefined) return false;
     const path = resolve(this.folder, file);
@@ -212,8 +222,8 @@ export class KnownFindings {
   }
 
   /**
-   * Calls `run`, and reruns the scenarios of the known bugs that its result matched. If one of them
-   * turns out to be fixed, calls `run` again.
+   * Calls `run`, and checks that the known bugs which its result matched are still there. If one of
+   * those bugs turns out to be fixed, calls `run` again, so that the bug cannot hide a new failure.
    */
   async settled<Result extends TestResult>(
     run: () => Promise<Result>,
@@ -223,14 +233,18 @@ export class KnownFindings {
       const { revision } = this;
       const result = await run();
       await this.verifyFindings(findingsOf(result), signal);
-      // In a list of format 1, any case may be rewritten to match this failure: see `movedFinding`.
+      // In a list of format 1, rerunning a case may rewrite it to match this failure, because a
+      // newer release can blame another rule for the same bug.
       const mayHaveMoved = this.version === 1 && result.failure?.finding !== undefined;
       if (mayHaveMoved && !this.match(result).isAccepted) await this.verify(signal);
       if (revision === this.revision || signal.aborted) return result;
     }
   }
 
-  /** The scenarios that have run so far and ended in an unlisted user-visible failure. */
+  /**
+   * The scenarios of known bugs that have run so far, and ended in a user-visible failure that the
+   * list does not accept.
+   */
   failing(): FailingScenario[] {
     return this.verifier.unlistedOutcomes().map(({ one, entry, test, result }) => ({
       title: titleOf(this.file.findings[entry]),
@@ -252,7 +266,8 @@ export class KnownFindings {
   }
 
   /**
-   * Matches a test's result against the list. `test` is required for a test that the user wrote.
+   * Matches a test's result against the list of known bugs. `test` is required for a test that the
+   * user wrote.
    */
   match(result: TestResult, test?: TestCase): KnownMatch {
     const where = test
@@ -265,7 +280,8 @@ export class KnownFindings {
   }
 
   /**
-   * Adds notes to a test's result about listed bugs that it resembles, but does not match for sure.
+   * Adds notes to a test's result about known bugs that its failure resembles, but does not match
+   * for sure.
    */
   async noted(test: TestCase, result: TestResult, signal: AbortSignal): Promise<TestResult> {
     const { patterns, shown, file, scenarios } = this;
@@ -289,8 +305,8 @@ export class KnownFindings {
   }
 
   /**
-   * Prepares `--update-known`: verifies all cases, converts the list to the current version, and
-   * adds the unlisted failures of its own scenarios.
+   * Prepares `--update-known`: reruns the scenarios of all known bugs, converts the list to the
+   * current format, and adds any new failures of those scenarios to the list.
    */
   async beginUpdate(signal?: AbortSignal): Promise<void> {
     await this.verify(signal);
@@ -302,9 +318,9 @@ export class KnownFindings {
   }
 
   /**
-   * Adds a test's failure to the list. Returns whether the list has changed: not if the failure is
-   * known already, or could not be recognised again. `text` is a scenario to save if the test has
-   * no lasting file.
+   * Adds a test's failure to the list of known bugs. Returns whether the list has changed: not if
+   * the failure is known already, or could not be recognised again. `text` is a scenario to save if
+   * the test has no lasting file.
    */
   add(test: TestCase, result: TestResult, text?: string): boolean {
     const { finding } = result.failure ?? {};
@@ -322,8 +338,8 @@ export class KnownFindings {
   }
 
   /**
-   * If a test no longer shows a case with the default seed, removes it from that case's `alsoIn`,
-   * the list of further tests in which the case is accepted.
+   * A case of a known bug lists further tests in which it is accepted (`alsoIn`). Removes this test
+   * from those lists if the test, run with the default seed, no longer shows the case.
    */
   prune(test: TestCase, result: TestResult): void {
     const place = placeOfTest(test, this.folder);
@@ -336,19 +352,25 @@ export class KnownFindings {
   }
 
   /**
-   * Records findings that no entry has accepted. An entry with such a signature is not called
-   * fixed.
+   * Records failures that no known bug has accepted. A known bug with the signature of such a
+   * failure is not reported as fixed.
    */
   meet(findings: readonly Finding[]): void {
     for (const finding of findings) this.met.set(findingNameWithDetails(finding), finding);
   }
 
-  /** The rates that the list had, when it was read, for the runs of a fuzz session. */
+  /**
+   * The rates of known bugs that were recorded for a fuzz session's edition and options, as the
+   * list had them before any update.
+   */
   ratesFor(runs: Pick<SignatureCounts, 'edition' | 'options'>): Rates | undefined {
     return this.lost.length > 0 || this.isStaged ? undefined : ratesFor(this.read?.rates, runs);
   }
 
-  /** Why the list has no rates for a fuzz session. Undefined if it has, or needs none. */
+  /**
+   * Why the list of known bugs has no rates for a fuzz session. Undefined if it has rates or needs
+   * none.
+   */
   whyUnrated(runs: Pick<SignatureCounts, 'edition' | 'options'>): string | undefined {
     const { findings = [], rates } = this.read ?? {};
     if (this.isStaged || this.ratesFor(runs) || findings.flatMap(signaturesOf).length === 0)
@@ -363,8 +385,8 @@ export class KnownFindings {
   }
 
   /**
-   * Rechecks the entries that a whole fuzz session has missed, although their rates make that
-   * unlikely.
+   * Checks whether known bugs are fixed if a fuzz session has never hit them, although their
+   * recorded rates say that it should have.
    */
   async searched(sample: SignatureCounts, signal: AbortSignal): Promise<void> {
     const rates = this.ratesFor(sample);
@@ -376,7 +398,7 @@ export class KnownFindings {
       if (sample.runs >= runsToRuleOut(rate))
         await this.verifier.verify((one) => one.entry === entry, signal);
       const found = this.verifier.answers.get(entry);
-      // Missing the bug in random runs decides an entry only if it has passed all other rechecks.
+      // The random runs can show that the bug is fixed only if all its other reruns have passed.
       if (found?.answer !== 'cannot-tell' || !found.needsSearch) continue;
       await this.verifier.searched(
         entry,
@@ -386,7 +408,10 @@ export class KnownFindings {
     }
   }
 
-  /** Records a fuzz session's rates for `save`, unless the list already has better ones. */
+  /**
+   * Puts a fuzz session's counts of known bugs into the list as its rates, unless the list has
+   * better rates. Nothing is written until `save`.
+   */
   record(sample: SignatureCounts, failures: readonly NewFailure[]): void {
     if (this.isStaged) return;
     const undecided = [...this.verifier.answers]
@@ -396,7 +421,7 @@ export class KnownFindings {
     this.recording = recordRates(this.file, sample, failures, undecided.flat());
   }
 
-  /** Writes the list, without the entries that are fixed. Errors: a `UsageError`. */
+  /** Writes the list of known bugs, without the bugs that are fixed. Errors: a `UsageError`. */
   save(hasRunSuite = false): void {
     if (this.whyUnchanged !== undefined) return;
     this.updater.addVariants();
@@ -412,8 +437,9 @@ export class KnownFindings {
   }
 
   /**
-   * `runs`: how many runs showed each entry, by the entry's index. `ofThreads`: the inexact matches
-   * of worker threads, which `match` has not seen.
+   * Summarizes the known bugs for a report. `runs` counts the runs that showed each bug, by the
+   * index of its entry. `ofThreads` are the panics on worker threads that matched a known bug only
+   * inexactly.
    */
   summary(
     runs: Readonly<Record<string, number>>,

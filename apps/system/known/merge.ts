@@ -1,23 +1,34 @@
-// A three-way merge of lists: what an update has changed, and what someone else has changed in the file meanwhile.
+// A three-way merge of lists of known bugs. It combines what `--update-known` has changed (ours)
+// with what someone else has changed in the file meanwhile (theirs).
 
 import { isDeepStrictEqual as isSame } from 'node:util';
 import { findingName } from '../../../sim/index.ts';
 import { patternOf, runKeyOf, titleOf } from './cases.ts';
 import type { KnownCase, KnownEntry, KnownFile, Rates } from './format.ts';
 
-/** Merges a part that both sides have changed. `base` is undefined if both have added it. */
+/**
+ * Merges a value that both sides of a three-way merge have changed. `base` is undefined if both
+ * sides have added the value.
+ */
 type MergePart<Part> = (base: Part | undefined, ours: Part, theirs: Part) => Part;
 
-/** Both sides have changed the part that the message names. */
+/**
+ * Both `--update-known` and someone else have changed the same part of a list of known bugs. The
+ * message names that part.
+ */
 export class Conflict extends Error {}
 
-/** Merges two lists. `base` is the list as it was read, if it existed. Errors: a `Conflict`. */
+/**
+ * Merges two changed copies of a list of known bugs. `base` is the list before both changes, if it
+ * existed. Errors: a `Conflict`.
+ */
 export function mergedList(
   base: KnownFile | undefined,
   ours: KnownFile,
   theirs: KnownFile,
 ): KnownFile {
-  // Our results say nothing about another library, or another version of it.
+  // Refuse the merge if the file now names another library or version, since this command's results
+  // say nothing about that library.
   const { name, version } = theirs.implementation;
   const versions = [undefined, base?.implementation.version, ours.implementation.version];
   if (name !== ours.implementation.name || !versions.includes(version))
@@ -39,7 +50,8 @@ const mergedEntry: MergePart<KnownEntry> = (base, ours, theirs) => {
     () => `a case of ${name}`,
     mergedByField<KnownCase>(name, { alsoIn }),
   );
-  // If both sides have added the entry, take their reason, because ours is only a placeholder.
+  // If both sides have added this known bug, keep the reason that is in the file, because
+  // `--update-known` writes only a placeholder.
   const own = base === undefined ? { ...ours, reason: theirs.reason } : ours;
   const entry = mergedByField<KnownEntry>(name, { cases })(base, own, theirs);
   if (entry.cases.length === 0) throw new Conflict(name);
@@ -47,8 +59,8 @@ const mergedEntry: MergePart<KnownEntry> = (base, ours, theirs) => {
 };
 
 /**
- * Takes the counts of both sides, because each fuzz session has counted only the signatures that it
- * knew.
+ * Merges two sets of rates by keeping the counts of both, because each fuzz session has counted
+ * only the signatures in its own copy of the list.
  */
 const mergedRates: MergePart<Rates> = (base, ours, theirs) => {
   if (ours.runs !== theirs.runs) throw new Conflict(ratesName(ours));
@@ -59,8 +71,9 @@ const mergedRates: MergePart<Rates> = (base, ours, theirs) => {
 };
 
 /**
- * Entries have no ids, and people reorder and reword them. An entry is therefore identified by the
- * old entry with which it shares the most cases.
+ * The key by which the merge pairs up the entries of known bugs. Entries have no ids, and people
+ * reorder and reword them, so an entry is identified by the old entry with which it shares the most
+ * cases.
  */
 function entryKey({ cases }: KnownEntry, old: readonly KnownEntry[]): string {
   const keys = cases.map(caseKey);
@@ -83,7 +96,10 @@ function ratesName({ edition, options }: Rates): string {
   return `the rates for edition ${edition} with ${options}`;
 }
 
-/** Merges one part. Undefined stands for a part that is absent on that side. */
+/**
+ * A three-way merge of one value. If both sides have changed the value, `join` merges it. Undefined
+ * stands for a value that is absent on that side.
+ */
 function mergedPart<Part>(
   [base, ours, theirs]: readonly (Part | undefined)[],
   name: string,
@@ -110,8 +126,9 @@ function mergedByField<Whole extends object>(
 }
 
 /**
- * Merges lists by key. It keeps the order of `theirs`, and appends what `ours` has added. Items
- * with the same key are paired in the order in which they occur.
+ * Returns a three-way merge of arrays that pairs items by key. It keeps the order of `theirs`, and
+ * appends what `ours` has added. Items with the same key are paired in the order in which they
+ * occur.
  */
 function mergedByKey<Item>(
   keyOf: (item: Item) => string,

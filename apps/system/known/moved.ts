@@ -5,8 +5,8 @@
 import { type Finding, type FindingPattern, matchesFinding } from '../../../sim/index.ts';
 
 /**
- * Maps a rule to those that may be reported instead. Since 0.7.0, an answer that acknowledges or
- * applies entries and then truncates them is blamed for the truncation.
+ * Maps a rule to the rules that a newer release may report in its place. Since 0.7.0, if a node
+ * acknowledges or applies entries and truncates them in the same step, the truncation is blamed.
  */
 const SUCCESSORS: Readonly<Partial<Record<string, readonly string[]>>> = {
   'acknowledges-other-entries': ['acknowledged-entry-removed', 'entry-removed'],
@@ -15,8 +15,8 @@ const SUCCESSORS: Readonly<Partial<Record<string, readonly string[]>>> = {
 };
 
 /**
- * For a listed violation that its scenario no longer shows, the violation among `found` that has
- * taken its place. Undefined if there is none.
+ * For a known bug's violation that its scenario no longer shows, the violation among `found` that
+ * has taken its place. Undefined if there is none.
  */
 export function movedFinding(
   listed: FindingPattern,
@@ -27,7 +27,8 @@ export function movedFinding(
     found.find(({ rule }) => SUCCESSORS[listed.rule]?.includes(rule));
   if (moved === undefined) return undefined;
   const { property, rule, facts } = moved;
-  // Drop the earlier violations that did not occur this time: the finding cannot depend on them.
+  // Of the earlier violations that the known bug requires (`after`), keep only those that occurred
+  // in this run too.
   return {
     property,
     rule,

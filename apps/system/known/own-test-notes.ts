@@ -1,4 +1,5 @@
-// Notes for a test that looks like a listed bug. An equal signature does not prove an equal cause.
+// Notes for a test whose failure looks like a known bug. An equal signature does not prove an equal
+// cause.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import {
@@ -17,13 +18,16 @@ import { type StalledMajority, stalledMajorityIn } from './stranded.ts';
 
 interface KnownListInfo {
   readonly patterns: readonly KnownPattern[];
-  /** The list's path, as the user gave it. */
+  /** The path of the list of known bugs, as the user gave it. */
   readonly shown: string;
-  /** The title of each entry, by its index. */
+  /** The title of each known bug, by its index in the list. */
   readonly titles: readonly string[];
 }
 
-/** A note for each entry that has the signature of a finding, but does not name the test. */
+/**
+ * A note for each known bug that has the signature of one of a test's violations, but does not list
+ * that test.
+ */
 export function signatureNotes(
   list: KnownListInfo,
   result: TestResult,
@@ -56,7 +60,10 @@ export function signatureNotes(
   ];
 }
 
-/** An upgrade can add a test of a listed bug to the suite, and no list names that test yet. */
+/**
+ * A note for a failed test of the suite that the list of known bugs does not name. An upgrade of
+ * Whitewater can add a new test that shows an old, known bug.
+ */
 export function unlistedSuiteTestNote(
   list: KnownListInfo,
   result: TestResult,
@@ -100,7 +107,10 @@ export async function runFinalCheck(
   return { ...(await runToEnd(run, signal, {})), stranded };
 }
 
-/** A note that names the listed bug with which `runFinalCheck` ended, if there is one. */
+/**
+ * A note that names the known bug, if any, that the final check hit when it ran after a failed
+ * statement.
+ */
 export function finalCheckNotes(list: KnownListInfo, result: FinalCheck): string[] {
   const title = titleBySignature(list, result);
   if (title === undefined) return result.stranded ? strandedNotes(list, result.stranded) : [];

@@ -1,4 +1,5 @@
-// The tests that a user wrote, and how a list of known bugs names them: by a path from the list's folder.
+// The tests that a user wrote, and how a list of known bugs names them: by a path from the list's
+// folder.
 
 import { dirname, relative, resolve } from 'node:path';
 import type { TestCase } from '../../../dsl/index.ts';
@@ -22,8 +23,8 @@ const OWN_NAME = /^(\.\.?\/.+?\.raft): (.+)$/is;
  */
 export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
   const { file, sources, edition = DEFAULT_EDITION } = test;
-  // A list of known bugs means the first test with a given name. Later tests with that name get a
-  // line break in theirs here, so that they match no listed name.
+  // If tests share a name, a list of known bugs refers to the first. The later tests get a line
+  // break in their names here, so that they match no name in the list.
   const name = test.namesakeLine === undefined ? test.name : `${test.name}\n${test.line}`;
   const place = testAt(resolve(folder, file), name);
   if (place.suiteName !== undefined) return place;
@@ -34,8 +35,8 @@ export function placeOfTest(test: TestCase, folder: string): TestBeingMatched {
 }
 
 /**
- * How a list names a user's test: `./tests/reads.raft: NAME`. The leading dot distinguishes it from
- * a test of the suite. `list` is the list's absolute path.
+ * How a list of known bugs names a user's test: `./tests/reads.raft: NAME`. The leading dot
+ * distinguishes it from a test of the suite. `list` is the list's absolute path.
  */
 export function ownNameOf({ path, test }: TestBeingMatched, list: string): string {
   const file = withSlashes(relative(dirname(list), path));

@@ -1,5 +1,6 @@
-// How often each known signature occurs in random runs. A new bug with the signature of a listed one passes as known in
-// every single run, and shows only by making that signature more frequent.
+// How often each known bug's signature occurs in random runs. A new bug with a known bug's
+// signature is accepted in every single run, so it shows only by making that signature more
+// frequent.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import {
@@ -11,18 +12,26 @@ import {
 } from '../../../sim/index.ts';
 import type { Rates } from './format.ts';
 
-/** How many runs of a fuzz session showed a known signature, and the index of the first. */
+/**
+ * How many runs of a fuzz session showed a known signature, and the index of the first such run.
+ */
 interface SignatureTally {
   readonly runs: number;
   readonly first: number;
 }
 
-/** The signature counts of a fuzz session. `edition` and `options` select the rates that apply. */
+/**
+ * How often each known signature occurred in a fuzz session. The counts are compared with the rates
+ * that were recorded for the same `edition` and `options`.
+ */
 export interface SignatureCounts extends Pick<Rates, 'edition' | 'options' | 'runs'> {
   readonly signatures: Readonly<Record<string, SignatureTally>>;
 }
 
-/** A signature that is more frequent in this session than the list's rates say. */
+/**
+ * A signature that is more frequent in this session than in the session that the list of known bugs
+ * has recorded.
+ */
 export interface RateRise {
   readonly signature: string;
   readonly count: number;
@@ -31,11 +40,15 @@ export interface RateRise {
   readonly recordedRuns: number;
 }
 
-/** The highest allowed chance that noise alone fails a session, over all its signatures. */
+/**
+ * The highest allowed chance that a fuzz session fails only because some known bug happened to be
+ * more frequent than its recorded rate.
+ */
 const FALSE_ALARM_CHANCE = 0.001;
 /**
- * A rise must multiply the odds by at least this factor. A harmless change can move a rate a
- * little, and a long session would find even that significant.
+ * A known bug's higher rate fails a fuzz session only if the odds of hitting the bug have grown by
+ * at least this factor. A harmless change can move a rate a little, and a long session would find
+ * even that significant.
  */
 const ODDS_FACTOR_MIN = 2;
 
@@ -49,8 +62,8 @@ export function signaturesIn(patterns: readonly KnownPattern[], result: TestResu
 }
 
 /**
- * The patterns of known bugs, without those that accept a run's violation with `signature`. With
- * the rest, a rerun fails at that violation.
+ * The known bugs, without those that accept this run's violation with `signature`. A rerun with
+ * only the returned bugs fails at that violation.
  */
 export function patternsWithoutSignature(
   patterns: readonly KnownPattern[],
@@ -84,7 +97,10 @@ export function ratesFor(
   return all?.find((rates) => rates.edition === edition && rates.options === options);
 }
 
-/** Why `ratesFor` finds no rates, as a clause about the list. */
+/**
+ * Why a list of known bugs has no rates for a fuzz session's edition and options, as a clause such
+ * as `it has no rates`.
+ */
 export function whyNoRatesApply(
   all: readonly Rates[] | undefined,
   { options }: Pick<Rates, 'options'>,
@@ -95,7 +111,10 @@ export function whyNoRatesApply(
   return `its rates are for edition ${nearest.edition}${other}`;
 }
 
-/** Every rise, however small. Signatures without a recorded rate are ignored. */
+/**
+ * Every signature that is more frequent in a fuzz session than its recorded rate, however slightly.
+ * Signatures without a recorded rate are ignored.
+ */
 export function risesIn({ runs, signatures }: SignatureCounts, recorded: Rates): RateRise[] {
   return Object.entries(recorded.signatures)
     .map(([signature, recordedCount]) => {
@@ -105,7 +124,10 @@ export function risesIn({ runs, signatures }: SignatureCounts, recorded: Rates):
     .filter((one) => one.count * one.recordedRuns > one.recordedCount * one.runs);
 }
 
-/** The rises that fail a session. Each signature gets an equal share of the chance of a false alarm. */
+/**
+ * The signatures that are so much more frequent than their recorded rates that the fuzz session
+ * fails. The chance of a false alarm is split evenly among the signatures (Bonferroni).
+ */
 export function largeRisesIn(sample: SignatureCounts, recorded: Rates | undefined): RateRise[] {
   if (recorded === undefined) return [];
   const share = FALSE_ALARM_CHANCE / Object.keys(recorded.signatures).length;
@@ -119,8 +141,9 @@ function multipliesOdds({ count, runs, recordedCount, recordedRuns }: RateRise):
 }
 
 /**
- * Fisher's exact test, one-sided: if both samples have the same rate, the chance that so many or more of all their hits
- * fall into this sample. The test needs no estimate of the rate, so the noise of the recorded count is allowed for.
+ * The p-value of a signature's higher rate, by Fisher's exact test, one-sided: the chance that at
+ * least `count` of all hits fall into the new session if both sessions have the same true rate.
+ * This allows for noise in the recorded count too.
  */
 function pValueOfRise({ count, runs, recordedCount, recordedRuns }: RateRise): number {
   const hits = count + recordedCount;

@@ -1,4 +1,5 @@
-// `fuzz --update-known`: the rates of a fuzz session go into the list.
+// `fuzz --update-known`: records in the list of known bugs how often each signature occurred in the
+// fuzz session.
 
 import { type Finding, findingName, type Level, matchesFinding } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';
@@ -9,7 +10,9 @@ import type { KnownListUpdate } from './summary.ts';
 
 export type RateRecordingResult = Pick<KnownListUpdate, 'recorded' | 'whyUnrecorded'>;
 
-/** A group of runs whose failure was not in the list while they ran. */
+/**
+ * Runs that failed in the same way, by a bug that was not in the list of known bugs while they ran.
+ */
 export interface NewFailure {
   readonly runs: number;
   readonly level?: Level | undefined;
@@ -17,8 +20,9 @@ export interface NewFailure {
 }
 
 /**
- * Stores a session's rates in `file`. Call it after the failures were added to the list.
- * `undecided` are the signatures of undecided entries that no run has shown.
+ * Stores a fuzz session's rates in the list of known bugs `file`. Call it after the session's
+ * failures were added to the list. `undecided` are the signatures of the bugs that no run has
+ * shown, but that are not known to be fixed.
  */
 export function recordRates(
   file: KnownFile,
@@ -32,8 +36,8 @@ export function recordRates(
   if (names.length === 0 || runs === 0) return {};
   const whyUnrecorded = whyCountsAreTooLow(failures) ?? whyRunsAreTooFew(runs, old?.runs);
   if (whyUnrecorded !== undefined) return { whyUnrecorded };
-  // Keep the old rates if they cover an entry that may or may not be fixed. That entry would get a
-  // rate of zero, after which no fuzz session could show its fix.
+  // Keep the old rates if they cover a known bug that may or may not be fixed. That bug would get a
+  // rate of zero, after which no fuzz session could show that it is fixed.
   if (undecided.some((name) => old?.signatures[name]))
     return { whyUnrecorded: 'an undecided entry needs the old ones; settle that entry first' };
   const counts = names.map((name) => {
@@ -60,14 +64,18 @@ function whyCountsAreTooLow(failures: readonly NewFailure[]): string | undefined
   return undefined;
 }
 
-/** Rates from fewer runs must not replace the old ones: a larger rise would then pass as chance. */
+/**
+ * Rates from fewer runs must not replace the old rates. They are noisier, so a known bug could
+ * become much more frequent without failing a fuzz session.
+ */
 function whyRunsAreTooFew(runs: number, before = 0): string | undefined {
   if (runs >= before) return undefined;
   return `it has those of ${counted(before, 'run')}; to replace them, use --runs ${before}`;
 }
 
 function newRunsOf(file: KnownFile, name: string, failures: readonly NewFailure[]): number {
-  // Match without `details` and earlier violations, which can differ between the runs of one bug.
+  // Match by signature alone, because further circumstances (`details`) and earlier violations
+  // (`after`) can differ between the runs of one bug.
   const patterns = casesOf(file)
     .map(({ one }) => ({ ...patternOf(one), details: [], after: [] }))
     .filter((pattern) => findingName(pattern) === name);

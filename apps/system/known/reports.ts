@@ -23,7 +23,10 @@ export function reportsField(about: Implementation | undefined): Pick<KnownFile,
   return { reports: ADAPTER_REPORTS.filter((report) => isReported(about, report)) };
 }
 
-/** The optional data about nodes that a list's adapter may have reported, and this one omits. */
+/**
+ * The kinds of optional node data that the current adapter omits, but that the adapter which wrote
+ * the list of known bugs may have reported.
+ */
 export function missingAdapterReports(
   file: KnownFile,
   about: Implementation | undefined,
@@ -35,7 +38,8 @@ export function missingAdapterReports(
 
 /**
  * Whether a list of known bugs certainly depends on any of `reports`, the optional data that an
- * adapter gives about its nodes. Before format 3, only the rules of its cases show that.
+ * adapter gives about its nodes. A list before format 3 does not record that data, so the rules of
+ * its bugs decide.
  */
 export function listNeedsAdapterReports(
   file: KnownFile,

@@ -1,4 +1,5 @@
-// Writes an updated list. An update can take hours, in which people and other updates change the file.
+// Writes an updated list of known bugs. An update can take hours, during which people and other
+// updates may change the file, so the changes are merged.
 
 import { createHash } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
@@ -11,13 +12,16 @@ import { writeText } from '../files/write.ts';
 import { type KnownFile, readKnownFile } from './format.ts';
 import { Conflict, mergedList } from './merge.ts';
 
-/** How long to wait for the lock, which others hold only while they read and replace the file. */
+/**
+ * How long to wait for the lock on the list of known bugs. Other commands hold the lock only while
+ * they read and replace the file.
+ */
 const LOCK_WAIT_MS = 3000;
 const LOCK_POLL_MS = 20;
 
 /**
- * Merges `ours` into the file. `read` is the list as it was when the update began. Errors: a
- * `UsageError`, which names the file in which `ours` was saved instead.
+ * Merges the updated list of known bugs, `ours`, into its file. `read` is the list as it was when
+ * the update began. Errors: a `UsageError`, which names the file in which `ours` was saved instead.
  */
 export function saveList(
   path: string,

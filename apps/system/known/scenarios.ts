@@ -1,4 +1,4 @@
-// The scenarios of a list of known bugs: where they are, and what they show today.
+// Locates, parses, runs and saves the scenarios that reproduce known bugs.
 
 import { createHash } from 'node:crypto';
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
@@ -25,28 +25,34 @@ const BUNDLED_PREFIX = 'whitewater:scenarios/';
 /** The folder for runs that show that a bug is not fixed. Fuzz sessions do not rerun its files. */
 const NOT_FIXED_FOLDER = join('whitewater-out', 'not-fixed');
 
-/** The name of a case's bundled scenario, such as `commit/figure-8.raft`. Undefined for others. */
+/**
+ * The name of the bundled scenario that reproduces a case of a known bug, such as
+ * `commit/figure-8.raft`. Undefined if the case's scenario is not bundled.
+ */
 export function shippedName({ scenario }: KnownCase): string | undefined {
   return scenario.startsWith(BUNDLED_PREFIX) ? scenario.slice(BUNDLED_PREFIX.length) : undefined;
 }
 
-/** How a case refers to its test. */
+/** How a case of a known bug refers to the test that reproduces it. */
 export type TestReference = Pick<KnownCase, 'scenario' | 'test' | 'seed' | 'edition'>;
 
-/** The file of a case. `list` is the absolute path of its list. */
+/**
+ * The absolute path of a known bug's scenario. `list` is the absolute path of the list of known
+ * bugs.
+ */
 export function scenarioPath(list: string, { scenario }: TestReference): string {
   if (scenario.startsWith(BUNDLED_PREFIX))
     return join(shippedFolder(), scenario.slice(BUNDLED_PREFIX.length));
   return resolve(dirname(list), scenario);
 }
 
-/** A run of the scenario of a case. */
+/** The test and the options with which a known bug's scenario is to be run. */
 export interface ScenarioRun {
   readonly test: TestCase;
   readonly options: Pick<RunOptions, 'seed' | 'edition' | 'known'>;
 }
 
-/** Runs a case's scenario without the command's waivers, because a waiver fixes no bug. */
+/** Runs a known bug's scenario without the command's waivers, because a waiver fixes no bug. */
 export function runScenario(
   { raft, TestRun, createRandomPort }: Modules,
   { test, options }: ScenarioRun,
@@ -63,10 +69,10 @@ export class Scenarios {
   readonly modules: Modules;
   private readonly list: string;
   private readonly folder: string;
-  /** By scenario: its tests, or why it cannot be run. */
+  /** A cache by scenario file: the file's parsed tests, or why the file cannot be run. */
   private readonly files = new Map<string, readonly TestCase[] | string>();
 
-  /** Takes the absolute paths of the list and of the current folder. */
+  /** Takes the absolute paths of the list of known bugs and of the current folder. */
   constructor(list: string, folder: string, modules: Modules) {
     this.list = list;
     this.folder = folder;
@@ -78,14 +84,17 @@ export class Scenarios {
   }
 
   /**
-   * The name by which a case lists a further test that shows it (`alsoIn`). Undefined if known bugs
-   * apply to the test without naming it.
+   * The name of a test as it appears in `alsoIn`, the further tests in which a known bug is
+   * accepted. Undefined if known bugs apply to the test without naming it.
    */
   nameOf(place: TestBeingMatched): string | undefined {
     return place.needs === 'name' ? ownNameOf(place, this.list) : place.suiteName;
   }
 
-  /** The tests in a case's `alsoIn`: those of the suite, and the user's own. */
+  /**
+   * The further tests in which a case of a known bug is accepted, split into tests of the suite
+   * (`alsoIn`) and the user's own tests (`alsoAt`).
+   */
   namedBy({ alsoIn }: KnownCase): Pick<KnownPattern, 'alsoIn' | 'alsoAt'> {
     if (alsoIn === undefined) return {};
     const places = alsoIn.map((name) => ownPlaceOf(name, this.list));
@@ -93,7 +102,7 @@ export class Scenarios {
     return { alsoIn: alsoIn.filter((_, at) => !places[at]), ...(alsoAt.length > 0 && { alsoAt }) };
   }
 
-  /** A reference to a test in its own file, which is not copied. */
+  /** How the list of known bugs refers to a test that stays in its own file and is not copied. */
   referTo({ file, name, edition, seed: own }: TestCase, seed: string): TestReference {
     const path = resolve(this.folder, file);
     const inside = shippedNameOf(path);
@@ -109,7 +118,10 @@ export class Scenarios {
     };
   }
 
-  /** Saves a scenario in a folder that is named after the list. Errors: a `UsageError`. */
+  /**
+   * Saves a scenario in a folder that is named after the list of known bugs. Errors: a
+   * `UsageError`.
+   */
   copy(text: string, property: string): TestReference {
     const { dir, name, ext } = parse(this.list);
     const wanted = `${name}${ext === '' ? '-scenarios' : ''}/${property}-${hashOf(text)}.raft`;
@@ -126,8 +138,8 @@ export class Scenarios {
   }
 
   /**
-   * Saves a run that was derived from a scenario, and returns its path. Returns undefined if it
-   * cannot be saved, because a read-only folder must not fail a test.
+   * Saves a changed scenario that shows that a known bug is not fixed, and returns its path.
+   * Returns undefined if it cannot be saved, because a read-only folder must not fail a test.
    */
   keep(text: string, origin: TestReference): string | undefined {
     const folder = new FailureFolder(NOT_FIXED_FOLDER, this.folder);
@@ -143,8 +155,8 @@ export class Scenarios {
   }
 
   /**
-   * Runs the scenario of a case. A bundled test runs as it does in the suite. `otherSeed` also
-   * overrides a `seed` line.
+   * Runs the scenario of a known bug's case. A bundled test runs as it does in the suite.
+   * `otherSeed` also overrides a `seed` line.
    */
   async run(
     one: KnownCase,
@@ -176,7 +188,7 @@ export class Scenarios {
     };
   }
 
-  /** The test of a case, or the reason why it cannot be run. */
+  /** The test that reproduces a case of a known bug, or the reason why that test cannot be run. */
   testOf(one: KnownCase): TestCase | string {
     const tests = this.files.get(one.scenario) ?? this.read(one);
     this.files.set(one.scenario, tests);
@@ -189,7 +201,9 @@ export class Scenarios {
     return test ?? `it has no test${one.test === undefined ? '' : ` "${one.test}"`}`;
   }
 
-  /** How a command selects the test of a case. */
+  /**
+   * The file, test and seed with which a suggested command runs the scenario of a known bug's case.
+   */
   replayOf(one: KnownCase): Replay {
     const [test, file] = [this.testOf(one), shownPath(this.pathOf(one), this.folder)];
     const seed = one.seed ?? null;
@@ -199,7 +213,7 @@ export class Scenarios {
     return { ...replayOf({ file, seed: seed ?? '' }, test, tests), seed };
   }
 
-  /** A line as `fmt` writes it. */
+  /** Formats one statement as the command `fmt` would. */
   tidy(line: string): string {
     const formatted = this.modules.formatSource('line.raft', `${line}\n`);
     return formatted.ok ? formatted.text.trim() : line;
@@ -209,8 +223,8 @@ export class Scenarios {
     const path = this.pathOf(one);
     const read = readText(path, shownPath(path, this.folder));
     if (!read.ok) return read.problem;
-    // As in `run`, `use` may read below the current folder. For a scenario outside that folder, it
-    // may read below the list's folder.
+    // A `use` statement may read files below the current folder, as with the command `run`. If the
+    // scenario is outside that folder, it may read below the folder of the list of known bugs.
     const root = isAbsolute(shownPath(path, this.folder)) ? dirname(this.list) : this.folder;
     const files = fileReaderFor({ path }, root);
     const { tests, diagnostics } = this.modules.parseFile(shownPath(path, root), read.text, files);

@@ -9,7 +9,10 @@ interface Library {
   readonly version: string;
 }
 
-/** The absolute path of the list for exactly this library and version; undefined if none ships. */
+/**
+ * The absolute path of the bundled list of known bugs for exactly this library and version.
+ * Undefined if there is none.
+ */
 export function shippedListFor({ name, version }: Library): string | undefined {
   const folder = join(packageRoot(), 'adapters', 'known');
   if (!existsSync(folder)) return undefined;

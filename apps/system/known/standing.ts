@@ -1,4 +1,5 @@
-// The final verdict of a command on the entries whose scenarios no longer show their bugs.
+// Decides, at the end of a command, which known bugs are fixed among those that their scenarios no
+// longer reproduce.
 
 import {
   type Finding,
@@ -14,20 +15,25 @@ import type { Verifier } from './verifier.ts';
 
 export type EntryVerdicts = Required<Pick<KnownSummary, 'fixed' | 'unfixed' | 'undecided'>>;
 
-/** What the command knows besides the scenarios of the list. */
+/**
+ * What the command's own runs say about the known bugs, apart from the reruns of their scenarios.
+ */
 interface CommandEvidence {
-  /** The failures of this command that no entry has accepted. */
+  /** The failures of this command that no known bug has accepted. */
   readonly met: Iterable<Finding>;
-  /** How many runs each entry has accepted. */
+  /** How many runs each known bug has accepted, by the bug's index in the list. */
   readonly runs: Readonly<Record<string, number>>;
-  /** The command line for a next step. Undefined if it needs a file that cannot be saved. */
+  /**
+   * The command to suggest for a bug that is not shown to be fixed. Undefined if the command needs
+   * a scenario file that cannot be saved.
+   */
   readonly commandOf: (next: NextStep<KnownCase>) => string | undefined;
 }
 
 /**
- * Sorts the entries into fixed, unfixed and undecided ones. If an entry that no longer counts has
- * the signature of a failure that no other entry accepts, its fix is incomplete or another bug
- * looks alike. Either way the failure stays new.
+ * Sorts the rechecked known bugs into fixed, unfixed and undecided. A bug that seems fixed is
+ * undecided if a new failure has its signature: the fix is incomplete, or another bug looks alike.
+ * Either way, that failure is still reported as new.
  */
 export function entryVerdictsOf(
   { findings }: KnownFile,
@@ -73,8 +79,8 @@ export function entryVerdictsOf(
 }
 
 /**
- * The fixed and undecided entries over all shards of a fuzz session, each of which has seen only
- * its own runs. `command` is suggested for the undecided entries.
+ * The fixed and the undecided known bugs over all shards of a fuzz session, since each shard has
+ * seen only its own runs. `command` is suggested for the undecided bugs.
  */
 export function entryVerdictsOfShards(
   parts: readonly KnownSummary[],

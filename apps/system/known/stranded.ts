@@ -20,8 +20,8 @@ export interface StalledMajority {
 }
 
 /**
- * Finds connected running nodes that are a majority, and still do not recover on their own. It runs
- * on copies of the world.
+ * Finds connected running nodes that are a majority, and still do not recover on their own. The
+ * search runs on copies of the simulated cluster.
  */
 export function stalledMajorityIn(world: World): StalledMajority | undefined {
   if (!world.checker.checks('convergence')) return undefined;
@@ -39,8 +39,8 @@ export function stalledMajorityIn(world: World): StalledMajority | undefined {
 
 function stallOf(copy: World, nodes: readonly NodeId[]): StalledMajority | undefined {
   const check = Convergence.alone(copy, nodes);
-  // Most exemptions cover stalls that any Raft has. `no-known-majority` covers a library's design,
-  // which a list can name, so it counts as stuck.
+  // Most exemptions cover stalls that any Raft has. The exemption `no-known-majority` covers a
+  // choice in a library's design, which may be listed as a known bug, so it counts as a stall here.
   const isStuck = check.finish() === 'stalled' || check.code === 'no-known-majority';
   if (!isStuck || copy.halted) return undefined;
   const { tolerated } = copy;

@@ -1,4 +1,4 @@
-// How a list of known bugs names the scenarios that ship, wherever the package is installed.
+// How a list of known bugs names the bundled scenarios, wherever the package is installed.
 
 import { isAbsolute, join } from 'node:path';
 import type { TestBeingMatched } from '../../../sim/index.ts';

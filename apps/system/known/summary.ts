@@ -1,4 +1,4 @@
-// What a command has to say about its list of known bugs. Plain data.
+// The data with which a command's report describes its list of known bugs.
 
 import type { InexactPanicMatch } from '../../../sim/index.ts';
 import type { RecheckCounts } from '../failures/recheck.ts';
@@ -7,38 +7,52 @@ import type { RateRise } from './rates.ts';
 
 export interface KnownSummary extends KnownListUpdate {
   readonly file: string;
-  /** The version of the format. Absent in the shards of 0.6.0. */
+  /** The format version of the list of known bugs. Absent in shard files from Whitewater 0.6.0. */
   readonly version?: number;
-  /** The entries that some run showed, each with its index in the list. */
+  /** The known bugs that some run showed, each with its index in the list. */
   readonly seen: readonly {
     readonly entry: number;
     readonly reason: string;
     readonly runs: number;
   }[];
-  /** Accepted panics whose message or function is not the listed one. Absent if there are none. */
+  /**
+   * Panics that were accepted as a known bug although their message or function differs from the
+   * list's. Absent if there are none.
+   */
   readonly inexact?: readonly (InexactPanicMatch & { readonly reason: string })[];
-  /** The cases whose scenarios were rerun, and no longer show them. */
+  /** The cases of known bugs that their scenarios no longer reproduce. */
   readonly stale: readonly StaleCase[];
   readonly fixed?: readonly FixedEntry[];
-  /** The entries whose scenarios show them only with another seed, one more fault, an edit or random faults. Absent if there are none. */
+  /**
+   * The known bugs that their scenarios reproduce only after a change: another seed, an added
+   * fault, a mutation or random faults. Absent if there are none.
+   */
   readonly unfixed?: readonly UnresolvedEntry[];
-  /** The entries that no run has shown, and that are not known to be fixed. Absent if there are none. */
+  /**
+   * The known bugs that no run has shown, and that are not known to be fixed. Absent if there are
+   * none.
+   */
   readonly undecided?: readonly UnresolvedEntry[];
-  /** For a fuzz session: the rates that the list had for its edition and options. */
+  /** For a fuzz session: the rates of known bugs that were recorded for its edition and options. */
   readonly rates?: Rates;
-  /** Why no rates apply to a fuzz session, and the command that records some. */
+  /**
+   * Why no recorded rates apply to a fuzz session. `ratesCommand` is the command that records them.
+   */
   readonly whyUnrated?: string;
   readonly ratesCommand?: string;
   /**
-   * The signatures that are far more frequent than their rates. Such a rise fails the session,
-   * unless the session has `recorded` new rates. Absent if there are none.
+   * The signatures of known bugs that were far more frequent than their recorded rates. That fails
+   * the fuzz session, unless the session has recorded new rates. Absent if there are none.
    */
   readonly risen?: readonly ShownRise[];
 }
 
 /** What `--update-known` has done. */
 export interface KnownListUpdate {
-  /** How many cases the update has written, and how many more tests each entry names. */
+  /**
+   * `added` counts the cases that the update has added to the list. `named` counts, for each known
+   * bug, the tests in which the bug is newly accepted.
+   */
   readonly added?: number;
   readonly named?: readonly { readonly reason: string; readonly tests: number }[];
   /**
@@ -59,7 +73,9 @@ export interface KnownListUpdate {
 export interface ShownRise extends RateRise {
   /** The replay id of the first run with that signature. */
   readonly ticket: string;
-  /** The command that shows the example, or else that first run. */
+  /**
+   * The command that runs the saved `example`, or else replays the first run with this signature.
+   */
   readonly command: string;
   /**
    * A run that shows the signature, saved as a scenario. `statements` is empty if it was not
@@ -77,12 +93,14 @@ export interface StaleCase {
   readonly reason: string;
   readonly finding: string;
   readonly scenario: string;
-  /** What the case's scenario does now, instead of showing the case. */
+  /**
+   * What the known bug's scenario does now instead of reproducing the bug, such as `it passes now`.
+   */
   readonly problem: string;
   readonly passes?: boolean;
   /** Whether `--update-known` has taken the case off the list. */
   readonly removed: boolean;
-  /** Present if the case still accepts failures, because its entry as a whole is not fixed. */
+  /** Present if the case still accepts failures, because its bug as a whole is not fixed. */
   readonly counts?: true;
 }
 
@@ -90,11 +108,11 @@ export interface UnresolvedEntry {
   readonly entry: number;
   /** The entry's title, or else its reason. */
   readonly reason: string;
-  /** Why the entry cannot be called fixed. */
+  /** Why the known bug cannot be called fixed. */
   readonly why: string;
   /**
-   * The command that shows the bug, or would tell more. A shard's file does not store the command,
-   * because it names a program to run.
+   * The command that shows the bug, or would help to decide whether it is fixed. A shard's file
+   * does not store the command, because it names a program to run.
    */
   readonly command?: string;
 }
@@ -103,9 +121,12 @@ export interface FixedEntry {
   readonly entry: number;
   /** The entry's title, or else its reason. */
   readonly reason: string;
-  /** How many cases the entry has, and how many remain. Cases remain only in shards of 0.7.0, where an entry could be partly fixed. */
+  /**
+   * How many cases the fixed bug has. `remaining` counts those that still fail, and is 0 except in
+   * shard files from Whitewater 0.7.0, in which a bug could be partly fixed.
+   */
   readonly cases: number;
   readonly remaining: number;
-  /** The runs that showed the fix. Absent in shards before 0.9.0. */
+  /** Counts of the runs that showed the fix. Absent in shard files from before Whitewater 0.9.0. */
   readonly checked?: RecheckCounts;
 }

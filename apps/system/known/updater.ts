@@ -1,4 +1,5 @@
-// `--update-known`: converts a list to the present version, adds failures to it, and drops what is gone.
+// `--update-known`: converts a list of known bugs to the current format, adds new failures to it,
+// and drops the bugs that are fixed.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import {
@@ -27,14 +28,20 @@ import type { TestReference, Scenarios } from './scenarios.ts';
 import { testAt } from './suite-tests.ts';
 import type { Verifier } from './verifier.ts';
 
-/** The violations that one run of a test has shown, and how a list refers to that test. */
+/**
+ * The violations that one run of a test has shown, and how a list of known bugs refers to that
+ * test.
+ */
 interface TestRunFindings {
   readonly reference: TestReference;
   readonly place: TestBeingMatched;
   readonly findings: readonly Finding[];
 }
 
-/** The fields of a new case that do not come from its finding. */
+/**
+ * The fields of a known bug's new case that may be taken from an existing case, and not from the
+ * failure itself.
+ */
 type InheritedFields = Pick<KnownPattern, 'after' | 'ignoring'>;
 
 const FIELD_ORDER = [
@@ -44,14 +51,17 @@ const FIELD_ORDER = [
 
 /** Edits a list of known bugs in memory. The scenarios of all its cases must have run first. */
 export class Updater {
-  /** How many cases the update has written. */
+  /** How many cases of known bugs the update has added to the list. */
   added = 0;
-  /** By entry: the tests that the update has added to its cases' `alsoIn`. */
+  /** For each known bug, by its index: the tests in which the update has newly accepted the bug. */
   readonly named = new Map<number, Set<string>>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
   private readonly verifier: Verifier;
-  /** The cases that the conversion from format 1 has made more specific, by adding `details`. */
+  /**
+   * The cases that the conversion from format 1 of the list has made more specific, by requiring
+   * further circumstances of the failure (`details`).
+   */
   private readonly narrowed = new Set<KnownCase>();
 
   constructor(file: KnownFile, scenarios: Scenarios, verifier: Verifier) {
@@ -60,7 +70,7 @@ export class Updater {
     this.verifier = verifier;
   }
 
-  /** Brings the list to the present version. */
+  /** Converts the list of known bugs to the current format. */
   convert(): void {
     const { file, verifier } = this;
     if (file.version === 1) this.narrow();
@@ -69,8 +79,9 @@ export class Updater {
   }
 
   /**
-   * Converts from version 1: narrows each case to the details that its scenario shows, and adds the
-   * cases that the scenario needs to get that far under the stricter matching.
+   * Converts the list from format 1. Each case now requires the circumstances (`details`) that its
+   * scenario shows. If an earlier violation in that scenario then matches no case, a case is added
+   * for it.
    */
   private narrow(): void {
     const { file, verifier } = this;
@@ -101,14 +112,18 @@ export class Updater {
         const isCovered = own.length === 0 && this.acceptors(observation, at).length > 0;
         const model = own.at(0) ?? some.at(0);
         if (model === undefined || isCovered) continue;
-        // If the stricter matching leaves a violation to no entry, add it to this scenario's entry.
+        // If no known bug accepts this violation now that the cases are more specific, add it to
+        // the bug that this scenario reproduces.
         this.widen(observation.findings[at], entry);
         this.cover(entry, observation, at, model);
       }
     }
   }
 
-  /** Makes the list accept the failure of a test. */
+  /**
+   * Makes the list of known bugs accept a test's failure, by extending an entry or adding a new
+   * one.
+   */
   add(reference: TestReference, result: TestResult, place?: TestBeingMatched): void {
     const observation = { ...this.observationOf(reference, result), ...(place && { place }) };
     const last = observation.findings.length - 1;
@@ -122,8 +137,8 @@ export class Updater {
   }
 
   /**
-   * If an entry's bug now shows only with an added fault or an edit, adds that changed scenario as
-   * a case, so that the bug has a scenario again.
+   * If a known bug now shows only when its scenario gets an added fault or a mutation, adds that
+   * changed scenario as a case, so that the bug has a reproducing scenario again.
    */
   addVariants(): void {
     const { file, verifier } = this;
@@ -144,7 +159,10 @@ export class Updater {
     }
   }
 
-  /** Removes a test from the further tests (`alsoIn`) of each case that it no longer shows. */
+  /**
+   * Stops accepting a known bug's case in a further test (`alsoIn`) if that test no longer shows
+   * it.
+   */
   prune(place: TestBeingMatched, result: TestResult): void {
     const name = this.scenarios.nameOf(place);
     for (const { one } of casesOf(this.file)) {
@@ -177,8 +195,8 @@ export class Updater {
   }
 
   /**
-   * Makes a case less specific, if it accepted this violation before the conversion from format 1.
-   * The case loses those of its `details` that the violation lacks.
+   * Loosens a case that accepted this violation until the conversion from format 1 made the case
+   * more specific. The case stops requiring the circumstances (`details`) that the violation lacks.
    */
   private widen(finding: Finding, ofEntry?: number): void {
     const alike = casesOf(this.file)
@@ -193,8 +211,8 @@ export class Updater {
   }
 
   /**
-   * Makes an entry accept a run's violation at index `at`, and first the earlier violations on
-   * which that one depends.
+   * Makes a known bug's entry accept a run's violation at index `at`, together with the earlier
+   * violations that this violation depends on.
    */
   private cover(
     entry: number,
@@ -218,7 +236,8 @@ export class Updater {
     }
     if (ofEntry(at) !== undefined) return;
     const { cases } = this.file.findings[entry];
-    // A test that ran with another seed gets a case of its own, because `alsoIn` stores no seeds.
+    // A test that ran with another seed gets a case of its own, because a case's list of further
+    // tests (`alsoIn`) stores no seeds.
     const name = reference.seed === undefined ? this.scenarios.nameOf(place) : undefined;
     const unnamed = name === undefined ? undefined : this.caseOf(ofEntry(at, true));
     if (name !== undefined && unnamed !== undefined) {
@@ -240,8 +259,8 @@ export class Updater {
   }
 
   /**
-   * The patterns of known bugs that accept a run's violation at index `at`. `isAnywhere` includes
-   * the cases that would accept it if they named the run's test.
+   * The cases of known bugs that accept a run's violation at index `at`. With `isAnywhere`, also
+   * the cases that would accept the violation if they listed the run's test.
    */
   private acceptors(
     { findings, place }: TestRunFindings,
@@ -257,8 +276,8 @@ export class Updater {
   }
 
   /**
-   * The case from which a pattern was made. Once all scenarios have run, each case that accepts
-   * failures has exactly one pattern, in the order of the list.
+   * The case in the list of known bugs that a `KnownPattern` was made from. Once all scenarios have
+   * run, each case that accepts failures has exactly one `KnownPattern`, in the order of the list.
    */
   private caseOf(pattern: KnownPattern | undefined): KnownCase | undefined {
     const counting = casesOf(this.file).filter((listed) => this.verifier.counts(listed));
@@ -271,8 +290,8 @@ export class Updater {
   }
 
   /**
-   * Removes and returns a case that matches this violation, but no longer accepts failures. The new
-   * case then joins that case's entry, which keeps its reason.
+   * Removes and returns an expired case: one that matches this violation, but no longer accepts
+   * failures. The caller adds the new case to the same entry, so that the bug keeps its reason.
    */
   private takeStale(finding: Finding, { scenario }: TestReference) {
     const { stale } = this.verifier;
@@ -290,7 +309,8 @@ export class Updater {
   }
 
   /**
-   * The index of a new entry, or of an unexplained entry that the same test has already started.
+   * The index of the list entry for a new failure. That is a new entry, or one with a placeholder
+   * reason that an earlier violation of the same test has created.
    */
   private entryFor(
     reference: TestReference,

@@ -1,7 +1,7 @@
-// Verifies a list of known bugs against its scenarios. An entry counts, which means that it accepts
-// failures, until its scenarios show that it is fixed. It then expires, so that it cannot hide
-// another bug. Scenarios take time, so an entry is verified only once a result relies on it. If the
-// entry then expires, that run is repeated.
+// Checks that known bugs are still there, by rerunning their scenarios. A known bug accepts
+// failures ("counts") until its scenarios show that it is fixed. It then expires, so that it cannot
+// hide another bug. Scenarios take time, so a bug is checked only once a run's result relies on it.
+// If the bug then expires, that run is repeated.
 
 import { type TestCase, type TestResult, unreachedText } from '../../../dsl/index.ts';
 import {
@@ -41,46 +41,60 @@ import { movedFinding } from './moved.ts';
 import type { ScenarioRun, Scenarios } from './scenarios.ts';
 import { testAt } from './suite-tests.ts';
 
-/**
- * A case is stale if its scenario no longer shows it on its own seed. This says what happens
- * instead.
- */
+/** What a known bug's scenario does, on its own seed, instead of reproducing the bug. */
 export interface StaleReason {
   readonly problem: string;
   readonly passes?: true;
 }
 
-/** A run of the scenario of a case. */
+/** A finished run of the scenario that should reproduce a case of a known bug. */
 export interface CaseRun extends ListedCase {
   readonly test: TestCase;
   readonly result: TestResult;
 }
 
 export class Verifier {
-  /** The patterns of the cases that have not been found fixed. The array is updated in place. */
+  /**
+   * The signatures that accept failures: those of all known bugs that have not been found fixed.
+   * The array is updated in place.
+   */
   readonly patterns: KnownPattern[] = [];
-  /** Increases whenever a pattern stops accepting failures, as when its bug is found fixed. */
+  /**
+   * Increases whenever a known bug stops accepting some failures, as when the bug is found fixed.
+   */
   revision = 0;
-  /** The cases that their scenarios have shown, each with the name of its test. */
+  /**
+   * The cases of known bugs that their scenarios have reproduced, each with the name of its test.
+   */
   readonly shown = new Map<KnownCase, string>();
   readonly stale = new Map<KnownCase, StaleReason>();
   /**
-   * By entry: whether its bug is fixed. Only for entries that none of their own scenarios shows.
+   * Whether a known bug is fixed, by the bug's index in the list. Only bugs that none of their own
+   * scenarios has reproduced get a verdict.
    */
   readonly answers = new Map<number, Recheck<KnownCase>>();
-  /** The listed panics that their own scenarios now show with another message. */
+  /**
+   * The known bugs that are panics, and whose scenarios now panic with another message than the
+   * list has.
+   */
   readonly inexact: InexactPanicMatch[] = [];
   /**
-   * By entry: a matching failure that occurred with one more fault, and the scenario of that run.
+   * For each known bug, by its index: a failure that matched the bug in a rerun with an added
+   * fault, and the scenario that was rerun.
    */
   readonly metWithFaults = new Map<number, { finding: Finding; scenario: KnownCase }>();
   private readonly file: KnownFile;
   private readonly scenarios: Scenarios;
   private readonly checks: RuleSettings;
-  /** Why no run of this command can show that an entry is fixed. */
+  /**
+   * Why no run of this command can show that a known bug is fixed, such as `--stage` leaving checks
+   * out.
+   */
   private readonly doubt: string | undefined;
   private readonly trials = new Map<string, CaseRun>();
-  /** Cached results by scenario and seed, because the cases of an entry often share a scenario. */
+  /**
+   * Cached results by scenario and seed, because the cases of a known bug often share a scenario.
+   */
   private readonly reruns = new Map<string, TestResult>();
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -93,21 +107,21 @@ export class Verifier {
   }
 
   /**
-   * Runs the scenarios of the wanted cases, unless they have run already. Calls wait for each
-   * other, because they share the adapter.
+   * Runs the scenarios of the cases that `isWanted` selects, unless they have run already.
+   * Concurrent calls wait for each other, because they share the adapter.
    */
   verify(isWanted: (listed: ListedCase) => boolean, signal?: AbortSignal): Promise<void> {
     return this.inTurn(() => this.verifyNow(isWanted, signal));
   }
 
-  /** Rechecks an undecided entry after a fuzz session that has not shown its bug. */
+  /** Decides again whether a known bug is fixed, now that a fuzz session has not hit the bug. */
   searched(entry: number, search: RandomRunEvidence, signal: AbortSignal) {
     return this.inTurn(() => this.decide(entry, signal, search));
   }
 
   /**
-   * Whether a case accepts failures. A case whose scenario cannot be run does not, because nothing
-   * could ever show that it is fixed.
+   * Whether a case of a known bug still accepts failures. It stops once the bug is fixed, or if its
+   * scenario cannot be run, because nothing could then ever show a fix.
    */
   counts({ one, entry }: ListedCase): boolean {
     if (this.answers.get(entry)?.answer === 'fixed') return false;
@@ -115,7 +129,8 @@ export class Verifier {
   }
 
   /**
-   * Whether an entry awaits a verdict: some of its scenarios missed the bug, and none has shown it.
+   * Whether a known bug still needs the full check of whether it is fixed: some of its scenarios
+   * missed the bug, and none has reproduced it.
    */
   isPending(entry: number): boolean {
     const { cases } = this.file.findings[entry];
@@ -137,7 +152,10 @@ export class Verifier {
     return casesOf(file).some(({ one }) => onlyWarns(patternOf(one), checks));
   }
 
-  /** The runs of scenarios that ended in a user-visible failure that the list does not have. */
+  /**
+   * The runs of known bugs' scenarios that ended in a user-visible failure that the list does not
+   * accept.
+   */
   unlistedOutcomes(): CaseRun[] {
     if (this.file.version === 1 || this.isLooser) return [];
     const firsts = casesOf(this.file).filter(({ one }) => this.trialOf(one)?.one === one);
@@ -152,8 +170,9 @@ export class Verifier {
   }
 
   /**
-   * Rebuilds `patterns` from the list. A case that applies only in its own test is left out until
-   * its scenario has run, because only then is the test's name known.
+   * Rebuilds `patterns`, the signatures that accept failures, from the list of known bugs. A case
+   * that applies only in its own test is left out until its scenario has run, because only then is
+   * the test's name known.
    */
   refresh(): void {
     const counting = casesOf(this.file).flatMap((listed) => {
@@ -181,8 +200,8 @@ export class Verifier {
   }
 
   private async verifyNow(isWanted: (listed: ListedCase) => boolean, signal?: AbortSignal) {
-    // In format 1, a case that its scenario no longer shows may depend on any case that has been
-    // rewritten, so run the scenarios of all cases.
+    // In a list of format 1, a rerun can rewrite a case, which can change what other scenarios
+    // show. So once any case is rewritten or not reproduced, run the scenarios of all cases.
     const isDoubted = (entry: number): boolean =>
       this.file.version === 1 ? this.revision + this.stale.size > 0 : this.isPending(entry);
     const isOpen = (listed: ListedCase): boolean =>
@@ -212,7 +231,8 @@ export class Verifier {
       checks: this.checks,
       search: search ?? shortestSessionToRuleOut(this.file, entry),
       signal,
-      // A similar failure in another run does not decide the entry: see `entryVerdictsOf`.
+      // A similar failure in another run does not prove that this known bug remains.
+      // `entryVerdictsOf` weighs such failures at the end of the command.
       isMetElsewhere: false,
       testOf: (one) => this.scenarios.testOf(one),
       run: (one, seed) => this.rerun(one, seed, signal),
@@ -260,8 +280,8 @@ export class Verifier {
   }
 
   /**
-   * The known bugs that apply when a case's scenario runs with an added fault or an edit: those
-   * that apply in any test and those of that scenario, without failed statements.
+   * The known bugs to accept when a case's scenario is rerun with an added fault or a mutation: the
+   * bugs that apply in any test, and that scenario's own. Failed statements are left out.
    */
   rulesFor(one: KnownCase): KnownPattern[] {
     const path = this.scenarios.pathOf(one);
@@ -292,7 +312,8 @@ export class Verifier {
   }
 
   /**
-   * An adapter can die for reasons outside its code, so a run with an unlisted crash is repeated.
+   * Runs a case's scenario. If the adapter crashes and no known bug explains it, the run is
+   * repeated once, because an adapter can die for reasons outside its code.
    */
   private async run(one: KnownCase, test: TestCase, signal?: AbortSignal, seed?: string) {
     const { place, patterns, known } = this.knownFor(one, test);
@@ -320,8 +341,8 @@ export class Verifier {
   }
 
   /**
-   * The patterns of all cases, including those that their scenarios no longer show, so that a
-   * scenario's result does not depend on which other scenarios have run.
+   * The signatures of all cases in the list, even those that their scenarios no longer reproduce,
+   * so that a scenario's result does not depend on which other scenarios have run.
    */
   private listedFor({ scenario }: KnownCase): KnownPattern[] {
     return casesOf(this.file).flatMap((listed) => {
@@ -344,15 +365,16 @@ export class Verifier {
     const moved = this.file.version === 1 && movedFinding(patternOf(one), findingsOf(result));
     if (!moved) return void this.stale.set(one, staleReasonOf(result));
     rewriteCase(one, moved);
-    // With the changed case, other scenarios may run further, so discard all results.
+    // The rewritten case accepts another violation, so other scenarios may now run further. Discard
+    // all their results.
     for (const known of [this.trials, this.reruns, this.shown, this.stale, this.answers])
       known.clear();
     this.revision += 1;
   }
 
   /**
-   * Updates a listed panic with the function and line at which its scenario now ends. That location
-   * distinguishes the panic from other assertions, however old the list is.
+   * If a known bug is a panic, records the function and line at which its scenario panics now. That
+   * location distinguishes the panic from the library's other assertions, however old the list is.
    */
   private locate({ one, entry }: ListedCase, result: TestResult): void {
     const [listed, { finding }] = [patternOf(one), result.failure ?? {}];

@@ -1,5 +1,6 @@
 // Packs the files of the browser viewer into one compressed archive. The bug gallery has a nearly
-// identical engine for each bug, so compressing them together takes a twentieth of the space.
+// identical copy of the simulator for each bug, so compressing the files together takes a twentieth
+// of the space.
 
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
 

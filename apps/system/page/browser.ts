@@ -7,7 +7,10 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** Starts `$BROWSER` or the system's browser, without a shell. There may be none, so the caller also prints the address. */
+/**
+ * Starts `$BROWSER` or the system's browser, without a shell. There may be no browser, so the
+ * caller also prints the address.
+ */
 export function openBrowser(address: string): void {
   const { BROWSER } = process.env;
   const [program, ...words] = BROWSER ? [BROWSER] : (OPENERS[process.platform] ?? ['xdg-open']);

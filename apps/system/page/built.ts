@@ -1,5 +1,5 @@
-// Reads the built files of the browser viewer. The package contains them, and a clone builds them
-// when they are missing or older than their sources.
+// Reads the built files of the browser viewer. The installed package contains the files, and a
+// clone of the repository builds them when they are missing or older than their sources.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

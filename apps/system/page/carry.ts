@@ -22,10 +22,13 @@ import { UsageError } from '../exit.ts';
 import { otherLibraryNote } from '../other-library.ts';
 import { packageVersion } from '../version.ts';
 
-/** Above this many events, reading a run is noticeably faster than computing it. */
+/**
+ * Above this many events, an HTML page embeds the recorded events, because reading them is
+ * noticeably faster than simulating the run again in the browser.
+ */
 const PREVIEW_EVENTS = 50_000;
 
-/** A test that has run. */
+/** A test with its result, and with what a command needs to replay it. */
 export interface FinishedTest {
   readonly test: TestCase;
   readonly result: TestResult;
@@ -45,7 +48,7 @@ export async function carriedRun(
   const window = new EventWindow();
   const notices: string[] = [];
   let nodes = failure?.state.length ?? 0;
-  // The run threw or hung, and would do so again.
+  // Do not rerun a test that threw or hung inside Whitewater, because it would do so again.
   const isLost = failure?.property?.source === 'internal' && nodes === 0;
   if (isLost || failure?.events.at(0)?.i === 0) window.add(failure?.events ?? []);
   else {
@@ -64,7 +67,7 @@ export async function carriedRun(
   const note = otherLibraryNote(test, engine.implementation);
   if (note !== undefined) notices.push(`${note[0].toUpperCase()}${note.slice(1)}.`);
   const implementation = testedName(replay.tested, engine.implementation);
-  // The page has a time limit, so it might not reach the end of a long run.
+  // The viewer simulates for a limited time, so it might not reach the end of a long run.
   const isLong = window.count > EVENTS_MAX;
   // The viewer can rerun a test only if, among other things, no option or project set its edition.
   const isComputable =
@@ -73,7 +76,8 @@ export async function carriedRun(
     failure?.doubt === undefined &&
     !(hasOwnLimits || isLost || isLong);
   const scenario = scenarioOf(test, seed);
-  // Recorded events refer to line numbers, so the text must not change if they are embedded.
+  // Recorded events refer to line numbers, so the scenario's text must not change if events are
+  // embedded.
   const text = isComputable ? withStrictness(scenario.text, test, replay.tested) : scenario.text;
   const isPreview = isComputable && text === scenario.text && window.count > PREVIEW_EVENTS;
   return {
@@ -109,7 +113,9 @@ function withStrictness(
   );
 }
 
-/** Converts a finished random run to a scenario, so that each fault has a line on the page. */
+/**
+ * Converts a finished random run to a scenario, so that the viewer can show a line for each fault.
+ */
 export async function asScenario(
   run: RandomRun,
   replay: Replay,

@@ -1,4 +1,4 @@
-// `--html DIR`: a page for each failure.
+// `--html DIR`: writes an HTML page with the viewer for each failed test.
 
 import type { Replay } from '../../../sim/view/index.ts';
 import type { Engine } from '../engine-loader.ts';

@@ -1,7 +1,8 @@
-// Chooses the overview's file name: `index.html`, unless Whitewater did not write that file. A CI
-// job often gives `suite`, `run` and `fuzz` one folder, and a fuzz session that passes must not
-// hide a suite that failed. So another command's overview is kept as `index-KIND.html`. The names
-// of viewer pages end in a hash, and never collide with these.
+// Chooses the file name of the overview, the HTML page with a command's results: `index.html`,
+// unless Whitewater did not write that file. A CI job often gives `suite`, `run` and `fuzz` one
+// folder, and a fuzz session that passes must not hide a suite that failed. So another command's
+// overview is kept as `index-KIND.html`. The names of viewer pages end in a hash, and never collide
+// with these.
 
 import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -12,10 +13,10 @@ import { makePagesFolder } from './write.ts';
 
 const INDEX = 'index.html';
 const KINDS = ['suite', 'run', 'fuzz'] as const;
-/** How every overview starts. Its `OverviewLabel` follows, as JSON. */
+/** How the HTML of every overview page starts. The page's `OverviewLabel` follows, as JSON. */
 const OVERVIEW_PREFIX = '<!doctype html><!-- Whitewater overview ';
 
-/** The metadata in an overview's first line. */
+/** The metadata in the first line of an overview, the HTML page with a command's results. */
 interface OverviewLabel {
   readonly kind: (typeof KINDS)[number];
   readonly title: string;
@@ -27,8 +28,8 @@ interface OverviewLabel {
 export type OtherOverview = OverviewLabel & { readonly file: string };
 
 /**
- * Writes the overview. Returns its path from the current folder, or undefined if no name is free.
- * Errors: a `UsageError`.
+ * Writes the HTML overview of a command's results. Returns its path from the current folder, or
+ * undefined if no name is free. Errors: a `UsageError`.
  */
 export function writeOverviewFile(
   label: OverviewLabel,
@@ -68,7 +69,10 @@ function fileNameForKind(kind: OverviewLabel['kind']): string {
   return `index-${kind}.html`;
 }
 
-/** What is at a path: nothing, an overview, or something else. */
+/**
+ * Reads the overview page at a path. Returns `nothing` if the path is unused, and `foreign` if it
+ * holds anything else.
+ */
 function overviewAt(path: string): 'nothing' | 'foreign' | { label: OverviewLabel; text: string } {
   const stats = lstatSync(path, { throwIfNoEntry: false });
   if (stats === undefined) return 'nothing';

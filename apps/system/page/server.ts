@@ -1,4 +1,4 @@
-// Serves the files of the playground to this machine.
+// An HTTP server for the files of the browser playground, which only this machine can reach.
 
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
@@ -14,13 +14,17 @@ const TYPES: Readonly<Record<string, string>> = {
   '.txt': 'text/plain',
 };
 
-/** Listens on a port; 0 for any. Errors: rejects with the system's error if it cannot. */
+/**
+ * Serves the page's files on `port`, or on any free port if it is 0. Errors: rejects with the
+ * system's error if it cannot listen.
+ */
 export async function serve(page: PageFiles, port: number): Promise<Server> {
   const files = new Map([['/', 'index.html']]);
   for (const file of page.keys()) files.set(encodeURI(`/${file}`), file);
   const server = createServer(({ method, url = '', headers }, response) => {
     const refuse = (status: number): void => void response.writeHead(status).end();
-    // Another site can point its own name at this machine (DNS rebinding).
+    // Check the Host header, because another site can point its own name at this machine (DNS
+    // rebinding).
     if (!/^(localhost|127\.0\.0\.1)(:\d+)?$/.test(headers.host ?? '')) return refuse(403);
     if (method !== 'GET' && method !== 'HEAD') return refuse(405);
     const file = files.get(url.split('?')[0]);

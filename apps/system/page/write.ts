@@ -10,10 +10,13 @@ import { replaceFile } from '../files/replace.ts';
 import { followLinks } from '../files/target.ts';
 import { builtPage } from './built.ts';
 
-/** Where pages go unless the user chooses a place. */
+/** The folder for HTML pages, unless the user names another. */
 export const PAGES_FOLDER = 'whitewater-out/pages';
 
-/** A file name that differs between files, tests, seeds and implementations, and is safe on every system. */
+/**
+ * A file name that differs between files, tests, seeds and implementations, and is safe on every
+ * system.
+ */
 function pageName({ scenario, reproduce }: CarriedRun): string {
   const { file, test, seed } = scenario;
   const words = basename(file, '.raft').match(/\w+/g) ?? ['test'];
@@ -21,12 +24,15 @@ function pageName({ scenario, reproduce }: CarriedRun): string {
   return `${words.join('-').slice(0, 80)}-${hash.digest('hex').slice(0, 8)}.html`;
 }
 
-/** A free path for a run's page in `pages`. Both paths are relative to `folder`. */
+/**
+ * A path for a run's HTML page in the folder `pages` that overwrites none of the user's files. Both
+ * paths are relative to `folder`.
+ */
 export function freePage(run: CarriedRun, pages: string, folder: string): string {
   return freeName(join(pages, pageName(run)), folder, 'report');
 }
 
-/** Creates `pages`, a path from `folder`. Errors: a `UsageError`. */
+/** Creates the folder for HTML pages. `pages` is relative to `folder`. Errors: a `UsageError`. */
 export function makePagesFolder(pages: string, folder: string): void {
   try {
     makeFolder(resolve(folder, pages));
@@ -38,8 +44,8 @@ export function makePagesFolder(pages: string, folder: string): void {
 }
 
 /**
- * Writes `file`, a path from `folder` that is free or that the user has named, and creates the
- * folders above it. Errors: a `UsageError`.
+ * Writes the viewer with an embedded run to `file`, and creates missing folders. `file` is relative
+ * to `folder`, and is overwritten without a check. Errors: a `UsageError`.
  */
 export async function writeViewer(run: CarriedRun, file: string, folder: string): Promise<void> {
   const template = (await builtPage('viewer')).get('index.html') ?? '';

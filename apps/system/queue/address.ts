@@ -1,4 +1,5 @@
-// Where Redis is. The password stays inside an `Address`, so it cannot be printed or saved by accident.
+// The address of the Redis server. The password stays inside an `Address`, so it cannot be printed
+// or saved by accident.
 
 import { isIP } from 'node:net';
 import type { RedisOptions } from 'ioredis';
@@ -24,7 +25,8 @@ export class Address {
    */
   constructor(typed: string | true) {
     const text = typed === true ? (process.env[QUEUE_VARIABLE] ?? '') : typed;
-    // Adapters inherit the environment, and what they print can end up in a report.
+    // Remove the URL, with its password, from the environment. Adapters inherit the environment,
+    // and what they print can end up in a report.
     Reflect.deleteProperty(process.env, QUEUE_VARIABLE);
     if (text.trim() === '') {
       throw new UsageError(

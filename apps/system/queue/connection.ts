@@ -1,4 +1,5 @@
-// The connection to Redis, and a sentence for each way in which it fails. BullMQ and ioredis are loaded only here.
+// The connection to Redis, and an error message for each way in which it fails. BullMQ and ioredis
+// are loaded only here.
 
 import { setTimeout } from 'node:timers/promises';
 import type * as Bull from 'bullmq';
@@ -18,7 +19,7 @@ export interface QueueOptions {
   readonly address: Address;
   readonly name: string;
   readonly patienceMs: number;
-  /** Called with a message when something happens that needs no action yet. */
+  /** Called with a notice for the user that needs no action yet, such as a lost connection. */
   readonly note: (text: string) => void;
 }
 
@@ -40,10 +41,12 @@ export class Connection {
     const { redis } = connection;
     const limit = Math.min(FIRST_ANSWER_MS, options.patienceMs);
     const ready = redis.connect().then(async () => {
-      // ioredis goes on in database 0 if it cannot select another.
+      // Select the database explicitly, because ioredis silently stays in database 0 if its own
+      // attempt fails.
       await redis.select(options.address.options().db ?? 0);
       await connection.probe();
-      // BullMQ's scripts use several keys at once, which a cluster refuses.
+      // Use two keys in one command, to detect Redis Cluster now. It rejects such commands, and
+      // BullMQ's scripts need them.
       await redis.exists(`${PREFIX}:probe`, `${PREFIX}:workers`);
     });
     try {
@@ -66,7 +69,8 @@ export class Connection {
       lazyConnect: true,
       maxRetriesPerRequest: null,
       disconnectTimeout: RETRY_MS,
-      // BullMQ's own connections are copies of this one, so they end with it.
+      // BullMQ copies these options for its own connections, so those also stop reconnecting once
+      // this connection is closed.
       retryStrategy: () => (this.state === 'up' || this.state === 'down' ? RETRY_MS : null),
     });
     this.redis.on('error', (error: Error) => (this.error = error));

@@ -1,4 +1,5 @@
-// The worker's side of a queue. Locks, and the return of jobs whose worker has vanished, are BullMQ's.
+// The worker's side of the Redis queue. BullMQ locks the jobs, and requeues a job whose worker has
+// vanished.
 
 import { randomUUID } from 'node:crypto';
 import { once, setMaxListeners } from 'node:events';
@@ -18,8 +19,9 @@ export interface ConsumerOptions extends QueueOptions {
 }
 
 /**
- * Processes jobs until the signal aborts, and survives any outage of Redis. Errors: as
- * `Connection.open`, and whatever `work` throws, whose job then goes to another worker.
+ * Processes jobs until the signal aborts, and survives any outage of Redis. Errors: a `UsageError`
+ * if the first connection fails, and whatever `work` throws. In that case, the job goes to another
+ * worker.
  */
 export async function consume(
   options: ConsumerOptions,
@@ -66,7 +68,7 @@ export async function consume(
   void renew().then(options.onReady);
   if (!signal.aborted) await once(signal, 'abort');
   clearInterval(timer);
-  // Without a connection, BullMQ's orderly end would wait for ever.
+  // Without a connection, BullMQ's graceful shutdown would wait for ever.
   const isForced = redis.status !== 'ready';
   await connection.close(Promise.all([worker.close(isForced), isForced || leave(redis, id)]));
   broken.signal.throwIfAborted();

@@ -1,6 +1,6 @@
-// The command's side of a queue: adds jobs and waits for their results. A job is removed once its
-// result has arrived. Events deliver results at once, and a regular poll finds missed results and
-// jobs that Redis has lost.
+// The `fuzz` command's side of the Redis queue: adds jobs and waits for their results. A job is
+// removed once its result has arrived. Events deliver results at once, and a regular poll finds
+// missed results and jobs that Redis has lost.
 
 import type { Job, Queue, QueueEvents } from 'bullmq';
 import { counted } from '../../../sim/view/index.ts';
@@ -8,11 +8,16 @@ import { UsageError } from '../exit.ts';
 import { Connection, isRefusal, PREFIX, type QueueOptions } from './connection.ts';
 import { readRoster, type WorkerCard } from './roster.ts';
 
-/** Milliseconds between two polls. */
+/** Milliseconds between two polls of Redis for missed results, lost jobs and live workers. */
 const POLL_MS = 1_000;
-/** Roughly how many events Redis keeps. The limit matters because events contain results. */
+/**
+ * Roughly how many of the queue's events Redis keeps. The limit saves memory, because the events
+ * contain the jobs' results.
+ */
 const EVENTS_KEPT = 1_000;
-/** Jobs that no command has collected: how many are kept, and for how many seconds. */
+/**
+ * How many finished jobs Redis keeps if no command fetches their results, and for how many seconds.
+ */
 const UNCOLLECTED = { count: 10_000, age: 24 * 3_600 };
 /** How often Redis may lose one job before the command gives up. */
 const LOSSES_MAX = 5;
@@ -31,7 +36,10 @@ export type JobOutcome =
 export interface DispatcherOptions extends QueueOptions {
   /** Called when a worker of this queue joins or leaves, after `workers` was updated. */
   readonly onWorker: (change: 'joined' | 'left', card: WorkerCard) => void;
-  /** Makes the error for jobs that have had no worker for `time`. `others` serve other queues. */
+  /**
+   * Makes the error for jobs that have had no worker for `time`. `others` are the workers of other
+   * queues.
+   */
   readonly unserved: (time: string, others: readonly WorkerCard[]) => UsageError;
 }
 
@@ -121,7 +129,10 @@ export class Dispatcher {
     await this.connection.close(Promise.allSettled(last).then(() => this.queue.close()));
   }
 
-  /** Refreshes `workers` from the roster. Returns the workers of other queues. */
+  /**
+   * Refreshes `workers` from the list of live workers in Redis. Returns the workers of other
+   * queues.
+   */
   async readWorkers(): Promise<WorkerCard[]> {
     const { name, onWorker } = this.options;
     const all = [...(await readRoster(this.connection.redis))];

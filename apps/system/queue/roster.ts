@@ -1,5 +1,5 @@
-// The roster of live workers. Each has a key that expires unless the worker renews it, so no clocks
-// are compared.
+// The list of live workers in Redis. Each worker has a key that expires unless the worker renews
+// it, so the clocks of different machines are never compared.
 
 import { type Static, Type } from '@sinclair/typebox';
 import { Check } from '@sinclair/typebox/value';

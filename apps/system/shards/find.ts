@@ -21,7 +21,10 @@ export interface FoundShards {
   readonly problems: readonly string[];
 }
 
-/** The shards in some folders and files, each path once. Errors: a `UsageError` if there are none. */
+/**
+ * Finds the shard files at or below `paths`, without duplicates. Errors: a `UsageError` if there
+ * are none.
+ */
 export async function findShards(paths: readonly string[], folder: string): Promise<FoundShards> {
   const found = new Map<string, string>();
   const problems: string[] = [];

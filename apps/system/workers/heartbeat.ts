@@ -12,7 +12,7 @@ export class Heartbeat {
     this.cells = cells;
   }
 
-  /** Asks the thread to answer soon with what it has. */
+  /** Asks the thread to end its task early, and to return its partial result. */
   stop(): void {
     Atomics.store(this.cells, STOP, 1);
   }
@@ -31,7 +31,10 @@ export class Heartbeat {
   }
 }
 
-/** The message that gives a thread a task (`order`). Plain data. */
+/**
+ * The message that gives a worker thread a task (`order`), with the shared memory (`cells`) for its
+ * stop flag and its signs of life.
+ */
 export interface Envelope<Order> {
   readonly order: Order;
   readonly cells: Int32Array<SharedArrayBuffer>;

@@ -12,7 +12,8 @@ const pool = new WorkerPool({
   graceMs: Number(graceMs),
 });
 
-// A terminal signals all processes at once, but the parent decides what follows.
+// Ignore signals: a terminal sends them to all processes at once, but the parent process decides
+// when this child stops.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
 process.on('disconnect', () => void pool.close().finally(() => process.exit()));
 process.on('message', (request: Request<unknown>) => {

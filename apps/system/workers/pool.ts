@@ -11,11 +11,14 @@ import { FLAGS_BY_WORKLOAD, type Workload } from './v8-flags.ts';
 export interface PoolOptions {
   /** The threads' entry file, whose default export is made by `serve`. See `workerFile`. */
   readonly worker: URL;
-  /** The most threads, at least 1. */
+  /** The maximum number of threads, which is at least 1. */
   readonly jobs: number;
   /** Milliseconds without a sign of life after which a task is abandoned and its thread ended. */
   readonly patienceMs?: number;
-  /** Bytes by which the process may grow while a task gives no sign of life. See `GROWTH_MAX`. */
+  /**
+   * Bytes by which the process may grow while a task gives no sign of life. Beyond that, the task
+   * is aborted.
+   */
   readonly growthMax?: number;
   /** The kind of work, `long` by default. It selects V8 flags for the whole process. */
   readonly workload?: Workload;
@@ -36,9 +39,9 @@ export type Answered<Answer> =
 
 export const PATIENCE_MS = 120_000;
 /**
- * The default limit on memory growth, in bytes. An array that grows in an endless loop reaches its
- * maximum length a second or two after this limit, and V8 then ends the whole process, not only the
- * thread.
+ * By default, a task that gives no sign of life is aborted once the process has grown by this many
+ * bytes. An array that grows in an endless loop reaches its maximum length a second or two later,
+ * and V8 then ends the whole process, not only the thread.
  */
 const GROWTH_MAX = 400 * 2 ** 20;
 /**
@@ -111,7 +114,7 @@ export class WorkerPool<Order, Answer> {
     }
   }
 
-  /** Asks all threads to answer soon with what they have. */
+  /** Asks all threads to end their tasks early, and to return their partial results. */
   stop(): void {
     for (const heartbeat of this.working.keys()) heartbeat.stop();
   }
@@ -177,7 +180,7 @@ export function workerFile(name: string, from: string): URL {
   return new URL(`./${name}.${from.endsWith('.ts') ? 'ts' : 'js'}`, from);
 }
 
-/** What a thread needs to run a file: `.ts` files need a loader. */
+/** The Node.js flags that a thread needs to run `file`: a `.ts` file needs a TypeScript loader. */
 export function threadOptions(file: string): { execArgv?: string[] } {
   return file.endsWith('.ts') ? { execArgv: ['--import', loaderOfSources()] } : {};
 }

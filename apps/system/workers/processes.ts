@@ -14,7 +14,10 @@ import {
 /** A message to a child process. */
 export type Request<Order> = { readonly order: Order } | 'stop';
 
-/** Starts another process whenever all are busy, so the caller's concurrency sets their number. */
+/**
+ * A pool of child processes that run one task each at a time. It starts another process whenever
+ * all are busy, so the caller's concurrency sets their number.
+ */
 export class ProcessPool<Order, Answer> {
   private readonly words: readonly string[];
   private readonly graceMs: number;
@@ -38,7 +41,10 @@ export class ProcessPool<Order, Answer> {
     return first.kind === 'lost' && first.victim === 'process' ? this.attempt(order) : first;
   }
 
-  /** Asks all processes to answer soon with what they have. Later tasks are reported as lost. */
+  /**
+   * Asks all processes to end their tasks early, and to return their partial results. Later tasks
+   * are reported as lost.
+   */
   stop(): void {
     this.isStopped = true;
     for (const child of this.all) send(child, 'stop');
@@ -89,7 +95,10 @@ export class ProcessPool<Order, Answer> {
   }
 }
 
-/** Ignores errors, because a process that cannot be reached is about to report its exit. */
+/**
+ * Sends a message to a child process. Errors are ignored, because a process that cannot be reached
+ * is about to report its exit.
+ */
 function send(child: ChildProcess, request: Request<unknown>): void {
   if (child.connected) child.send(request, () => undefined);
 }

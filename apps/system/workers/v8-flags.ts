@@ -8,22 +8,24 @@ export const V8_FLAGS = [
 ];
 
 /**
- * For short-lived threads. These flags limit inlining, because full optimization costs as much time
- * as a few hundred runs. Nearly every function of such a thread is called often, so none starts in
- * the interpreter.
+ * V8 flags for short-lived threads. They limit inlining, because full optimization costs as much
+ * time as a few hundred runs. Nearly every function of such a thread is called often, so none
+ * starts in the interpreter.
  */
 export const BRIEF_V8_FLAGS = [
   '--max-inlined-bytecode-size-cumulative=200',
   '--always-sparkplug',
   '--no-lazy-feedback-allocation',
-  // With more room, most objects of a run die before their first collection.
+  // With a larger young generation, most objects of a run die before their first garbage
+  // collection.
   '--min-semi-space-size=16',
   '--no-flush-bytecode',
 ];
 
 /**
  * V8 flags for threads that run hundreds of different tests once. Most optimized code would soon
- * meet a new case and be thrown away, so they delay optimization. Node after 20 lacks this flag.
+ * meet a new case and be thrown away, so the flag delays optimization. Node after version 20 lacks
+ * this flag.
  */
 const VARIED_V8_FLAGS = process.version.startsWith('v20.') ? ['--interrupt-budget=400000'] : [];
 
