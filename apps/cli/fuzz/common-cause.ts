@@ -1,4 +1,5 @@
-// One cause behind many of the failed runs of a fuzz session.
+// Searches for one cause, such as a rule that does not fit the library, behind many of the failed
+// runs of a fuzz session.
 
 import { pickTargetOptions } from '../../../sim/view/index.ts';
 import { runToEnd } from '../../system/execute.ts';

@@ -22,7 +22,7 @@ import { grouped } from '../../../sim/view/index.ts';
 import type { FuzzSession, Totals } from './schemas.ts';
 import { countsWaivers } from './totals.ts';
 
-/** A fuzz session with at least this many runs must reach everything. */
+/** A fuzz session with at least this many runs must reach every coverage point and fault. */
 const COVERAGE_RUNS_MIN = 1_000;
 
 /** The coverage points, faults and operations that a fuzz session never reached. */
@@ -31,8 +31,8 @@ export interface MissingCoverage {
   /** Faults and operations that were never carried out. */
   readonly missingFaults: readonly RandomFault[];
   /**
-   * Why the missing coverage is acceptable, as words to follow "not a failure". Null if it fails
-   * the fuzz session.
+   * Why the missing coverage is acceptable, as a phrase such as "below 1,000 runs". Null if the
+   * missing coverage fails the fuzz session.
    */
   readonly reason: string | null;
 }
@@ -45,7 +45,9 @@ export interface ReachableCoverage {
   readonly rulesOff?: RuleCounts['off'] | undefined;
   /** The adapter's waivers, if it has any. */
   readonly waivers?: readonly RuleWaiver[] | undefined;
-  /** What the adapter should report next about its nodes, so that more rules can be checked. */
+  /**
+   * The kind of node state that the adapter should report next, so that more rules can be checked.
+   */
   readonly nextStep?: SuggestedReport | undefined;
 }
 
@@ -68,8 +70,8 @@ export function reachableCoverageOf(
 }
 
 /**
- * The coverage of each rule. Undefined if some runs were made by a version that did not count
- * waivers.
+ * For each rule, whether it was checked, waived or off. Undefined if some runs were made by a
+ * version of Whitewater that did not count waivers.
  */
 export function ruleCoverageIn(
   totals: Totals,
@@ -81,9 +83,9 @@ export function ruleCoverageIn(
 }
 
 /**
- * Finds what a fuzz session has not reached. It must reach every coverage point, fault and
- * operation that its implementation supports, provided that it uses the profile `everything`, has
- * enough runs, and has no restricting option. A planted bug may make some of them unreachable.
+ * Finds the coverage points, faults and operations that a fuzz session has not reached. A session
+ * must reach all that its implementation supports, provided that the session uses the profile
+ * `everything`, has enough runs, and has no restricting option and no planted bug.
  */
 export function missingCoverageIn(
   session: FuzzSession,

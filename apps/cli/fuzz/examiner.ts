@@ -1,5 +1,5 @@
-// The examiner does the work of a fuzz session other than its runs: it runs saved scenarios, and
-// consults and updates the list of known bugs.
+// The work of a fuzz session other than making its runs: running saved scenarios, and consulting
+// and updating the list of known bugs. Other files call the object that does this the `examiner`.
 
 import { atStage, CORE, type RaftFactory, symptomOf } from '../../../sim/index.ts';
 import { type Engine, engineOf, type Modules } from '../../system/engine-loader.ts';
@@ -28,12 +28,12 @@ export interface Examiner {
   readonly reach: ReachableCoverage;
   /** Absent if scenarios cannot run on this machine. */
   readonly engine?: Engine;
-  /** The adapter on which `engine` runs scenarios. Absent for the built-in Raft. */
+  /** The adapter's library, on which scenarios run. Absent for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
-  /** The modules that run scenarios with `engine`. */
+  /** The loaded simulator modules from which `engine` was made. */
   readonly modules?: Modules;
   run(file: string, options?: SavedOptions): Promise<SavedRun>;
-  /** Runs the saved scenario of a bug, and says how it fails. */
+  /** Runs the saved scenario of a bug, and returns the outcome and the failure's signature. */
   examine(
     file: string,
     run: FailedRun,
@@ -41,23 +41,33 @@ export interface Examiner {
   ): Promise<{ outcome: SavedOutcome | null; signature: string }>;
   /** With `--html`, writes the HTML page of a failed test, and adds its path to the outcome. */
   withPage(outcome: SavedOutcome): Promise<SavedOutcome>;
-  /** The scenarios of known bugs that have run and ended in an unlisted user-visible failure. */
+  /**
+   * The outcomes of known bugs' scenarios that now end in a user-visible failure that the list of
+   * known bugs does not accept.
+   */
   listed(): Promise<readonly SavedOutcome[]>;
-  /** With `--update-known`, adds these failures to the list. Returns whether all are known now. */
+  /**
+   * With `--update-known`, adds these failures to the list of known bugs. Returns whether the list
+   * now accepts all of them.
+   */
   list(failures: readonly (SavedOutcome | null)[], totals: Totals): boolean;
   /** The rates that the list of known bugs has recorded for a fuzz session with these options. */
   readonly rates?: Rates | undefined;
   /** Whether `--update-known` would refuse the adapter or the `--fail-on` of this fuzz session. */
   readonly refusesUpdate?: boolean | undefined;
   /**
-   * Passes the results of the runs to the list of known bugs, which may then call entries fixed.
+   * Passes the results of the runs to the list of known bugs, which rechecks the entries that no
+   * run showed, to see whether they are fixed.
    */
   searched?(totals: Totals): Promise<void>;
   example?(order: OrderOf<'example'>): Promise<AnswerOf<'example'>>;
   knownSummary(totals: Totals): KnownSummary | undefined;
 }
 
-/** Runs scenarios on this machine. Errors: a `UsageError` if pages cannot be written. */
+/**
+ * Creates the `Examiner` that runs saved scenarios on this machine. Throws a `UsageError` if the
+ * pages of `--html` cannot be written.
+ */
 export async function localExaminer(
   { modules }: Subject,
   context: { session: FuzzSession; options: FuzzOptions; workers: Workers; host: Host },

@@ -35,10 +35,10 @@ const NO_SAVED_FILES = { plan: null, shrunk: null, text: null, outcome: null } a
 type FoundCause = NonNullable<Awaited<ReturnType<typeof commonCauseOfRuns>>>;
 
 export class SessionBugs {
-  /** The scenario of each new bug; null if it has none. */
+  /** For each new bug, the outcome of running its saved scenario, or null if none was run. */
   readonly failures: (SavedOutcome | null)[] = [];
   readonly smalls: ShrunkRun[] = [];
-  /** The bugs, as they were reported. */
+  /** The report of each bug, after merging bugs that turned out to be the same. */
   readonly reports: BugReport[] = [];
   commonCause: CommonCause | undefined;
   private readonly context: SessionContext;
@@ -54,7 +54,7 @@ export class SessionBugs {
     this.bar = bar;
     this.earlier = earlier;
     const shrink = ({ index }: FailedRun, text: string) => {
-      // An explicit `--shrink-runs` replaces the session's budget.
+      // An explicit `--shrink-runs` replaces the shrink budget that was allotted to this run.
       const { shrinkRuns: runs } = options;
       const budget =
         runs === undefined ? { runs: BUDGET_RUNS, work: this.budgets.get(index) } : { runs };
@@ -68,7 +68,10 @@ export class SessionBugs {
     });
   }
 
-  /** Saves and announces the first run of a bug. */
+  /**
+   * Announces the first failed run of a bug, and saves that run unless an earlier saved scenario
+   * shows the bug.
+   */
   announce(bug: Bug): void {
     try {
       if (this.isNew(bug)) this.triage.record(bug.first);
@@ -77,7 +80,10 @@ export class SessionBugs {
     }
   }
 
-  /** Saves, shrinks and shows every bug, and removes no earlier file. Returns how many bugs there are. */
+  /**
+   * Saves, shrinks and reports every bug, keeping the files of earlier sessions. Returns the number
+   * of bugs, not counting adapter timeouts.
+   */
   async show(totals: Totals, before: Progress): Promise<number> {
     const { host, options, reporter, runner } = this.context;
     this.record(totals, before);
@@ -182,7 +188,8 @@ export class SessionBugs {
         known: this.earlier.showing(signature)?.result.file ?? null,
       };
     const symptom = outcome && symptomOf(outcome.result, session);
-    // Accept either form of the bug's key, because version 0.8.0 stored `bugKeyOfSymptom`.
+    // Check that the saved scenario shows the same bug. Compare both forms of the bug's key,
+    // because version 0.8.0 stored the result of `bugKeyOfSymptom`.
     if (
       symptom === null ||
       [groupKeyOfSymptom(session, symptom), bugKeyOfSymptom(symptom)].includes(bug.key)
@@ -199,7 +206,8 @@ export class SessionBugs {
     const { folder, reporter } = this.context;
     const { rule, message } = cause;
     const { failure } = report.outcome?.result ?? {};
-    // A shard of an earlier version may have shrunk the run to a violation of another rule.
+    // A shard from an earlier Whitewater version may have shrunk the run to a violation of a
+    // different rule than the common cause names.
     const isOther = rule !== undefined && failure !== undefined && failure.finding?.rule !== rule;
     const file = isOther ? report.plan : (report.shrunk ?? report.plan ?? report.known);
     const statements = statementLines(folder.textOf(file) ?? '');
@@ -288,7 +296,9 @@ function bugFamilyKeyOf({ key, smallest }: Bug): string {
   return JSON.stringify([smallest.property, rule, needsInvalidRequest(smallest)]);
 }
 
-/** Merges reports of the same bug into the first, which then counts the runs of all. */
+/**
+ * Merges several reports of one bug: returns the first report, with the runs of all the reports.
+ */
 function mergedReport(reports: readonly BugReport[]): BugReport {
   const runs = reports.reduce((sum, report) => sum + report.runs, 0);
   const indexes = lowestIndexes(reports.flatMap((report) => report.indexes));

@@ -20,14 +20,14 @@ export interface NamedRun {
 }
 
 /**
- * The run for a seed. Undefined if the word has the form of a replay id. Errors: a `UsageError` if
- * it is neither.
+ * The specification of the run whose seed is `word`, such as `1.47`. Undefined if `word` has the
+ * form of a replay id. Throws a `UsageError` if `word` is neither a seed nor a replay id.
  */
 export function specIfSeed(word: string, typed: NamedRunOptions): RunSpec | undefined {
   return /:(?!\d+$)|:.*:/.test(word) ? undefined : specOfSeed(word, typed);
 }
 
-/** Resolves a seed or a replay id to its run. Errors: a `UsageError`. */
+/** Resolves a seed or a replay id to its run. Throws a `UsageError` if it is invalid. */
 export function openNamedRun(
   word: string,
   typed: NamedRunOptions,
@@ -47,7 +47,10 @@ export function openNamedRun(
   return { spec, replayId, warnings };
 }
 
-/** A replay id fixes the options of its run, so typed options must agree with them. */
+/**
+ * Throws a `UsageError` if an option on the command line, such as `--profile`, differs from the
+ * value that the replay id stores.
+ */
 function refuseConflictingRunOptions(
   { seed, profile, overrides }: RunSpec,
   typed: TypedRunShapeOptions,

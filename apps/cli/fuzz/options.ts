@@ -25,7 +25,7 @@ import { commandName, counted, shellQuoted } from '../../../sim/view/index.ts';
 import { commandLineWithOptions } from '../command-line.ts';
 import type { FuzzSession, RunRange, RunnerSettings } from './schemas.ts';
 
-/** Options as they come from the command line. */
+/** The options of `fuzz` as typed on the command line, before defaults and validation. */
 export interface TypedFuzzOptions extends TypedRunShapeOptions, TypedQueueOptions, EngineOptions {
   readonly profile: string;
   readonly seed: string;
@@ -46,21 +46,21 @@ export interface TypedFuzzOptions extends TypedRunShapeOptions, TypedQueueOption
   readonly fresh?: boolean | undefined;
   readonly checkDeterminism?: boolean | undefined;
   readonly shard?: string | undefined;
-  /** The files whose tests are repeated with one more fault. */
+  /** For `fuzz FILE`: the scenario files whose tests are rerun, each time with one added fault. */
   readonly files?: readonly string[] | undefined;
   readonly suite?: boolean | undefined;
 }
 
-/** The options that shape a run, which `replay` takes as well. */
+/** The typed options that decide what a random run does. Both `fuzz` and `replay` take them. */
 export type TypedRunShapeOptions = { readonly [Name in NumberOverride]?: string | undefined } & {
   readonly profile?: string | undefined;
   readonly pace?: 'steady' | 'stepwise' | undefined;
   readonly unrestricted?: boolean | undefined;
 };
 
-/** The options, with values for those that were left out. */
+/** The validated options of `fuzz`, with defaults filled in. */
 export interface FuzzOptions extends Omit<TypedFuzzOptions, 'shard' | 'queue'> {
-  /** Whether `seed` was drawn for this fuzz session. */
+  /** Whether `seed` was chosen at random, because of `--seed random`. */
   readonly isDrawn: boolean;
   readonly profile: RandomProfile;
   readonly overrides: Overrides;
@@ -79,7 +79,10 @@ export const DEFAULT_PROFILE = 'everything';
 const RUNS_DEFAULT = 1_000;
 const SEED_LENGTH_MAX = 50;
 
-/** Fills in defaults, and draws a seed for `--seed random`. Errors: a `UsageError`. */
+/**
+ * Fills in defaults, and picks a seed for `--seed random`. Throws a `UsageError` for an invalid
+ * option.
+ */
 export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   if (hasTests(typed)) refuseRandomOptions(typed);
   const { minutes = Infinity, seconds = minutes * 60 } = typed;
@@ -98,12 +101,15 @@ export function readFuzzOptions(typed: TypedFuzzOptions): FuzzOptions {
   };
 }
 
-/** Whether the fuzz session repeats tests instead of making random runs. */
+/** Whether the session reruns existing tests with added faults, instead of making random runs. */
 export function hasTests({ files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>): boolean {
   return files.length > 0 || suite === true;
 }
 
-/** Limits the options to at most `most` runs. Errors: a `UsageError` if a shard would get none. */
+/**
+ * Returns the options with the number of runs capped at `most`. Throws a `UsageError` if a shard
+ * would get no run.
+ */
 export function withRunsMax(options: FuzzOptions, most: number): FuzzOptions {
   const { shard } = options;
   const runs = Math.min(options.runs, most);
@@ -145,7 +151,7 @@ export function runnerSettingsOf(
   return { campaign: session, bail, ...((html ?? shard) !== undefined && { plots: true }) };
 }
 
-/** Parses the options that shape a run. Errors: a `UsageError`. */
+/** Parses `--profile` and the options that override it. Throws a `UsageError` for a bad value. */
 export function parseRunOptions(
   typed: TypedRunShapeOptions,
 ): Pick<FuzzOptions, 'profile' | 'overrides'> {

@@ -8,7 +8,7 @@ import type { TypedFuzzOptions } from './options.ts';
 export interface TypedQueueOptions {
   /** True for `--queue` without a URL. */
   readonly queue?: string | true | undefined;
-  /** The timeout in seconds. */
+  /** The value of `--queue-timeout`, in seconds. */
   readonly queueTimeout?: number | undefined;
 }
 
@@ -18,7 +18,7 @@ export function queueTimeoutMsOf({
   return queueTimeout * 1_000;
 }
 
-/** The queue of a fuzz session, if it has one. Errors: a `UsageError`. */
+/** The address given with `--queue`, if any. Throws a `UsageError` for conflicting options. */
 export function readQueue({ queue, queueTimeout, jobs }: TypedFuzzOptions): Address | undefined {
   if (queue === undefined) {
     if (queueTimeout === undefined) return undefined;

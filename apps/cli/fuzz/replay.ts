@@ -43,7 +43,7 @@ import { seedOptionsText } from './run-seed.ts';
 import { savedRun } from './saved/saved-run.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 
-/** Options as they come from the command line. */
+/** The options of `replay` as typed on the command line. */
 export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedRunShapeOptions {
   readonly verbose?: boolean | undefined;
   readonly anyway?: boolean | undefined;
@@ -53,7 +53,7 @@ export interface TypedReplayOptions extends TraceOptions, EngineOptions, TypedRu
   readonly json?: boolean | undefined;
 }
 
-/** Makes the run of a seed or a replay id. */
+/** Runs `whitewater replay`: repeats the random run whose seed or replay id is `word`. */
 export async function replayCommand(
   word: string,
   typed: TypedReplayOptions,
@@ -69,8 +69,8 @@ export async function replayCommand(
   beginStderrFile(typed, host.folder);
   const modules = await loadModules({ ...typed, verifiesLater: true }, host.folder);
   const { spec, replayId, warnings } = openNamedRun(given, typed, modules, host);
-  // A printed trace cannot be withdrawn. So first make the run silently, and check that the known
-  // bugs that it matches are not fixed, which would change where the run ends.
+  // A printed trace cannot be taken back. So first make the run without a trace, and check whether
+  // the known bugs that the run matches are fixed, because that would change where the run ends.
   await modules.known?.settled(
     () => runToEnd(new modules.RandomRun(spec, { raft: modules.raft }), host.interrupted, {}),
     host.interrupted,
@@ -131,8 +131,9 @@ export async function replayCommand(
   const saved = isNews
     ? await savedRun({ plan: plan(), result, file: typed.save }, engineOf(modules), host, explain)
     : undefined;
-  // The saved scenario has other line numbers than the random run's own text. A trace file holds
-  // the latter, so it needs a result whose failure refers to those lines.
+  // The saved scenario has different line numbers from the random run's own text. The file of
+  // `--trace-out` holds the run's own text, so that file needs a result with the run's line
+  // numbers.
   let own = result;
   if (isNews && saved === undefined) own = await explain(engine, test, result);
   else if (isNews && traced !== undefined)

@@ -1,5 +1,5 @@
-// The seed of one run, such as `1.47`, which is run 47 of the fuzz session with `--seed 1`. Together with the options
-// that shape a run, it stands for a replay id.
+// The seed of one run, such as `1.47` for run 47 of the fuzz session with `--seed 1`. That seed,
+// together with the session's options, identifies a run just as a replay id does.
 
 import { basename, resolve } from 'node:path';
 import { mergeStrictness, defaultFailOn } from '../../../dsl/index.ts';
@@ -26,14 +26,14 @@ import {
 
 const SEED_FORMAT_HINT = 'type the seed as `fuzz` prints it: 1.47 is run 47 of --seed 1';
 
-/** Whether some fuzz session has a run with this seed. */
+/** Whether a text is a valid seed of a fuzz session's run, such as `1.47`. */
 export function isRunSeed(text: string): boolean {
   return invalidSeedError(text) === undefined;
 }
 
 /**
- * The run that `fuzz` makes with this seed and these options, without `--fail-on`, `--waive` and
- * `--stage`. Errors: a `UsageError`.
+ * The specification of the run that `fuzz` makes with this seed and these options. It leaves out
+ * `--fail-on`, `--waive` and `--stage`. Throws a `UsageError` for an invalid seed or option.
  */
 export function specOfSeed(seed: string, typed: TypedRunShapeOptions & TestTargetOptions): RunSpec {
   const mistake = invalidSeedError(seed);
@@ -81,8 +81,8 @@ export function seedOptionsText(
 }
 
 /**
- * The error for a text that is not the seed of any session's run. Such a run would probably pass,
- * and mislead the user.
+ * Returns an error if `text` is not a seed that `fuzz` could have printed. Replaying a mistyped
+ * seed would probably pass, and so mislead the user.
  */
 function invalidSeedError(text: string): UsageError | undefined {
   const shown = JSON.stringify(shortened(text, 60));

@@ -50,11 +50,10 @@ export interface SessionContext {
   readonly progressStore: Pick<FuzzSessionFolder, 'saveProgress' | 'forgetProgress'>;
   /** The command that resumes the session. */
   readonly command: string;
-  /** The command that makes the same runs with other options. */
+  /** Builds this session's command line with other target options, such as another `--stage`. */
   readonly commandWith: (tested: TestTargetOptions) => string;
   /**
-   * For `fuzz FILE`: `variants` gives each run's test with its added fault, unless shards have made
-   * the runs. `commandForAll` is the command that tries every such fault.
+   * For `fuzz FILE`: gives each run's test with its added fault. Absent if shards made the runs.
    */
   readonly variants?: VariantSource | undefined;
   readonly commandForAll?: string | undefined;
@@ -73,7 +72,7 @@ export async function runSession(context: SessionContext, before: Progress): Pro
   const findings = new SessionBugs(context, bar, earlier);
   const isShard = options.shard !== undefined;
   progressStore.saveProgress(before);
-  // A shard leaves the saved scenarios to `merge`, like all else that concerns the whole session.
+  // A shard does not run the saved scenarios. `merge` runs them once for the whole session.
   if (!isShard) await earlier.runSaved(before.earlier);
   const started = host.now();
   const { summary, elapsedMs } = await makeRemainingRuns(context, before, bar, findings);
@@ -223,8 +222,8 @@ async function makeRemainingRuns(
 }
 
 /**
- * The rule warnings, each with a run to replay. A test with one more fault has no replay id, so it
- * is saved, in a folder that later fuzz sessions do not run.
+ * Returns the rule warnings, each with a command that reproduces it. A run of `fuzz FILE` has no
+ * replay id, so its scenario is saved in the `warnings` subfolder, which later sessions do not run.
  */
 function warningsIn({ warnings = [] }: Totals, context: SessionContext): ShownWarning[] {
   const { session, options, variants, folder, host } = context;
@@ -240,7 +239,7 @@ function warningsIn({ warnings = [] }: Totals, context: SessionContext): ShownWa
   });
 }
 
-/** The exit status: the most urgent one that applies. */
+/** The exit status for the most severe of the conditions that are true. */
 function exitStatusOf(facts: Record<Exclude<keyof typeof EXIT, 'ok'>, boolean>): ExitStatus {
   const order = ['interrupted', 'internal', 'failed', 'usage'] as const;
   return EXIT[order.find((name) => facts[name]) ?? 'ok'];
@@ -265,8 +264,8 @@ function nothingTested({ runs }: Totals, options: FuzzOptions): UsageError {
 }
 
 /**
- * Drops the recorded text of each bug's first run. That text is on disk by now, and would otherwise
- * be written again with the progress after each range.
+ * Drops the recorded scenario of each bug's first run from a summary. That scenario is already
+ * saved, and would otherwise be rewritten into the progress file after each range of runs.
  */
 function withoutFirstPlans(summary: RangeSummary): RangeSummary {
   const bugs = summary.totals.bugs.map((bug) => ({ ...bug, first: { ...bug.first, plan: null } }));

@@ -9,23 +9,23 @@ import { endsSession } from './summary.ts';
 /** Milliseconds between two checks of the time limit, for a runner that may be slow to answer. */
 const POLL_MS = 100;
 
-/** Where the runs of a fuzz session are made: on threads, in shards, or by the workers of a queue. */
+/** Makes ranges of a fuzz session's runs: on threads, from shards, or on a queue's workers. */
 export interface RangeRunner {
-  /** How many ranges may be under way now. */
+  /** How many ranges of runs may be in progress at the same time. */
   readonly width: number;
   /** How many of the remaining runs to put into the next range, at least 1. */
   sizeOf(left: RunRange, counted: Totals): number;
   /** Makes the runs of a range. Returns null if the range was interrupted or withdrawn. */
   make(range: RunRange): Promise<RangeSummary | null>;
-  /** Shrinks the recorded run with that index. */
+  /** Shrinks the recorded run in `order`. `index` is that run's number in the session. */
   shrink(order: ShrinkOrder, index: number): Promise<ShrinkAnswer>;
-  /** Ends all that is under way, because the fuzz session cannot go on. */
+  /** Stops all runs and shrinking in progress, because the fuzz session cannot go on. */
   stop(): void;
-  /** Cancels the ranges of runs that are under way. If absent, the session waits for them. */
+  /** Cancels the ranges of runs in progress. Without this method, the session waits for them. */
   withdraw?(): void;
   /** A status for the progress bar, such as the number of workers. */
   readonly state?: string;
-  /** How long the runs and the shrinking took, if they were made before this command. */
+  /** For `merge`: the milliseconds that the slowest shard spent on runs and shrinking. */
   readonly milliseconds?: number;
 }
 
@@ -36,14 +36,14 @@ export interface RunsOptions {
   readonly bail: boolean;
   /** The totals of the runs that are counted so far. */
   readonly totals: () => Totals;
-  /** Whether no further range is to begin. */
+  /** Whether the time limit has passed, so that no further range of runs may begin. */
   readonly isOver: () => boolean;
   readonly signal: AbortSignal;
 }
 
 /**
- * Makes the runs, and calls `count` with the summary of each range in order. Errors: whatever
- * `count` or the runner throws, after all started work has ended.
+ * Makes the runs, and calls `count` with the summary of each range, in the order of the runs. If
+ * `count` or the runner throws, the error is rethrown after all started work has ended.
  */
 export async function makeRuns(
   { runner, range, bail, totals, isOver, signal }: RunsOptions,

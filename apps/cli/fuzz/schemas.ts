@@ -54,23 +54,31 @@ export const RaftIdentitySchema = closed({
   version: Version,
   /** The implementation's name, for display. */
   name: Text,
-  /** A checksum of everything that the adapter declares, or of a planted bug's edits. */
+  /** A checksum of everything that the adapter declares, or of a planted bug's source changes. */
   checksum: Checksum,
 });
 
-/** What two machines must have in common to make the same runs. It has no path, and names no program. */
+/**
+ * Identifies the Whitewater version and the Raft under test, which must match for two machines to
+ * make the same runs. It contains no path and no command.
+ */
 export type RaftIdentity = Data<typeof RaftIdentitySchema>;
 
 const RepeatedTestsInfoSchema = closed({
   /** The files as the user typed them. They are only shown, and never opened. */
   files: Texts,
   suite: Type.Boolean(),
-  /** Present only if `--edition` was given, because it then changes what the files mean. */
+  /**
+   * The value of `--edition`, if given. It applies to the tests that name no edition themselves.
+   */
   edition: optional(oneOf(EDITION_NAMES)),
-  /** How many tests are repeated, and how many cannot be. */
+  /** The number of tests that are rerun with added faults, and the number that are skipped. */
   repeated: Count,
   skipped: Count,
-  /** At how many distinct points of the tests a fault can be added, and how many runs try all. */
+  /**
+   * `moments` is the number of distinct points in the tests at which a fault can be injected.
+   * `runs` is the number of runs needed to try every fault at all of those points.
+   */
   moments: Count,
   runs: Count,
   /**
@@ -79,7 +87,7 @@ const RepeatedTestsInfoSchema = closed({
   checksum: Checksum,
 });
 
-/** The tests that a fuzz session repeats with one more fault. */
+/** Describes the tests that `fuzz FILE` reruns, each time with one added fault. */
 export type RepeatedTestsInfo = Data<typeof RepeatedTestsInfoSchema>;
 
 export const VariantSchema = closed({
@@ -112,11 +120,13 @@ const FuzzSessionSchema = closed({
   coverage: Type.Boolean(),
   /** Whether every run is repeated to check determinism (`--check-determinism`). */
   audit: Type.Boolean(),
-  /** The absolute path of a planted bug. Other machines get its name: see `portableSession`. */
+  /**
+   * The absolute path of a planted bug. `portableSession` reduces it to a name for other machines.
+   */
   bug: orNull(Type.String({ pattern: '^[\\w-]+$' })),
   /** Name and version of the implementation, unless it is the built-in Raft. */
   implementation: Type.Optional(Text),
-  /** A checksum of the known bugs that count, if there is a list. */
+  /** A checksum of the known bugs that the session accepts. Absent without `--known`. */
   known: Type.Optional(Checksum),
   /** The effective `--fail-on`, including the adapter's default. Absent for `convention`. */
   failOn: optional(oneOf(EVIDENCE_KINDS)),
@@ -124,7 +134,7 @@ const FuzzSessionSchema = closed({
   waive: optional(Type.Array(Waivable)),
   /** The stage of `--stage`. Absent if everything is tested. */
   stage: optional(oneOf(STAGES)),
-  /** The tests that the session repeats. Absent if the runs are random. */
+  /** For `fuzz FILE`: the tests that are rerun with added faults. Absent if the runs are random. */
   tests: optional(RepeatedTestsInfoSchema),
 });
 
@@ -135,7 +145,9 @@ const FuzzSessionSchema = closed({
 export type FuzzSession = Data<typeof FuzzSessionSchema>;
 
 export const RunnerSettingsSchema = closed({
-  /** The fuzz session, under the name that shards and jobs store. */
+  /**
+   * The fuzz session. The field keeps its old name, because shard files and queue jobs store it.
+   */
   campaign: FuzzSessionSchema,
   bail: Type.Boolean(),
   /**
@@ -152,7 +164,7 @@ export type RunnerSettings = Data<typeof RunnerSettingsSchema>;
 
 export const RunRangeSchema = closed({ from: Count, to: Count });
 
-/** Runs `from` up to, but not including, `to`. */
+/** The runs with indexes from `from` up to, but not including, `to`. */
 export type RunRange = Data<typeof RunRangeSchema>;
 
 export const ShrinkOrderSchema = closed({
@@ -160,7 +172,10 @@ export const ShrinkOrderSchema = closed({
   text: Text,
   /** Roughly how many candidate runs shrinking may use. */
   runs: Count,
-  /** Roughly how much work shrinking may use. Absent if only `runs` limits it. */
+  /**
+   * Roughly how much simulation work shrinking may use, in the units of `Meter`. Absent if only
+   * `runs` limits shrinking.
+   */
   work: optional(Count),
 });
 
@@ -181,27 +196,29 @@ const FailedRunSchema = closed({
   index: Count,
   /** The run's replay id. */
   ticket: Text,
-  /** The test and the added fault. Absent for a random run. */
+  /** For `fuzz FILE`: a phrase that names the test and the added fault. Absent for a random run. */
   origin: optional(Text),
   verdict: oneOf<Verdict>(['failed', 'violated', 'stalled', 'broken']),
   /** Id of the property that was violated, or the verdict when none was. */
   property: Type.String({ pattern: '^[\\w -]{1,80}$' }),
-  /** See `Failure`. Absent in progress that version 0.5.0 saved. */
+  /** The kind of failure, as in `Failure.level`. Absent in progress that version 0.5.0 saved. */
   level: optional(oneOf<Level>(['harm', 'rule', 'expectation'])),
-  /** Absent if no rule was violated, and before version 0.7.0. */
+  /** How directly the violation shows. Absent if no rule was violated, and before version 0.7.0. */
   evidence: optional(oneOf(EVIDENCE_KINDS)),
   finding: optional(FindingSchema),
   /** What went wrong, in one sentence. */
   message: Text,
   /** What went wrong, in a few words. Absent before version 0.8.0. */
   headline: optional(Text),
-  /** See `symptomOf`. */
+  /** The failure's signature, as `symptomOf` computes it. */
   signature: Text,
   ticks: Count,
   hash: Type.String({ pattern: '^[0-9a-f-]{16}$' }),
-  /** How many statements `plan` has. */
+  /** The number of statements in the recorded run (`plan`). */
   statements: Count,
-  /** Everything that the run did, as a scenario. Null if its thread died. */
+  /**
+   * The recorded run: everything that the run did, as a scenario. Null if the run's thread died.
+   */
   plan: orNull(Text),
 });
 
@@ -216,9 +233,13 @@ const BugSchema = closed({
    */
   key: optional(Text),
   runs: Count,
-  /** The lowest indexes of its runs. Absent for a single run, and before version 1.0. */
+  /**
+   * The lowest indexes of the bug's runs. Absent if there is only one run, and before version 1.0.
+   */
   indexes: optional(Type.Array(Count)),
-  /** The run with the lowest index. Its `plan` is dropped once it has been saved. */
+  /**
+   * The bug's earliest run. Its recorded scenario (`plan`) is dropped once it is saved to a file.
+   */
   first: FailedRunSchema,
   /** The run with the fewest statements. */
   smallest: FailedRunSchema,
@@ -247,22 +268,28 @@ const TotalsSchema = closed({
   skipped: Count,
   /** Runs that ended with a known bug. They do not count as failed. */
   accepted: Count,
-  /** Runs that continued past a known violation, and then passed. They do not count as passed. */
+  /** Runs that continued past a known bug and had no other failure. They do not count as passed. */
   continued: Count,
   /** Present if a library applied a write in any run. */
   appliedWrite: optional(Type.Literal(true)),
-  /** For `fuzz FILE`: at how many points of the tests these runs tried the last untried fault. */
+  /**
+   * For `fuzz FILE`: the number of fault injection points that these runs completed, by trying the
+   * last of each point's possible faults.
+   */
   moments: optional(Count),
-  /** By entry of the known bugs: how many runs showed that entry. */
+  /** For each entry in the list of known bugs, by its index: how many runs showed that bug. */
   seen: Type.Unsafe<Record<string, number>>(
     Type.Record(Type.Integer(), Count, { additionalProperties: false }),
   ),
   /**
-   * By signature of the known bugs: how many runs showed it, and the index of the first. Absent
-   * without a list, and before 0.8.0.
+   * For each signature in the list of known bugs: how many runs showed it, and the index of the
+   * first such run. Absent without `--known`, and before version 0.8.0.
    */
   signatures: optional(Type.Record(Text, closed({ runs: Count, first: Count }))),
-  /** Known panics whose message or function is not the listed one. Absent if there are none. */
+  /**
+   * Panics that were accepted as a known bug, although their message or panicking function differs
+   * from the one in the list of known bugs. Absent if there are none.
+   */
   inexact: optional(Type.Array(closed({ entry: Count, message: Text, index: Count }))),
   gaps: Type.Array(
     closed({
@@ -277,7 +304,7 @@ const TotalsSchema = closed({
    * the runs.
    */
   waived: optional(Counts),
-  /** The rules that only warned. Absent if there are none. */
+  /** The rules whose violations were warnings and failed no run. Absent if there are none. */
   warnings: optional(Type.Array(WarningSchema)),
   /** A hash over the hashes of all runs. */
   digest: Type.Tuple([Uint32, Uint32]),
@@ -343,7 +370,7 @@ const ShrunkRunSchema = closed({
   text: orNull(Text),
 });
 
-/** The result of shrinking the failed run with that index. */
+/** The result of shrinking one failed run, which `index` identifies. */
 export type ShrunkRun = Data<typeof ShrunkRunSchema>;
 
 export const SessionResultsSchema = closed({
@@ -374,11 +401,11 @@ export const ProgressSchema = Type.Object({
   /** Scenarios that were in the folder before the fuzz session began. */
   earlier: Texts,
   /**
-   * A random id, drawn when the session first uses a queue. A resumed session finds its own jobs by
-   * it, and never those of a session that was started afresh.
+   * A random id, chosen when the session first uses a queue. A resumed session uses the id to find
+   * its own jobs, and never those of a session that was started afresh.
    */
   instance: Type.Optional(Text),
-  /** The code under test that made the runs. Absent before 0.9.0, as are the samples. */
+  /** Checksums of the code under test that made the runs. Absent before 0.9.0, as is `samples`. */
   code: optional(
     closed({
       commands: Text,
@@ -387,7 +414,7 @@ export const ProgressSchema = Type.Object({
     } satisfies FieldsOf<Code>),
   ),
   samples: optional(Type.Array(HashedRunsSchema)),
-  /** The checksum of the tests that the session repeats. */
+  /** For `fuzz FILE`: the checksum of the tests that are rerun with added faults. */
   tests: optional(Checksum),
 });
 

@@ -16,13 +16,13 @@ import { checksumOf, progressText } from './progress/progress-file.ts';
 import type { FailedRun, FuzzSession, Progress, RepeatedTestsInfo } from './schemas.ts';
 import { EMPTY_TOTALS } from './totals.ts';
 
-/** The specification of a session's run with that index, which counts from 0. */
+/** The seed and options of a session's run number `index`, which counts from 0. */
 export function specOf(session: FuzzSession, index: number): RunSpec {
   const { seed, profile, overrides, edition, failOn = 'convention', waive, stage } = session;
   return { seed: `${seed}.${index}`, profile, overrides, edition, failOn, waive, stage };
 }
 
-/** The replay id of a session's run with that index. */
+/** The replay id of a session's run number `index`. */
 export function replayIdIn(session: FuzzSession, index: number): string {
   const { version, implementation, bug, tests } = session;
   if (tests !== undefined) return variantIdOf(version, specOf(session, index).seed, tests.checksum);
@@ -34,7 +34,7 @@ export function replayIdIn(session: FuzzSession, index: number): string {
   );
 }
 
-/** The options that shape the runs of a fuzz session, and so decide how often a bug occurs. */
+/** A `fuzz` command line with only the options that decide how often a bug occurs. */
 export function runOptionsText({
   edition,
   profile,
@@ -44,7 +44,7 @@ export function runOptionsText({
   stage,
   tests,
 }: FuzzSession): string {
-  // Repeated tests say nothing about a bug's rate in random runs.
+  // Use another prefix for `fuzz FILE`, whose runs say nothing about a bug's rate in random runs.
   return commandLineWithOptions(tests === undefined ? 'fuzz' : 'fuzz FILES', {
     edition,
     profile,
@@ -79,15 +79,16 @@ const START_AFRESH_HINT =
 export class FuzzSessionFolder extends FailureFolder {
   /** The name prefix of the files that belong to this fuzz session alone. */
   readonly stem: string;
-  /** After `load`: the release that saved the progress, if that is not this one. */
+  /** After `load`: the Whitewater version that saved the progress, if not the running version. */
   upgradedFrom: string | undefined;
   private readonly progressFile: string;
 
-  /** Makes the folder if there is none. */
+  /** Creates the folder on disk if it does not exist. */
   constructor(shown: string, current: string, settings: SessionSettings, share?: ShardOfSession) {
     super(shown, current, 'name another folder with --out');
-    // Sessions with other settings get other file names, so that they can share a folder. These
-    // fields, in this order, are part of the format. Version 0.5.0 put its version before them.
+    // Sessions with different settings get different file names, so that they can share a folder.
+    // The name has a checksum of these fields, so their order must not change. Version 0.5.0 also
+    // put its version into the checksum.
     const { seed, profile, overrides, coverage, audit, bug, implementation, known } = settings;
     const { failOn, waive, stage, tests } = settings;
     const key = {
@@ -134,7 +135,7 @@ export class FuzzSessionFolder extends FailureFolder {
       rejectUnreplayableVersion(`the fuzz session in ${shown}`, version, `or ${START_AFRESH_HINT}`);
     if (progress === undefined)
       throw new UsageError(`cannot read ${shown}: it is damaged`, START_AFRESH_HINT);
-    // The first format has no version.
+    // A progress file without a version was written by 0.5.0.
     if (version !== packageVersion()) this.upgradedFrom = version ?? '0.5.0';
     if (edition === undefined || edition === progress.edition) return progress;
     throw new UsageError(

@@ -7,15 +7,15 @@ import type { RunRange } from './schemas.ts';
 
 export const SHARDS_MAX = 10_000;
 
-/** Shard `index` of `count`, from 1. */
+/** One shard of a fuzz session, as in `--shard 2/8`. `index` counts from 1. */
 export interface Shard {
   readonly index: number;
   readonly count: number;
 }
 
 /**
- * A shard's runs. Shards are consecutive ranges, so that with `--bail` a merge stops at the same
- * run as a session on one machine.
+ * The range of runs that a shard makes. Shards are consecutive ranges, so that with `--bail`,
+ * `merge` stops at the same run as a session on one machine would.
  */
 export function rangeOf({ index, count }: Shard, runs: number): RunRange {
   const endOf = (shard: number): number => Math.floor((shard * runs) / count);
@@ -27,8 +27,8 @@ export function shardText({ index, count }: Shard): string {
 }
 
 /**
- * Parses `--shard`, if it was given. Errors: a `UsageError`, also for options with which the shards
- * could not be merged.
+ * Parses `--shard`, if it was given. Throws a `UsageError` for an invalid value, and for options
+ * with which the shards could not be merged.
  */
 export function readShard(typed: TypedFuzzOptions, runs: number): Shard | undefined {
   if (typed.shard === undefined) return undefined;

@@ -35,7 +35,7 @@ import { resolveSeedOption } from '../run/seed.ts';
 import { shrinkWatcher } from '../shrink-watcher.ts';
 import { bugLines } from './reports/bug-text.ts';
 
-/** Options as they come from the command line. */
+/** The options of `shrink` as typed on the command line. */
 export interface TypedShrinkOptions extends TestTargetOptions {
   readonly out?: string | undefined;
   readonly runs?: number | undefined;
@@ -133,7 +133,7 @@ async function failureOf(
   return (await executeTest(engine, test, { seed, trace: false }, host.interrupted)).failure;
 }
 
-/** The result of the command, for its report. */
+/** The result of `whitewater shrink`, with all that its report shows. */
 interface ShrinkReport extends Shrunk {
   readonly file: string;
   readonly out: string;
@@ -188,7 +188,7 @@ function printShrinkReport(
   host.out.write(`${lines.join('\n')}\n`);
 }
 
-/** The line that suggests a command with a larger budget. */
+/** The report line that suggests running `shrink` again with a larger `--runs` budget. */
 function budgetLine(file: string, budgetRuns: number, typed: TypedShrinkOptions): string {
   const runs = Math.min(RUNS_MAX, Math.max(BUDGET_RUNS, 4 * budgetRuns));
   const options = { runs, seed: seedOf(typed), out: typed.out, ...pickTargetOptions(typed) };

@@ -1,4 +1,5 @@
-// What a fuzz session tests: the built-in Raft, a planted bug or an adapter, with a list of known bugs.
+// Loads and identifies the subject of a fuzz session: the built-in Raft, a planted bug or an
+// adapter, together with its list of known bugs.
 
 import { basename, resolve } from 'node:path';
 import {
@@ -23,22 +24,22 @@ export interface Subject {
   readonly modules: Modules;
   /** The options from which worker threads load the same Raft and the same known bugs. */
   readonly tested: EngineOptions;
-  /** The fields of `FuzzSession` that identify the subject. */
+  /** The fields of `FuzzSession` that identify the Raft under test and its known bugs. */
   readonly names: Pick<FuzzSession, 'bug' | 'implementation' | 'known'>;
-  /** A checksum of the project's `sources`, for shards and workers. */
+  /** A checksum of the project's `sources`, with which shards and workers compare their code. */
   readonly sources?: string | undefined;
   /** A checksum of the libraries outside the project's folder. */
   readonly libraries?: string | undefined;
 }
 
-/** One checksum for the sources and the libraries. */
+/** One checksum for the project's source files and the libraries outside its folder. */
 export function codeChecksumOf({ sources, libraries }: Subject): string | undefined {
   return libraries === undefined ? sources : checksumOf([sources, libraries]);
 }
 
 /**
- * The options from which threads load the subject, without the known bugs. Also empties the file of
- * `--stderr-out`.
+ * Returns the options from which threads load the Raft under test, without the known bugs. Also
+ * empties the file of `--stderr-out`.
  */
 export function subjectOptionsOf(options: EngineOptions, { folder }: Host): EngineOptions {
   const bug = options.bug === undefined ? undefined : resolve(folder, options.bug);
@@ -69,8 +70,8 @@ export async function loadSubject(
   );
   const { known, patterns, raft } = modules;
   // A checksum of the known bugs goes into the name of the session's progress file. For a list in
-  // format 1 it covers only bugs that are not fixed, so rerun their scenarios first. For later
-  // formats, it must not depend on which scenarios have been rerun.
+  // format 1, the checksum covers only bugs that are not fixed, so rerun their scenarios first. For
+  // later formats, the checksum must not depend on which scenarios have been rerun.
   if (known?.version === 1) await known.verify(host.interrupted);
   const listed =
     patterns &&
@@ -107,15 +108,18 @@ export async function identityOf(
   return { version, name, checksum };
 }
 
-/** Capabilities that Whitewater also derives for an unchanged adapter, each with the release that began to do so. */
+/**
+ * Capabilities that Whitewater infers without the adapter declaring them, each with the first
+ * version that inferred it.
+ */
 const DERIVED_SINCE: Readonly<Partial<Record<Capability, string>>> = {
   'first-election': '0.9.0',
   'any-values': '1.2.0',
 };
 
 /**
- * The declarations that go into an identity's checksum. Newer fields that add no information are
- * left out, so that the checksum matches the shards of each earlier release.
+ * The adapter's declarations that go into the checksum of a `RaftIdentity`. Newer fields that add
+ * no information are left out, so that the checksum still matches shards from earlier releases.
  */
 function declarationsForChecksum(
   { reports, failOn, waivers, model, ...older }: Implementation,
@@ -138,7 +142,7 @@ function declarationsForChecksum(
   };
 }
 
-/** Such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */
+/** Formats a Raft's identity, such as `etcd raft 3.7.0 (5b2e01aa) with Whitewater 0.6.0`. */
 export function identityText({ version, name, checksum }: RaftIdentity): string {
   return `${name} (${checksum}) with Whitewater ${version}`;
 }

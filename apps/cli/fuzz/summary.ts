@@ -10,7 +10,7 @@ import type { FuzzSession, RunRange, RunnerSettings, RangeSummary, Totals } from
 import { specOf, replayIdIn } from './session.ts';
 import { bugOf, digestOf, passedIn, EMPTY_TOTALS, sumOf } from './totals.ts';
 
-/** The summary of two ranges, of which `second` follows `first`. */
+/** Combines the summaries of two consecutive ranges of runs. */
 export function joinedSummaries(first: RangeSummary, second: RangeSummary): RangeSummary {
   return {
     totals: sumOf(first.totals, second.totals),
@@ -19,12 +19,18 @@ export function joinedSummaries(first: RangeSummary, second: RangeSummary): Rang
   };
 }
 
-/** Whether the session ends with this range, because of `--bail` or an adapter that is silent. */
+/**
+ * Whether the session ends with this range of runs, because of a failure under `--bail` or an
+ * adapter that does not answer.
+ */
 export function endsSession({ totals, isSilent }: RangeSummary, bail: boolean): boolean {
   return isSilent === true || (bail && totals.failed > 0);
 }
 
-/** Why a summary that fits its schema cannot belong to a range. Undefined if it is consistent. */
+/**
+ * Checks that a summary can be the result of the given range of runs. Returns the contradiction, or
+ * undefined if there is none.
+ */
 export function contradictionIn(
   summary: RangeSummary,
   { from, to }: RunRange,
@@ -87,7 +93,7 @@ export async function summaryOf(
 
 type LostAnswer = Exclude<Answered<unknown>, { readonly kind: 'answer' }>;
 
-/** What a run without a result did, as a verb phrase such as `hangs`. */
+/** Describes a run that hung or killed its worker, as a verb phrase such as `hangs`. */
 export function lostRunText(answered: LostAnswer): string {
   if (answered.kind === 'stuck') return 'hangs';
   return `ends its ${answered.victim ?? 'thread'}: ${answered.error.message}`;

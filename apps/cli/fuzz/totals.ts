@@ -37,7 +37,10 @@ export const EMPTY_TOTALS: Totals = {
   faults: {},
 };
 
-/** What one run adds to the digest. Its index counts, so that two runs cannot swap their hashes unnoticed. */
+/**
+ * One run's contribution to the hash of all runs. The run's index is hashed too, so that two runs
+ * cannot swap their hashes unnoticed.
+ */
 export function digestOf(index: number, hash: string): Totals['digest'] {
   const text = `${index} ${hash}`;
   return [foldText(0x243f6a88, text) >>> 0, foldText(0x13198a2e, text) >>> 0];
@@ -53,12 +56,12 @@ export function passedIn({ runs, failed, skipped, accepted, continued }: Totals)
   return runs - failed - skipped - accepted - continued;
 }
 
-/** Whether waivers were counted in all of the runs. */
+/** Whether the totals have waiver counts for all their runs. Versions before 0.7.0 counted none. */
 export function countsWaivers({ runs, waived }: Totals): boolean {
   return runs === 0 || waived !== undefined;
 }
 
-/** Makes a bug from a single failed run. */
+/** Makes a `Bug`, a group of failed runs, that holds only this run. */
 export function bugOf({ edition }: FuzzSession, run: FailedRun): Bug {
   const key = EDITIONS[edition].groupsByRule && { key: bugIdOfSymptom(run) };
   return { signature: run.signature, ...key, runs: 1, first: run, smallest: run };
@@ -74,7 +77,7 @@ export function groupKeyOfSymptom({ edition }: FuzzSession, symptom: Symptom): s
   return EDITIONS[edition].groupsByRule ? bugIdOfSymptom(symptom) : symptom.signature;
 }
 
-/** The totals of two groups of runs. */
+/** Adds up the totals of two groups of runs. */
 export function sumOf(one: Totals, other: Totals): Totals {
   const [a, b] = one.digest;
   const [c, d] = other.digest;
@@ -129,7 +132,7 @@ function joinedBugs(bugs: readonly Bug[]): Bug[] {
   );
 }
 
-/** The indexes of a bug's runs, as far as they were kept. */
+/** The indexes of a bug's runs. For a bug with many runs, only the lowest indexes are kept. */
 export function indexesOf({ indexes, first, smallest }: Bug): readonly number[] {
   return indexes ?? lowestIndexes([first.index, smallest.index]);
 }
@@ -139,8 +142,8 @@ export function lowestIndexes(indexes: readonly number[]): number[] {
 }
 
 /**
- * Adds the counts in the order of `RANDOM_FAULTS`, so that a report does not depend on the order in
- * which ranges were added.
+ * Adds up two sets of fault counts. The keys follow the order of `RANDOM_FAULTS`, so that a report
+ * does not depend on the order in which ranges of runs were added.
  */
 function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['faults'] {
   const sum: Record<string, number> = {};
@@ -151,7 +154,9 @@ function joinedFaults(one: Totals['faults'], other: Totals['faults']): Totals['f
   return sum;
 }
 
-/** For each coverage point, the lower of the two run indexes. */
+/**
+ * Merges two records of the first run that reached each coverage point, keeping the earlier run.
+ */
 function joinedFirstReached(
   one: Totals['firstReached'] = {},
   other: Totals['firstReached'] = {},

@@ -14,8 +14,8 @@ import type { FuzzSession, Totals } from '../schemas.ts';
 import { filesOf, replayIdIn } from '../session.ts';
 
 /**
- * The edition and options of a fuzz session, which decide how often a bug shows. The seed and the
- * number of runs do not.
+ * The settings under which a list of known bugs records rates: the edition and the options, because
+ * they decide how often a bug shows. The seed and the number of runs are left out.
  */
 export function rateSettingsOf(session: FuzzSession): Pick<SignatureCounts, 'edition' | 'options'> {
   const { edition, profile, overrides, failOn, waive } = session;
@@ -26,8 +26,8 @@ export function rateSettingsOf(session: FuzzSession): Pick<SignatureCounts, 'edi
 }
 
 /**
- * The session's signature counts. Undefined if an earlier version made some of the runs, or if the
- * runs are not random and so have no rates.
+ * How many runs of the session showed each known bug's signature. Undefined if an earlier version
+ * made some of the runs, or if the runs are not random and so have no rates.
  */
 export function signatureCountsOf(
   session: FuzzSession,
@@ -38,8 +38,9 @@ export function signatureCountsOf(
 }
 
 /**
- * Why a fuzz session could not be compared with recorded rates, and the command that records some.
- * A shard's file must not store that command, because it names a program to run.
+ * Says why a fuzz session could not be compared with the rates in its list of known bugs, and gives
+ * the command that records rates. Never store that command in a shard's file: the command names a
+ * program to run.
  */
 export function missingRatesNote(
   known: KnownSummary,
@@ -65,8 +66,8 @@ export async function rateRisesOf(totals: Totals, context: SessionContext): Prom
   if (sample === undefined) return [];
   const shown: ShownRise[] = [];
   const rises = largeRisesIn(sample, context.examiner.rates);
-  // Each signature that became more frequent gets an example run. The sizes of those runs are not
-  // known yet, so each gets the same budget for shrinking.
+  // Each signature that became more frequent gets an example run. The sizes of the example runs are
+  // not known yet, so all get the same budget for shrinking.
   const works = allotShrinkBudgets(
     totals,
     rises.map(() => ({ ticks: 0, statements: 0 })),
@@ -95,7 +96,7 @@ async function withExample(
   if (!found) return unsaved;
   const { run, shrunk } = found;
   const names = filesOf(run, session);
-  // Name the file after the signature, because one run can be the example of several.
+  // Name the file after the signature, because one run can be the example for several signatures.
   const usual = shrunk === null ? names.plan : names.shrunk;
   const name = folder.freeName(usual.replace(run.property, exampleNameOf(rise)));
   const problem = folder.save(

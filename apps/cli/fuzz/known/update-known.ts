@@ -1,4 +1,5 @@
-// `fuzz --update-known`: the scenario of each failure becomes a case of the list, and the runs give its rates.
+// `fuzz --update-known`: adds each failure's scenario to the list of known bugs, and records in
+// that list how often each signature occurred.
 
 import type { Host } from '../../../system/host.ts';
 import type { KnownFindings } from '../../../system/known/list.ts';
@@ -8,8 +9,8 @@ import type { SavedOutcome } from '../saved/saved.ts';
 import type { FuzzSession, Totals } from '../schemas.ts';
 
 /**
- * Adds the failures to the list, and writes it. Null stands for a failure without a scenario.
- * Returns whether all failures are known now.
+ * Adds the failures to the list of known bugs, and saves the list. In `failures`, null stands for a
+ * failure without a scenario. Returns whether the list now accepts all failures.
  */
 export function updateKnown(
   known: KnownFindings,
@@ -20,8 +21,9 @@ export function updateKnown(
   let areAllKnown = !failures.includes(null);
   let goesFurther = false;
   for (const { test, result, sources } of failures.filter((one) => one !== null)) {
-    // A fuzz session's folder is seldom kept, so the list gets a copy of each scenario that a
-    // session could have saved: the first test of a file that uses no other file.
+    // A fuzz session's folder is seldom kept, so the list of known bugs gets its own copy of the
+    // scenario. That is done for the first test of a file that imports no other file, which is the
+    // form in which sessions save scenarios.
     const text = sources.size === 1 && test.index === 0 ? sources.get(test.file) : undefined;
     const { level, after } = result.failure ?? {};
     if (known.add(test, result, text)) goesFurther ||= level !== 'harm' || after !== undefined;

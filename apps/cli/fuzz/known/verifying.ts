@@ -48,9 +48,9 @@ function findingsInAnswer(task: TaskName, answer: unknown): readonly Finding[] {
 }
 
 /**
- * Whether two sets of known-bug patterns accept the same panics among `found`. Rerunning the
- * scenario of a known panic adds a source line to its pattern, which seldom changes what it
- * accepts.
+ * Whether the known bugs accept the same panics among `found` before and after their scenarios were
+ * rerun. Rerunning the scenario of a known panic adds the panic's source line to the known bug,
+ * which seldom changes which panics match.
  */
 function agreeOnPanics(
   before: readonly KnownPattern[],
@@ -71,10 +71,10 @@ function agreeOnPanics(
 }
 
 /**
- * The violations in a thread's answer whose known bugs must be confirmed, by rerunning their
- * scenarios, before the answer is accepted. A new failure needs `all` known bugs confirmed, because
- * shrinking and the search for its cause try other runs. With `--bail`, the report then does not
- * depend on which later runs other threads have made.
+ * Returns the violations in a thread's answer whose known bugs must be confirmed, by rerunning
+ * their scenarios, before the answer is accepted. Returns `all` for a new failure, because
+ * shrinking and the search for the cause try other runs, which may match any known bug. This also
+ * keeps the report of `--bail` independent of the later runs that other threads have made.
  */
 function findingsToVerify(
   task: TaskName,

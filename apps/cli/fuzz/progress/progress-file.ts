@@ -1,5 +1,6 @@
-// The file in which a fuzz session keeps its progress. Format 1, of version 0.5.0, is a bare `Progress`. Format 2 adds the
-// format, the version, the edition and a checksum.
+// The file in which a fuzz session saves its progress. Format 1, written by version 0.5.0, is a
+// bare `Progress`. Format 2 adds the format number, Whitewater's version, the edition and a
+// checksum.
 
 import { createHash } from 'node:crypto';
 import { packageVersion } from '../../../system/version.ts';

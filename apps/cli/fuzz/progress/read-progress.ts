@@ -11,7 +11,10 @@ const FIRST_TOTALS = ['runs', 'ticks', 'failed', 'digest', 'bugs', 'coverage', '
 
 const problemIn = checker(ProgressSchema);
 
-/** Returns the version that wrote the file, if it is stated, and the progress, if it is intact. */
+/**
+ * Parses a progress file. `version` is the Whitewater version that wrote the file, if the file
+ * names one. `progress` is absent if the file is damaged.
+ */
 export function readProgress(text: string): { version?: string; progress?: Progress } {
   try {
     const { format, version, checksum, ...stored } = JSON.parse(text.trim()) as Record<
@@ -39,7 +42,7 @@ export function readProgress(text: string): { version?: string; progress?: Progr
   }
 }
 
-/** Whether the totals are plausible. Errors: throws if the coverage is damaged. */
+/** Whether the saved totals are consistent. Throws if their coverage data is damaged. */
 function isPlausibleProgress({ totals: { runs, failed, bugs, coverage } }: Progress): boolean {
   if (coverage !== null) Coverage.fromJSON(coverage);
   // The end of a replay id becomes part of a file name, so it must be a plain word.

@@ -17,7 +17,7 @@ import { ThreadRunner } from '../threads/thread-runner.ts';
 import { digestOf, EMPTY_TOTALS, sumOf } from '../totals.ts';
 import type { Workers } from '../threads/workers.ts';
 
-/** How many finished runs are enough to repeat. */
+/** How many finished runs a resumed session repeats to check that the code has not changed. */
 const SAMPLE_RUNS = 5;
 
 export interface Resumption {
@@ -29,12 +29,12 @@ export interface Resumption {
   readonly workers: Workers;
   readonly host: Host;
   readonly variants?: VariantSource | undefined;
-  /** The release that saved `progress`, if that is not this one. */
+  /** The Whitewater version that saved `progress`, if it differs from the running version. */
   readonly upgradedFrom?: string | undefined;
 }
 
 /**
- * Adds the hash of the runs in `made` to `samples`, unless those cover enough runs already. A
+ * Adds the hash of the runs in `made` to `samples`, unless `samples` covers enough runs already. A
  * resumed fuzz session repeats the sampled runs, to check that the code has not changed.
  */
 export function withSample(
@@ -49,8 +49,8 @@ export function withSample(
 }
 
 /**
- * Why the saved runs were not made by the current code. Undefined if they were, or if the command
- * is interrupted.
+ * Says why the saved progress cannot be resumed, such as a change to the code under test. Undefined
+ * if the progress is still valid, or if the command is interrupted.
  */
 export async function whyProgressIsStale(resumption: Resumption): Promise<string | undefined> {
   const { progress, session, code, options, host, upgradedFrom } = resumption;
@@ -90,13 +90,13 @@ export function restartText(why: string, { totals }: Progress, folder: FuzzSessi
 }
 
 /**
- * The runs to repeat. Failed runs come first, because a fix changes them. Progress from before
- * 0.9.0 has only one hash for all runs together.
+ * Chooses the finished runs to repeat before resuming. Failed runs come first, because a bug fix
+ * changes their hashes. Progress from before 0.9.0 has only one hash for all runs together.
  */
 function samplesOf({ progress: { totals, samples = [] }, options }: Resumption): HashedRuns[] {
   const failed = totals.bugs
     .map(({ first }) => first)
-    // Leave out runs that did not return, or that waited for a timeout.
+    // Leave out runs that hung, killed their thread, or waited for a timeout.
     .filter(({ finding, verdict }) => finding !== undefined || verdict === 'failed')
     .slice(0, SAMPLE_RUNS)
     .map(({ index, hash }) => ({ from: index, to: index + 1, digest: digestOf(index, hash) }));

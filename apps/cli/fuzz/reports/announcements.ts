@@ -57,7 +57,8 @@ export function withBugAnnouncements(reporter: FuzzReporter, { err }: Host): Fuz
       reporter.begin(given);
     },
     failed(run) {
-      // The shards have already announced their bugs, and `merge` reports at once.
+      // Announce nothing in `merge`: the shards have announced their bugs, and the report follows
+      // at once.
       if (head.merged === undefined) found(run);
       reporter.failed?.(run);
     },
@@ -65,7 +66,7 @@ export function withBugAnnouncements(reporter: FuzzReporter, { err }: Host): Fuz
       if (head.merged === undefined) shrunk(report);
     },
     block(reports) {
-      // Announce the shrunk scenarios, unless the reporter prints these bugs at once itself.
+      // Announce the shrunk scenarios, unless the wrapped reporter prints these bugs immediately.
       if (head.merged === undefined && !reporter.streams) reports.forEach(shrunk);
       reporter.block?.(reports);
     },

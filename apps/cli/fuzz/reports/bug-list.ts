@@ -1,5 +1,5 @@
-// One-line descriptions of bugs: for those that are listed under a smaller bug of the same rule,
-// and for all bugs in the summary.
+// Formats bugs as one line each: for the similar bugs that are listed under a bug's report, and for
+// the list of all bugs in the summary.
 
 import { isTimeout } from '../../../../sim/index.ts';
 import {

@@ -28,8 +28,8 @@ import { isStatement } from '../../../system/failures/statements.ts';
 const PROSE_LINES_MAX = 6;
 const TITLE_MAX = 3;
 /**
- * A scenario with more than `whole` statements, which only unfinished shrinking leaves, is cut to
- * its `first` statements.
+ * A report shows a scenario of up to `whole` statements in full, and otherwise only the `first`
+ * statements. A scenario stays that long only if shrinking was not finished.
  */
 const SHOWN_STATEMENT_LIMITS = { whole: 60, first: 20 };
 
@@ -42,7 +42,7 @@ export interface ShownBug {
   readonly tags: readonly string[];
   /** The text of the bug's shrunk scenario, if it has one. */
   readonly scenario: string | null;
-  /** Facts and commands are never wrapped, because users copy them. */
+  /** Labelled lines below the scenario. They are never wrapped, because users copy them. */
   readonly facts?: readonly LabelledText[];
   readonly commands: readonly LabelledText[];
 }
@@ -86,7 +86,10 @@ function lastTimelineLines(failure: Failure, room: number, look: ReportLook): st
   return endings.find((lines) => lines.length <= room) ?? [];
 }
 
-/** A run's headline, with the facts that distinguish its bug from others of the same rule. */
+/**
+ * A failed run's headline, with the facts that distinguish its bug from other bugs of the same
+ * rule.
+ */
 export function headlineWithFacts(run: FailedRun): string {
   const { rule, facts = [], site } = run.finding ?? {};
   // A panic's only fact is its message, which the headline already has.
@@ -106,8 +109,8 @@ function stackOf(failure: Failure | FailedRun): string[] {
 }
 
 /**
- * Summarizes a failure by the message of its random run. The nodes and numbers in that message
- * refer to the whole run, and not to its shrunk scenario.
+ * Summarizes a failure with the message of the original random run. The nodes and numbers in that
+ * message refer to the whole run, and not to the shrunk scenario.
  */
 function shortFormOfRun(run: FailedRun, scenario: string | null): ShortFailureSummary {
   const { message } = run;
@@ -121,7 +124,10 @@ function shortFormOfRun(run: FailedRun, scenario: string | null): ShortFailureSu
   };
 }
 
-/** Each statement after its line number. Comments and the lines that say how to run the file are left out. */
+/**
+ * Formats a scenario's statements with line numbers, and marks the failing line and its causes.
+ * Comments and the lines that say how to run the file are left out.
+ */
 function statementLines(
   scenario: string,
   { failure }: ShownBug,
@@ -132,7 +138,8 @@ function statementLines(
     .split(/\r\n|\n|\r/)
     .map((text, at) => ({ line: at + 1, text }))
     .filter(({ text }) => isStatement(text));
-  // A failure after the last statement is located at `cluster of`, so no line gets a mark.
+  // A failure in the final check is located at the `cluster of` line, which is not at fault. So no
+  // line is marked as failing.
   const failed = 'span' in failure && !/^cluster of/i.test(failure.statement) && failure.span.line;
   const shown =
     all.length > SHOWN_STATEMENT_LIMITS.whole ? all.slice(0, SHOWN_STATEMENT_LIMITS.first) : all;

@@ -25,7 +25,7 @@ export interface FuzzSessionHead extends FuzzOptions {
   readonly session: FuzzSession;
   /** How many runs were made before an interruption. */
   readonly resumed: number;
-  /** Why this session does not continue a similar unfinished session. */
+  /** A warning for each similar unfinished session in the folder that is not being resumed. */
   readonly warnings: readonly string[];
   /** For `merge`: how many shards the fuzz session has. */
   readonly merged?: number;
@@ -33,16 +33,16 @@ export interface FuzzSessionHead extends FuzzOptions {
   readonly skippedTests?: readonly SkippedTest[] | undefined;
 }
 
-/** A bug, and where to find it. */
+/** What reporters are told about one bug: its signature, its failed runs and its saved files. */
 export interface BugReport extends SavedBug {
   readonly signature: string;
-  /** See `bugKeyOfSymptom`. */
+  /** The name of the bug in files and reports, from `bugKeyOfSymptom`. */
   readonly key: string;
   /** How many runs failed with this bug. */
   readonly runs: number;
-  /** The index of the first such run. */
+  /** The index of the first run that failed with this bug. */
   readonly firstRun: number;
-  /** The indexes of the first few such runs. */
+  /** The indexes of the first few runs that failed with this bug. */
   readonly indexes: readonly number[];
   readonly smallest: FailedRun;
   /** A file of an earlier fuzz session that fails in the same way. */
@@ -57,7 +57,7 @@ export interface FuzzSessionSummary extends ResultCaveats {
   /** The command that resumes the session. */
   readonly command: string;
   readonly totals: Totals;
-  /** For `fuzz FILE`: at how many points of the tests a fault was added, and how many exist. */
+  /** For `fuzz FILE`: how many of the tests' fault injection points were tried, out of how many. */
   readonly moments?: Moments | undefined;
   readonly bugs: number;
   /** How many saved files still fail. */
@@ -65,15 +65,15 @@ export interface FuzzSessionSummary extends ResultCaveats {
   /** How many runs were reported as not deterministic. */
   readonly different: number;
   readonly interrupted: boolean;
-  /** Runs that this command made, and the milliseconds that they took. */
+  /** The number of runs that this command made, not counting those from before a resumption. */
   readonly runsHere: number;
   readonly searchMilliseconds: number;
   /** The total time, including saved scenarios, shrinking and the search for causes. */
   readonly milliseconds: number;
   readonly status: ExitStatus;
-  /** For a finished shard: the file that it wrote. */
+  /** For a finished shard: the file with its results, which `merge` reads. */
   readonly shardFile?: string | undefined;
-  /** The `index.html` of `--html`. */
+  /** With `--html`: the path of the overview page. */
   readonly overview?: string | undefined;
 }
 
@@ -85,18 +85,22 @@ export interface FuzzReporter {
   saved(file: string, run: SavedRun): void;
   /** Called when all saved files have run, before the session's own runs. */
   savedDone?(): void;
-  /** Called after the runs, for each saved failure that no longer fails on its own seed. */
+  /**
+   * Called after the runs, for each saved failure that now passes with its saved seed. `answer`
+   * says whether the bug is fixed.
+   */
   rechecked?(saved: SavedOutcome, answer: SavedRecheck): void;
   /** Called with the first failed run of each bug. */
   failed?(run: FailedRun): void;
   differed(ticket: string, run: DifferentRun): void;
-  /** Called when a queue worker joins or leaves. People read the same on standard error. */
+  /** Called when a queue worker joins or leaves. A message on standard error says so too. */
   worker?(event: { change: string; name: string; jobs: number; workers: number }): void;
-  /** Called before the bugs are reported. The summary has the common cause too. */
+  /** Called before the bugs are reported, if many failures share one cause. */
   commonCause?(cause: CommonCause): void;
   /**
-   * Called with a block: a group of bugs that have the same rule and need the same settings, the
-   * smallest first. Blocks come worst first, each as soon as all earlier blocks have come.
+   * Called with a group of bugs that violate the same rule and need the same cluster options, the
+   * smallest bug first. Groups come worst first, each as soon as it and all earlier groups are
+   * ready.
    */
   block?(reports: readonly BugReport[]): void;
   /** Called when a bug is shrunk, but cannot be reported until other bugs are shrunk too. */
@@ -107,7 +111,7 @@ export interface FuzzReporter {
   end(summary: FuzzSessionSummary): void;
 }
 
-/** JSON lines for programs. */
+/** The reporter of `fuzz --json`, which writes one JSON object per line. */
 export function jsonReporter(engine: Engine, { out, codeChanged }: Host): FuzzReporter {
   const line = (value: object): void => writeJson(out, value);
   const tests = createNamedReporter(out, 'json', engine);

@@ -1,4 +1,4 @@
-// The reporter of a fuzz session that the options ask for.
+// Creates the fuzz session's reporter that `--reporter` or `--json` selects.
 
 import type { Engine } from '../../../system/engine-loader.ts';
 import type { Host } from '../../../system/host.ts';

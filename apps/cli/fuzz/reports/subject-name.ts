@@ -5,7 +5,7 @@ import { withStageName } from '../../../../sim/index.ts';
 import { printable } from '../../../../sim/view/index.ts';
 import type { FuzzSession } from '../schemas.ts';
 
-/** Such as `etcd raft 3.6.0`, with its stage. */
+/** The name of the Raft under test, such as `etcd raft 3.6.0`, with its stage if it has one. */
 export function subjectName(session: FuzzSession): string {
   return withStageName(raftNameWithoutStage(session), session.stage);
 }

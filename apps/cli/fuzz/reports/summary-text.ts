@@ -38,20 +38,20 @@ import { stageLines } from '../../report/suggested-stage.ts';
 /** The most lines in the report of a session without failures, warnings and known bugs. */
 const CLEAN_LINES_MAX = 3;
 
-/** After this many lines, the first lines may have scrolled off the screen. */
+/** After a report has printed this many lines, its start may have scrolled off the screen. */
 const SCREEN_LINES = 50;
 
 /**
- * Counts of saved files that do not fail: their bug is fixed, they merely pass, they violate only a
- * waived rule, or the implementation cannot run them.
+ * The number of saved scenario files that no longer fail, by reason: the bug is `fixed`, the file
+ * is `passing` but the fix is unconfirmed, the violated rule is `waived`, or the file is `skipped`.
  */
 export type SavedCounts = Readonly<Record<'fixed' | 'passing' | 'waived' | 'skipped', number>>;
 
-/** What the reporter knows besides the summary. */
+/** The text reporter's state that is needed to format the summary of a fuzz session. */
 export interface SummaryContext {
   readonly head: FuzzSessionHead;
   readonly saved: SavedCounts;
-  /** How many lines were printed before. */
+  /** How many lines the report printed before the summary. */
   readonly printed: number;
   readonly style: Style;
   readonly width: number;
@@ -151,7 +151,7 @@ function sessionFactsOf(summary: FuzzSessionSummary, head: FuzzSessionHead): str
 function briefNotCheckedLines(summary: FuzzSessionSummary): string[] {
   const { waivers = [], nextStep, gaps, session } = summary;
   const skip = gaps.find(isSkippedTestGap);
-  // Leave out the situations that a run aimed for and missed: no random run reaches all of them.
+  // Leave out the states that an `aim for` line did not reach: random runs always miss some.
   const told = { gaps: gaps.filter((gap) => !isMissedAim(gap)), waivers };
   return [
     ...(skip === undefined ? [] : [`skipped in ${counted(skip.runs, 'run')}: ${skip.text}`]),

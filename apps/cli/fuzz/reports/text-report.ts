@@ -68,7 +68,7 @@ class TextReport {
   private readonly host: Host;
   private readonly look: ReportLook;
   private readonly width: number;
-  /** Writes the long form of a failure. */
+  /** The reporter of `run`, which prints a failure's full report for `--verbose`. */
   private readonly tests: Reporter;
   private readonly blocks: (readonly BugReport[])[] = [];
   /** The tests of earlier fuzz sessions that still fail, by their file. */
@@ -85,12 +85,12 @@ class TextReport {
     this.tests = createNamedReporter(host.out, 'text', engine, { verbose: true });
     const { session, isDrawn, resumed, verbose } = head;
     if (verbose === true) this.print(...wrapped(printable(settingsText(head)), this.width));
-    // Print a drawn seed at once, in case the session is killed.
+    // Print a randomly chosen seed at once, in case the session is killed.
     else if (isDrawn) this.print(`seed ${session.seed}, drawn at random`);
     if (resumed > 0)
       this.print(`continuing after ${counted(resumed, 'run')}, in edition ${session.edition}`);
-    // Skipped tests of the suite are listed only with `--verbose`. Many of them need what a library
-    // lacks, and the command `suite` says which.
+    // Skipped tests of the suite are listed only with `--verbose`: many need a capability that the
+    // library lacks, and the `suite` command reports those capabilities.
     for (const test of head.skippedTests ?? [])
       if (verbose === true || head.suite !== true)
         this.print(`${this.look.style.remark('-')} ${skippedText(test)}`);
@@ -132,13 +132,14 @@ class TextReport {
     ].filter((part) => part !== false);
     const { good, remark } = this.look.style;
     const mark = waived + skipped === 0 ? good('✓') : remark('-');
-    // This line does not count in `printed`, so that a clean session keeps its brief summary.
+    // Bypass `print`, so that this line is not counted in `printed`. A session without failures
+    // then still gets the brief form of the summary.
     this.host.out.write(`${mark} saved scenarios: ${parts.join(', ')}\n`);
   }
 
   rechecked(saved: SavedOutcome, recheck: SavedRecheck): void {
-    // If the scenario did not simply pass, the method `saved` has already said why its result
-    // proves nothing. Say more only if the bug has shown again.
+    // If the scenario was skipped or violated a rule, the method `saved` has already printed that.
+    // Say more only if the bug has shown again.
     if (savedFileStateOf([saved])[0] !== 'passing' && recheck.answer !== 'still-fails') return;
     const { bad, good, remark, strong } = this.look.style;
     const { file } = saved.test;
@@ -296,7 +297,7 @@ class TextReport {
     if (outcome !== null) this.longForm(outcome);
   }
 
-  /** Saved tests that still fail are bugs too, even if no run came across them this time. */
+  /** Reports the saved tests that still fail, but whose bugs no run of this session showed. */
   private unmatchedSaved(): void {
     for (const outcome of [...this.failing.values()].flat()) {
       const { failure } = outcome.result;
@@ -328,8 +329,8 @@ class TextReport {
 }
 
 /**
- * The command line for a saved file. It needs no seed, because the file has one or uses the
- * default.
+ * The command line that applies `command`, such as `view`, to a saved file. No `--seed` is needed,
+ * because the file has a `seed` line or uses the default seed.
  */
 function commandOn({ replay }: SavedOutcome, command: string): string {
   return reproduceCommandLine({ ...replay, seed: null }, command);
@@ -341,7 +342,10 @@ function scenarioOf({ test, replay, sources }: SavedOutcome): string | null {
   return sources.get(test.file) ?? null;
 }
 
-/** Classifies a saved file that does not fail. Only `passing` can show that its bug is fixed. */
+/**
+ * Classifies a saved file that does not fail, and returns its state with a phrase for the report.
+ * Only a file in the state `passing` can show that its bug is fixed.
+ */
 function savedFileStateOf(
   outcomes: readonly SavedOutcome[],
 ): readonly [keyof SavedCounts | 'notable', string] {
@@ -365,7 +369,7 @@ function settingsText(head: FuzzSessionHead): string {
   return `${budgetText(head)} on ${subjectName(session)}: ${facts}, ${whereRunsAreMadeText(head)}; failures are saved in ${out}`;
 }
 
-/** Where the runs are made. */
+/** A phrase for where the runs are made: on a queue's workers, in local jobs, or in shards. */
 function whereRunsAreMadeText({ jobs, merged, queue }: FuzzSessionHead): string {
   if (queue !== undefined) return `on the workers of ${queue.shown}`;
   return merged === undefined ? counted(jobs, 'job') : `merged from ${counted(merged, 'shard')}`;
@@ -380,7 +384,7 @@ function budgetText({ session, runs, timeMs, shard, range }: FuzzSessionHead): s
   return `${counted(runs, noun)}${time === null ? '' : ` in at most ${time}`}`;
 }
 
-/** In how many runs each fault and operation was carried out. */
+/** A table that shows in how many runs each fault and operation was carried out. */
 function faultLines({ faults, runs: all }: Totals, style: Style): string[] {
   const runsWith = (fault: RandomFault): number => faults[fault] ?? 0;
   const columns: readonly Column<RandomFault>[] = [

@@ -1,4 +1,5 @@
-// The scenarios that were in the folder before a fuzz session began, and those of its list of known bugs.
+// Runs the scenarios that were in the output folder before a fuzz session began, and reports the
+// scenarios of known bugs that fail in a new way.
 
 import { bugKeyOf, symptomOf } from '../../../../sim/index.ts';
 import { isSealed } from '../../../system/files/seal.ts';
@@ -29,7 +30,10 @@ export class EarlierScenarios {
     return this.runs.flatMap(({ run }) => failingIn(run));
   }
 
-  /** How many files still fail, including those that fail only in a recheck. */
+  /**
+   * How many saved files still fail, including files that pass as saved but fail when rechecked,
+   * for example with another seed.
+   */
   get failing(): number {
     return (
       this.runs.filter(({ run }) => failingIn(run).length > 0).length + this.failingOnOtherSeeds
@@ -40,7 +44,9 @@ export class EarlierScenarios {
     return this.runs.filter(({ run }) => run.kind === 'unreadable').length;
   }
 
-  /** The earlier saved test that shows a bug, which then needs no new file. */
+  /**
+   * The earlier saved test, if any, that shows the bug with this key. Such a bug needs no new file.
+   */
   showing(group: string): SavedOutcome | undefined {
     return this.byGroup.get(group);
   }

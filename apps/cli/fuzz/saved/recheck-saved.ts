@@ -27,8 +27,8 @@ import { runOptionsText } from '../session.ts';
 import type { SavedOutcome } from './saved.ts';
 
 /**
- * The result of rechecking a saved failure, with file names for its scenarios. `command` is what
- * the user can type to learn more, or to see the run in which an added fault showed the bug again.
+ * The verdict on whether the bug of a saved scenario is fixed. `command` is what the user can type
+ * to settle an undecided verdict, or to see the run in which an added fault showed the bug again.
  */
 export type SavedRecheck = Recheck<string> & { readonly command?: string };
 
@@ -125,8 +125,9 @@ async function recheckVerdictFor(
 }
 
 /**
- * Guesses the rule of a file from before 0.8.0, whose name gives only the property. All rules of
- * that property must be on, so this returns a rule that is off, if there is one.
+ * Guesses which rule a file from before 0.8.0 violated, since its name gives only the property. The
+ * bug counts as fixed only if all rules of that property are checked, so this returns a rule that
+ * is off, if there is one.
  */
 function ruleOfOldFile(file: string, checks: RuleSettings): RuleId {
   const rules = RULES.filter(({ property }) => basename(file).startsWith(`${property}-`)).map(

@@ -1,5 +1,5 @@
-// A replay id has no text that its report could point at. So a failed run is saved as a scenario, in which
-// each fault has a line, and the report is about that file.
+// A random run has no source file whose lines a failure report could cite. So `replay` saves a
+// failed run as a scenario, with a line for each fault, and reports on that file.
 
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';

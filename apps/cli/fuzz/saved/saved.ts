@@ -12,12 +12,12 @@ import { isFailure, type TestOutcome } from '../../report/reporter.ts';
 import { loadFile } from '../../run/load.ts';
 import type { Workers } from '../threads/workers.ts';
 
-/** A saved test that has run. */
+/** The outcome of a test from a saved scenario file, with the test itself. */
 export type SavedOutcome = TestOutcome & { readonly test: TestCase };
 
 /**
- * The result of a saved file: its tests ran, or it cannot be run. `isListed` marks the scenario of
- * a known bug.
+ * The result of running a saved file: the outcomes of its tests, or why the file cannot run.
+ * `isListed` is true if the file is a scenario from the list of known bugs.
  */
 export type SavedRun =
   | { readonly kind: 'ran'; readonly outcomes: readonly SavedOutcome[]; readonly isListed?: true }
@@ -27,7 +27,7 @@ export type SavedRun =
 const DEFAULT_TEST_SEED = '1';
 
 export interface SavedOptions {
-  /** Replaces the file's own seed. */
+  /** A seed to use instead of the one in the file's `seed` line. */
   readonly seed?: string | undefined;
   readonly move?: PauseMove | undefined;
   readonly skipsCause?: boolean;
@@ -38,7 +38,7 @@ export interface SavedRunContext extends SavedOptions {
   readonly modules: Modules;
   readonly workers: Workers;
   readonly host: Host;
-  /** What is tested, as it was typed. */
+  /** The command-line options that select the Raft under test. */
   readonly tested: TestTargetOptions;
 }
 

@@ -12,6 +12,6 @@ export function advanceToEnd(run: Pick<RunningTest, 'advance'>, heartbeat: Heart
     heartbeat.beat();
     if (heartbeat.isStopped) return false;
   } while (!run.advance(SLICE_TICKS));
-  // A stop may have ended the adapter, which must not count as a failure.
+  // A stop request may have killed the adapter, so discard the run instead of reporting a failure.
   return !heartbeat.isStopped;
 }

@@ -6,7 +6,10 @@ import { type Heartbeat, serve } from '../../../system/workers/index.ts';
 import { type TaskRequest, doTask, type WarmUpRequest } from './workers.ts';
 
 let modules: Promise<Modules> | undefined;
-/** The known bugs of the current task. They change, because a queue worker serves many sessions. */
+/**
+ * The known bugs that the current task accepts. They can differ from task to task, because a queue
+ * worker serves many sessions.
+ */
 const patterns: KnownPattern[] = [];
 let isStopped = (): boolean => false;
 

@@ -1,4 +1,4 @@
-// One run of a fuzz session: a random run, or a test with one more fault.
+// Starts one run of a fuzz session: a random run or, for `fuzz FILE`, a test with one added fault.
 
 import type { RandomFault, RunOptions, TestResult } from '../../../../dsl/index.ts';
 import { NOT_REACHED, type Variant } from '../../../../fuzz/index.ts';

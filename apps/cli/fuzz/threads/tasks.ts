@@ -56,7 +56,7 @@ export type BatchOrder = RunnerSettings &
 export interface Batch {
   readonly totals: Totals;
   readonly hashes: readonly string[];
-  /** The findings of all its runs, known or not. */
+  /** The violations in all runs of the range, whether or not they are known bugs. */
   readonly findings?: readonly Finding[];
   /** Whether the batch was abandoned because the adapter did not answer. */
   readonly isSilent?: boolean;
@@ -65,22 +65,25 @@ export interface Batch {
 /** A request to run one test of a file. Plain data. */
 export interface TestOrder {
   readonly path: string;
-  /** The file's text and that of everything it uses, by path. */
+  /** The text of the file and of every file that it imports with `use`, by path. */
   readonly sources: ReadonlyMap<string, string>;
   /** The test's index in the file. */
   readonly index: number;
   readonly suite?: TestCase['suite'];
   /** The seed for a test without a `seed` line. */
   readonly seed: string;
-  /** Whether the result has all events. Otherwise it has those that led to a failure. */
+  /** Whether the result includes all trace events, and not only those that led to a failure. */
   readonly trace: boolean;
-  /** Whether `seed` also replaces the `seed` line. */
+  /** Whether `seed` is used even for a test that has a `seed` line. */
   readonly replacesSeed?: boolean;
   /** Leaves out the search for the cause of a failure. */
   readonly skipsCause?: boolean | undefined;
 }
 
-/** The tasks by name. Except for `shrink`, each answers null when it was stopped before it was done. */
+/**
+ * The tasks that a worker thread can run, by name. A task that is stopped early returns null,
+ * except that the shrinking task returns its best result so far.
+ */
 export const TASKS = {
   batch,
   repeat,
@@ -176,7 +179,7 @@ async function test(
   });
 }
 
-/** The smallest scenario that shows the same bug. If it is stopped, the smallest so far. */
+/** Shrinks a failing scenario. If the task is stopped, it returns the smallest scenario so far. */
 async function shrink(
   modules: Modules,
   order: ShrinkOrder,
@@ -196,8 +199,8 @@ async function shrink(
 }
 
 /**
- * Makes an example of a known bug's signature: repeats a run that showed it as if it were not
- * known, and shrinks the failure within `runs` candidates.
+ * Makes an example of a known bug's signature. It repeats a run that showed the signature, this
+ * time treating the bug as new, and shrinks the failure with at most about `runs` candidate runs.
  */
 async function example(
   modules: Modules,

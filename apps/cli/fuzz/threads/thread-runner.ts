@@ -19,7 +19,10 @@ import {
 import type { Batch, BatchOrder } from './tasks.ts';
 import type { Workers } from './workers.ts';
 
-/** The most runs and ticks in a range. Sending a range to a thread costs as much as a few runs. */
+/**
+ * The most runs, and roughly the most ticks, in a range that is sent to a thread. Runs are sent in
+ * ranges, because each message to a thread costs as much as a few runs.
+ */
 const RANGE_RUNS = 32;
 const RANGE_TICKS = 20_000;
 
@@ -29,7 +32,7 @@ export interface Threads {
   readonly auditors: Workers | null;
   readonly jobs: number;
   readonly signal: AbortSignal;
-  /** Present if the fuzz session repeats tests. */
+  /** For `fuzz FILE`: gives each run's test with its added fault. */
   readonly variants?: VariantSource | undefined;
 }
 
@@ -57,7 +60,7 @@ export class ThreadRunner implements RangeRunner {
     return Math.min(RANGE_RUNS, usual, early, late);
   }
 
-  /** Errors: throws if the threads do not work at all. */
+  /** Makes a range of runs on a thread. Rejects if a thread fails even on an empty range. */
   make(range: RunRange): Promise<RangeSummary | null> {
     return summaryOf(range, this.search, (part) => this.attempt(part), this.threads.variants);
   }
@@ -117,7 +120,10 @@ export class ThreadRunner implements RangeRunner {
     return { totals, different: [{ index: from + offset, difference }] };
   }
 
-  /** Makes a run twice more with traces, and finds where they diverge, if they still do. */
+  /**
+   * Repeats a nondeterministic run twice with traces, and finds where the traces diverge, if they
+   * do.
+   */
   private async difference(
     index: number,
     [first, second]: readonly [string, string],

@@ -6,7 +6,8 @@ import { availableParallelism } from 'node:os';
 import type { FuzzOptions } from '../options.ts';
 
 /**
- * How many runs of the usual length make a thread worth it, even without a free core to compile.
+ * How many runs of average length it takes for one more thread to pay off, even if no core is free
+ * for V8's background compilation.
  */
 const RUNS_PER_THREAD = 2_000;
 const USUAL_TICKS = 250;
@@ -16,7 +17,7 @@ type SessionSize = Pick<FuzzOptions, 'jobs' | 'adapter' | 'range' | 'timeMs' | '
 
 /**
  * The number of threads to use, at most `jobs`. A short session on the built-in Raft leaves half of
- * the cores to the compiler.
+ * the cores free for V8's background compilation.
  */
 export function usefulJobs(work: SessionSize, cores = availableParallelism()): number {
   const { jobs, adapter } = work;

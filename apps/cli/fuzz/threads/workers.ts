@@ -1,4 +1,5 @@
-// The threads of a fuzz session. Tests supply their own workers, which need no threads.
+// The worker threads of a fuzz session. Whitewater's own tests replace them with stand-ins that run
+// on the calling thread.
 
 import { GRACE_MS } from '../../../system/adapter/grace.ts';
 import { type EngineOptions, loadModules, type Modules } from '../../../system/engine-loader.ts';
@@ -18,7 +19,10 @@ export type TaskName = keyof Tasks;
 export type OrderOf<Name extends TaskName> = Parameters<Tasks[Name]>[1];
 export type AnswerOf<Name extends TaskName> = Awaited<ReturnType<Tasks[Name]>>;
 
-/** A task's name and arguments (`order`), and what is tested. Plain data. */
+/**
+ * The message that asks a worker thread to run a task: the task's name, its arguments (`order`),
+ * and the options that select the Raft under test.
+ */
 export interface TaskRequest {
   readonly task: TaskName;
   readonly order: unknown;
@@ -37,7 +41,7 @@ export interface Workers {
   close(): Promise<void>;
 }
 
-/** How a fuzz session gets the engine under test, and workers that use it. */
+/** The functions with which a fuzz session loads the simulator and starts its workers. */
 export interface FuzzSetup {
   loadModules(
     tested: EngineOptions,
@@ -52,7 +56,7 @@ export interface FuzzSetup {
     signal: AbortSignal,
     workload?: Workload,
   ): Workers;
-  /** Chooses how many threads make runs, at most `--jobs`. If absent, `--jobs` threads do. */
+  /** Chooses how many threads to use, at most `--jobs`. Without it, `--jobs` threads are used. */
   readonly usefulJobs?: typeof usefulJobs;
 }
 
@@ -73,9 +77,11 @@ export const THREADS: FuzzSetup = {
 
 /** The pool options for the threads of a fuzz session. */
 export function threadsFor({ adapter, adapterTimeout = 0 }: EngineOptions) {
-  // Outlast the adapter's timeout and its retry, so that the adapter is blamed and not the thread.
+  // Wait longer than the adapter's timeout and its retry before a thread counts as hung, so that a
+  // slow adapter is reported as the adapter's timeout.
   const patienceMs = Math.max(PATIENCE_MS, adapterTimeout * 3000);
-  // Allow extra time, because a thread must first notice that it should end its adapter.
+  // Double the adapter's grace period, because a stopped thread must first notice that it should
+  // end its adapter.
   const graceMs = adapter === undefined ? 0 : 2 * GRACE_MS;
   return { worker: workerFile('fuzz-worker', import.meta.url), patienceMs, graceMs };
 }
@@ -95,7 +101,10 @@ export function workersOn(
   };
 }
 
-/** One worker that starts when it is first asked, for a command whose runs are made elsewhere. */
+/**
+ * A single worker thread that starts on its first task. It serves commands whose runs are made
+ * elsewhere, by shards or a queue's workers.
+ */
 export function spareWorker(setup: FuzzSetup, tested: EngineOptions, signal: AbortSignal): Workers {
   let workers: Workers | undefined;
   return {
@@ -111,7 +120,7 @@ export function doTask(
   { task, order }: TaskRequest,
   heartbeat: Heartbeat,
 ): unknown {
-  // `Workers.ask` makes sure that task and order belong together.
+  // The cast is safe, because the type of `Workers.ask` pairs each task with its own arguments.
   const work = TASKS[task] as (modules: Modules, order: unknown, heartbeat: Heartbeat) => unknown;
   return work(modules, order, heartbeat);
 }

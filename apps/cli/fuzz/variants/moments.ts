@@ -1,16 +1,18 @@
-// How many of its tests' moments a fuzz session has tried. A moment is a point in a test at which
-// `fuzz FILE` can add a fault.
+// Counts how many fault injection points `fuzz FILE` has tried. Reports call such a point in a test
+// a "moment".
 
 import { counted, grouped, printable } from '../../../../sim/view/index.ts';
 import type { RepeatedTestsInfo, Totals } from '../schemas.ts';
 
 export interface Moments {
-  /** At how many points of the tests every possible fault was tried. */
+  /** The number of fault injection points in the tests at which every possible fault was tried. */
   readonly tried: number;
   readonly all: number;
   readonly tests: number;
   readonly skippedTests: number;
-  /** The command that tries all moments. Absent if all were tried, and in a shard. */
+  /**
+   * The command that tries all fault injection points. Absent if all were tried, and in a shard.
+   */
   readonly command?: string | undefined;
 }
 
@@ -35,7 +37,10 @@ export function momentsIn(
   return { ...counts, tests: tests.repeated, skippedTests: tests.skipped, ...rest };
 }
 
-/** Such as `tried 170 of 9,412 moments in 312 tests, the rarest first`. */
+/**
+ * Says how many fault injection points ("moments") `fuzz FILE` tried, such as `tried 170 of 9,412
+ * moments in 312 tests, the rarest first`.
+ */
 export function momentsText({ tried, all, tests, skippedTests }: Moments): string {
   const place = `${counted(all, 'moment')} in ${counted(tests, 'test')}`;
   const some = tried < all ? `${grouped(tried)} of ${place}, the rarest first` : `all ${place}`;

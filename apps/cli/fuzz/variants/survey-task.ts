@@ -1,5 +1,5 @@
-// The survey of a test for `fuzz FILE…`: a thread runs the test unchanged, to find the moments at
-// which a fault can be added.
+// The first step of `fuzz FILE…`, called the survey: a thread runs a test unchanged, to find the
+// points at which a fault can be injected.
 
 import { parseFile } from '../../../../dsl/index.ts';
 import type { FaultSurvey } from '../../../../fuzz/index.ts';
@@ -15,12 +15,12 @@ import { testAt } from '../../../system/known/suite-tests.ts';
 import type { Heartbeat } from '../../../system/workers/index.ts';
 import { advanceToEnd } from '../threads/finish.ts';
 
-/** A request to survey one test of a file. Plain data. */
+/** Asks a thread to run one test unchanged, and to find where faults can be injected. */
 export interface SurveyOrder {
   /** The file as reports name it, and its absolute path. */
   readonly file: string;
   readonly path: string;
-  /** The file's text and that of everything it uses, by name. */
+  /** The text of the file and of every file that it imports with `use`, by name. */
   readonly sources: ReadonlyMap<string, string>;
   /** The test's index in the file. */
   readonly index: number;
@@ -33,7 +33,7 @@ export interface SurveyOrder {
 
 export interface SurveyAnswer {
   readonly survey: FaultSurvey;
-  /** The findings of the test's run, known or not. */
+  /** The violations in the test's run, whether or not they are known bugs. */
   readonly findings: readonly Finding[];
   /** Whether the adapter did not answer. */
   readonly isSilent: boolean;

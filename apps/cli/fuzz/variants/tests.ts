@@ -1,4 +1,5 @@
-// The tests of `fuzz FILE…`: read, run once each, and turned into the runs of a fuzz session.
+// Reads the tests of `fuzz FILE…`, runs each once unchanged, and derives from them the runs of a
+// fuzz session, each of which adds one fault to a test.
 
 import { join, relative, sep } from 'node:path';
 import type { TestCase } from '../../../../dsl/index.ts';
@@ -27,7 +28,7 @@ import type { SurveyAnswer } from './survey-task.ts';
 
 export interface GivenTest {
   readonly test: TestCase;
-  /** The absolute path of its file. */
+  /** The absolute path of the test's file. */
   readonly path: string;
   readonly isOfSuite: boolean;
 }
@@ -39,14 +40,14 @@ export interface RepeatedTests {
   readonly skipped: readonly SkippedTest[];
 }
 
-/** The suite's folder of random runs. It is left out, because plain `fuzz` makes such runs. */
+/** The suite's folder of random tests. `fuzz --suite` skips it, as plain `fuzz` makes such runs. */
 const RANDOM_TOPIC = 'random';
 /** The most skipped tests that an error lists. */
 const LISTED_MAX = 10;
 
 /**
- * Reads the tests of the given files, and with `--suite` those of the suite. Errors: a `UsageError`
- * if a file is missing or has a mistake, whose diagnostic is printed.
+ * Reads the tests of the given files, and with `--suite` the suite's tests. Throws a `UsageError`
+ * if a file is missing or has errors, after printing the file's diagnostics.
  */
 export async function readTests(
   { files = [], suite }: Pick<FuzzOptions, 'files' | 'suite'>,
@@ -82,15 +83,18 @@ function testsIn(file: FoundFile, engine: Engine, host: Host, folder = host.fold
 interface SurveyContext {
   readonly options: FuzzOptions;
   /**
-   * The session's edition. The suite runs in it, while other files use the edition that `run`
-   * would.
+   * The fuzz session's edition, which the suite's tests use. Other files use the same edition as
+   * under `whitewater run`.
    */
   readonly edition: EditionName;
   readonly workers: Workers;
   readonly host: Host;
 }
 
-/** Runs each test once. Null if that is interrupted. Errors: a `UsageError` if no test can run. */
+/**
+ * Runs each test once unchanged, and plans the runs that add a fault to it. Returns null if
+ * interrupted. Throws a `UsageError` if no test can run.
+ */
 export async function surveyTests(
   given: readonly GivenTest[],
   surveying: SurveyContext,
