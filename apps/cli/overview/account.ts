@@ -1,5 +1,5 @@
-// The sections of the HTML overview that say how much a pass means: warnings, known bugs, the
-// status of each rule, and what was not checked.
+// The sections of the HTML overview with the caveats of a result: warnings, known bugs, the status
+// of each rule, and what was not checked.
 
 import { findRule, type RuleCoverage } from '../../../sim/index.ts';
 import { counted } from '../../../sim/view/index.ts';

@@ -8,7 +8,8 @@ import type { Bug, Labelled, ScenarioLine } from './model.ts';
 import { isComment } from './outcome.ts';
 
 /**
- * With more cards than this, only the first is expanded, so that their headlines read as a list.
+ * If the overview has more bug cards than this, only the first card starts expanded, so that the
+ * headlines read as a list.
  */
 const EXPANDED_CARDS_MAX = 3;
 /**

@@ -6,7 +6,7 @@ import { bugId } from './bugs.ts';
 import { type Markup, markup, type MarkupPart, prose } from './markup.ts';
 import type { Bug, DiscoveryProgress } from './model.ts';
 
-/** With more bugs than this, the curve gets no numbered markers. */
+/** With more bugs than this, the plot of bugs over runs gets no numbered marker for each bug. */
 const MARKERS_MAX = 12;
 
 interface DiscoveryCurve {
@@ -14,7 +14,9 @@ interface DiscoveryCurve {
   readonly noun: string;
   /** For each bug or coverage point that was found: the number of runs that it took. */
   readonly finds: readonly number[];
-  /** How many there are to find in all. Known for coverage points, but not for bugs. */
+  /**
+   * The most that the curve can reach: the number of reachable coverage points. Absent for bugs.
+   */
   readonly possible?: number;
 }
 
@@ -50,8 +52,8 @@ export function discoveryPlots(growth: DiscoveryProgress, bugs: readonly Bug[]):
 }
 
 /**
- * Draws a curve. Its labels are HTML outside the stretched SVG, so that they keep their size on a
- * phone.
+ * Plots the number of bugs or coverage points found against the number of runs. The labels are HTML
+ * outside the stretched SVG, so that they keep their size on a phone.
  */
 function plot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
   const { title, finds, possible } = curve;
@@ -87,7 +89,7 @@ function plot(curve: DiscoveryCurve, runs: number, isOfBugs = false): Markup {
     </figure>`;
 }
 
-/** Labels at 0, at the end, and at up to three round numbers between them. */
+/** Renders an axis's labels: at 0, at `end`, and at up to three round numbers in between. */
 function axis(end: number, label: (value: number) => Markup): MarkupPart {
   const power = 10 ** Math.max(0, Math.floor(Math.log10(end / 4)));
   const step = power * ([1, 2, 5].find((factor) => factor * power * 4 >= end) ?? 10);

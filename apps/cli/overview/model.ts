@@ -10,7 +10,7 @@ export interface Overview {
   readonly isPassed: boolean;
   /** The result in a few words. */
   readonly title: string;
-  /** What was tested, and how. */
+  /** Short phrases for the page's header, such as the Raft's name, the seed and the edition. */
   readonly facts: readonly string[];
   readonly command: string;
   /** The number of tests or runs with each status. */
@@ -19,7 +19,7 @@ export interface Overview {
   readonly problems: readonly string[];
   readonly bugs: readonly Bug[];
   readonly tests: readonly TestRow[];
-  /** Warnings about scenario lines. Warnings about rules are in `account`. */
+  /** Warnings about scenario lines. Rule warnings are in `account.ruleWarnings`. */
   readonly warnings: readonly string[];
   readonly account: ResultCaveats;
   readonly growth?: DiscoveryProgress;

@@ -1,4 +1,5 @@
-// A finished test as the overview shows it: as a row, and if it failed, as a bug.
+// Converts a finished test into the overview's data: a row in the list of tests and, if the test
+// failed, a bug card.
 
 import { partlyShrunk } from '../../system/failures/remarks.ts';
 import type { Failure } from '../../../dsl/index.ts';

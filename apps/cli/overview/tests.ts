@@ -1,4 +1,5 @@
-// The tests by topic, with a filter.
+// Renders the HTML overview's list of tests, grouped by topic, with a search box and a status
+// filter.
 
 import { grouped } from '../../../sim/view/index.ts';
 import { PHRASES } from '../report/phrases.ts';
@@ -7,8 +8,8 @@ import { relativeUrlOf, type Markup, markup, type MarkupPart, prose } from './ma
 import { type StatusCount, type Status, STATUSES, type TestRow } from './model.ts';
 
 /**
- * The most rows that start expanded. If all tests fit, every topic is expanded. Otherwise a topic
- * is expanded if it has failures, and fits together with the topics above it.
+ * The most test rows that are visible when the page opens. If all tests fit, every topic starts
+ * expanded. Otherwise a topic starts expanded if it has failures and fits with the topics above it.
  */
 const OPEN_ROWS_MAX = 60;
 /**

@@ -36,8 +36,8 @@ export type CountedGap = Pick<Gap, 'kind' | 'code' | 'text'> & { readonly runs: 
 export interface ResultCaveats {
   readonly gaps: readonly CountedGap[];
   /**
-   * The status of each rule. Undefined if an older version, which counted no waivers, made some
-   * runs.
+   * Whether each rule was checked, waived or off. Undefined if some runs were made by an older
+   * Whitewater, which counted no waivers.
    */
   readonly rules?: readonly RuleCoverage[] | undefined;
   /**
@@ -45,8 +45,8 @@ export interface ResultCaveats {
    */
   readonly failOn?: EvidenceKind;
   /**
-   * The stage that was tested. Absent if there was none, or if the tests had different stages,
-   * which `gaps` then lists.
+   * The stage that was tested. Absent without a stage, or if the tests had different stages. In the
+   * latter case, `gaps` lists the stages.
    */
   readonly stage?: Stage | undefined;
   readonly suggestedStage?: StageAdvice | undefined;
@@ -82,8 +82,8 @@ export function gapsForSummary(gaps: readonly CountedGap[]): readonly CountedGap
   const isOfSyncs = ({ code }: CountedGap): boolean => code === 'durability/unseen-syncs';
   if (!gaps.some(isServerGap))
     return [...gaps.filter(isOfSyncs), ...gaps.filter((gap) => !isOfSyncs(gap))];
-  // The count of the most frequent gap equals the number of runs: every run on a server has some
-  // gap in common, because no server can do all that the built-in Raft can.
+  // Derive the total number of runs from the most frequent gap (something not checked). Some gap
+  // occurs in every run on a server, because no server can do all that the built-in Raft can.
   const total = Math.max(...gaps.filter((gap) => !isSkippedTestGap(gap)).map(({ runs }) => runs));
   const isLasting = (gap: CountedGap): boolean =>
     !isOfSyncs(gap) && (gap.code !== 'server/no-snapshot' || gap.runs === total);
@@ -96,7 +96,10 @@ function isServerGap({ code }: CountedGap): boolean {
   return code.startsWith('server/');
 }
 
-/** The gaps of one run, each with a count of 1. A skipped run has only the reason for its skip. */
+/**
+ * What one run skipped or did not check, each item with a count of 1. A skipped run has only the
+ * reason for its skip.
+ */
 export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
   return (skipped === undefined ? gaps : gaps.filter(isSkippedTestGap)).map(
     ({ kind, code, text }) => ({
@@ -108,7 +111,10 @@ export function countedGaps({ gaps = [], skipped }: TestResult): CountedGap[] {
   );
 }
 
-/** Merges two lists of gaps by code and adds their counts, with the most frequent first. */
+/**
+ * Merges two lists of what was not checked, adding the counts of equal codes. The most frequent
+ * item comes first.
+ */
 export function joinedGaps(
   one: readonly CountedGap[],
   other: readonly CountedGap[],
@@ -147,7 +153,7 @@ export function caveatSentences(account: ResultCaveats): string[] {
   ];
 }
 
-/** A sentence for each used waiver, each gap, each known bug and each note. */
+/** A sentence for each used waiver, each thing not checked, each known bug and each note. */
 export function caveatLines(account: ResultCaveats): string[] {
   const { gaps, waivers = [], knownFindings, optionNotes = [], nextStep } = account;
   return [
@@ -174,10 +180,10 @@ export function exemptionLines({ rules = [] }: ResultCaveats): string[] {
 }
 
 /**
- * Like `caveatLines`, but with a single line for all that was waived, skipped or not checked.
- * Tests that did not reach their intended state keep their own lines. `areUsual` means that the
- * gaps are expected, as in random runs of the built-in Raft: the single line then appears only for
- * a waiver or a stage.
+ * Like `caveatLines`, but with a single "not checked" line for all that was waived, skipped or not
+ * checked. Tests that did not reach their intended state keep their own lines. `areUsual` means
+ * that unchecked items are expected, as in random runs of the built-in Raft: the "not checked" line
+ * then appears only if there is a waiver or a stage.
  */
 export function briefCaveatLines(account: ResultCaveats, areUsual = false): string[] {
   const { waivers = [] } = account;
@@ -206,7 +212,8 @@ export function nextStepLine({ report, rules, tests = 0 }: SuggestedReport): str
 }
 
 /**
- * Whether a gap says that a test did not reach its intended state, as when an `aim for` timed out.
+ * Whether a "not checked" item says that a test did not reach its intended state, as when an
+ * `aim for` line timed out.
  */
 export function isMissedAim({ code }: Pick<CountedGap, 'code'>): boolean {
   return code.startsWith('state/');

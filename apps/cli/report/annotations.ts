@@ -119,7 +119,8 @@ function pathIn(workspace: string, file: string): string | null {
 }
 
 /**
- * Escapes a text for a workflow command. Only `%` is left to do, as `printable` replaces newlines.
+ * Escapes a text for a GitHub workflow command. Only `%` needs escaping, because `printable` has
+ * already replaced the newlines.
  */
 function escaped(text: string): string {
   return printable(text).replaceAll('%', '%25');

@@ -10,14 +10,17 @@ import type { Progress } from '../../system/progress.ts';
 import { textStylesFor } from '../paint.ts';
 import { reportLook } from './failure.ts';
 
-/** The delay before a search is announced. On the built-in Raft, most searches end sooner. */
+/**
+ * How long the search for a failure's cause runs before the user is told about it. On the built-in
+ * Raft, most searches end sooner.
+ */
 const ANNOUNCE_DELAY_MS = 1_000;
 
 const SEARCHING = '  searching for the cause (--no-cause skips this)';
 
 /**
- * The options that make a report wait for the cause search, because it needs the search's findings,
- * page or events.
+ * With any of these options, a failure is reported only after the search for its cause, because the
+ * report needs the search's results, the HTML page or the trace events.
  */
 const OPTIONS_THAT_WAIT_FOR_CAUSE = [
   'verbose',

@@ -22,8 +22,8 @@ export class ByCauseReporter implements Reporter {
   private readonly text: TextReporter;
   private readonly kinds = new Map<string, { first: TestOutcome; repeats: TestOutcome[] }>();
   /**
-   * Whether a trace was printed. Each trace must be followed by its test's report, so nothing is
-   * grouped.
+   * Whether a trace was printed. If so, failures are no longer grouped, because each trace must be
+   * followed by its own test's report.
    */
   private isTraced = false;
 
@@ -70,7 +70,10 @@ export class ByCauseReporter implements Reporter {
     this.text.end(summary);
   }
 
-  /** Whether an outcome gets a report of its own. Records it if it is the first of its group. */
+  /**
+   * Whether a test gets a report of its own, instead of being listed under a similar failure. Also
+   * remembers the test if it is the first with its kind of failure.
+   */
   private getsOwnReport(outcome: TestOutcome): boolean {
     const { group, seeds, path } = outcome;
     if (group === undefined || this.isTraced || seeds !== undefined || path !== undefined)

@@ -15,7 +15,7 @@ const CAUSES_MAX = 2;
 /** The most lines of one cause that are shown. */
 const LINES_MAX = 4;
 
-/** Marks a line or an option without which the test passes. */
+/** The marker printed after a scenario line or an option without which the failed test passes. */
 export const CAUSE_MARK = '← cause';
 
 type Fact = readonly [label: string, text: string];
@@ -26,8 +26,8 @@ export function causeLines(failure: Failure, replay: Replay | null, look: Report
   if (cause === undefined) return [];
   const { style, columns, width = Infinity } = look;
   const causes = causeFacts(failure, replay?.ticket === undefined ? CAUSES_MAX : 1);
-  // Show `blame`, the search's sentence about the cause, only if no line or option is named as the
-  // cause. If the test passes with a longer wait (`later`), the `hint` already says more.
+  // `cause.blame` is the search's sentence about the cause. Show it only if no line or option is
+  // named as the cause. If the test passes with a longer wait (`cause.later`), the hint says more.
   const blame = causes.length > 0 || cause.later !== null ? undefined : cause.blame;
   const facts: Fact[] = [
     ...causes,

@@ -41,8 +41,9 @@ export interface CommonCause {
    */
   readonly smallest: { readonly place: string; readonly statements: readonly string[] };
   /**
-   * Set if wrong declarations of the adapter are the cause: each field, with what `check-adapter`
-   * observed. `checked` then has the results of the reruns with the fields corrected.
+   * Set if the cause is that the adapter declares its library's design wrongly: each wrong field,
+   * with what `check-adapter` observed. `checked` then has the results of rerunning the tests with
+   * the fields corrected.
    */
   readonly declarations?: readonly {
     readonly name: string;
@@ -58,8 +59,8 @@ export interface CommonCause {
     | { readonly name: string; readonly seen: string; readonly advice?: string | undefined }
     | undefined;
   /**
-   * Whether the adapter is a server's. Its author never sees the protocol's `hello` call, so the
-   * advice must not name that call.
+   * Whether the adapter runs a whole server. The author of such an adapter never sees the
+   * protocol's `hello` call, so the advice must not name that call.
    */
   readonly isOfServer?: boolean;
   readonly checked?: { readonly cases: number; readonly passed: number; readonly skipped: number };

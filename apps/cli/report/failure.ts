@@ -36,7 +36,7 @@ export interface ReportLook extends FailureRenderOptions {
   readonly style: Style;
 }
 
-/** The `ReportLook` that fits an output's width. */
+/** Chooses the line widths of a report for an output, and combines them with the colours. */
 export function reportLook(out: Output, style: Style): ReportLook {
   const columns = sentenceWidth(out);
   return { style, columns, width: out.terminal ? columns - 2 : Infinity };
@@ -72,7 +72,7 @@ export function renderInconclusive(outcome: TestOutcome, look: ReportLook): stri
   ];
 }
 
-/** A failure in a few lines, with the command for its whole report. */
+/** Renders a failure in a few lines, with the command that prints the full report. */
 export function renderBrief(outcome: TestOutcome, look: ReportLook): string[] {
   const { result, replay } = outcome;
   const { style, columns, width = Infinity } = look;
@@ -148,7 +148,10 @@ export function renderFailure(
   ];
 }
 
-/** One command each to view and to repeat a failure, and one to accept new output of `show`. */
+/**
+ * The commands under a brief report: to view the failure, to reproduce it and, if the output of a
+ * `show` statement differed, to accept the new output.
+ */
 function briefCommands(replay: Replay, { failure }: TestResult, style: Style): string[] {
   const { file, suite, page } = replay;
   const canView = file !== STANDARD_INPUT && suite === undefined;
@@ -173,8 +176,8 @@ function ticksText({ ticks, failure }: TestResult): string {
 }
 
 /**
- * For a library, names the violated rule and how to waive it, because the rule may not fit the
- * design.
+ * If an adapter is tested, returns a line that names the violated rule and how to waive it, because
+ * the rule may not fit the library's design.
  */
 function ruleFacts({
   result: { failure },

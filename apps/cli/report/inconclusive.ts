@@ -21,8 +21,8 @@ export function inconclusiveText({ result }: Pick<TestOutcome, 'result'>): strin
 }
 
 /**
- * The message if the suite fails because over a tenth of its tests are inconclusive; else
- * undefined.
+ * Returns the failure message if over a tenth of the suite's tests that ran are inconclusive, and
+ * otherwise undefined.
  */
 export function tooManyInconclusive(suite: SuiteSummary | undefined): string | undefined {
   const count = suite?.inconclusive.length ?? 0;

@@ -122,7 +122,10 @@ function testObject(outcome: TestOutcome): object {
   };
 }
 
-/** A request's path as JSON. It has no steps if the request was never made. */
+/**
+ * The steps that a client request went through, as JSON for `--request`. There are no steps if the
+ * request was never made.
+ */
 function pathObject(path: RequestPath): object {
   const steps = path.steps.map(({ tick, node, text }) => ({
     tick,
@@ -141,7 +144,10 @@ function failureObject(failure: Failure): object {
   return { ...facts, ...span, state: state.map(stateObject), events: led };
 }
 
-/** A row of the state table as JSON: numeric cells become numbers, and `-` becomes null. */
+/**
+ * One node's row of a failure's state table, as JSON: numeric cells become numbers, and `-` becomes
+ * null.
+ */
 function stateObject(row: StateRow): object {
   const numbers = { term: row.term, commit: row.commit, applied: row.applied };
   const entries = Object.entries(row).map(([name, text]: [string, string]) => {

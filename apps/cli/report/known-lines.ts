@@ -53,8 +53,8 @@ export function wrappedLine(line: string, width: number): string[] {
 }
 
 /**
- * Returns the cases in the list of known bugs that accept no failure because their scenarios cannot
- * be read, although their bug is not fixed.
+ * Returns the stale cases of the list of known bugs. A stale case accepts no failure, because its
+ * scenario cannot be read, although its bug is not fixed.
  */
 export function staleCasesIn(summary: KnownSummary): StaleCase[] {
   const fixed = fixedBugsIn(summary);

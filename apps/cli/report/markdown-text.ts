@@ -9,7 +9,7 @@ const MARKUP = /[\\`*_[\]<>#|~&$]/;
 /**
  * Matches the first character of a formula, mention, issue link or emoji. GitHub looks for those in
  * the rendered text, so a backslash does not escape them, but a `<span>` around the character does.
- * Only two emoji names are numbers, so a location such as `a.raft:4:` does not match.
+ * `:100:` and `:1234:` are the only numeric emoji names, so `a.raft:4:` does not match.
  */
 const GITHUB_EXTENSION_START =
   /\$|(?<![A-Za-z\d])@(?=\w)|#(?=\d)|:(?=(?:100|1234|\d*[A-Za-z_+-][\w+-]*):)/;

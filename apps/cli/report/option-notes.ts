@@ -37,7 +37,7 @@ export function isShippedListNote(note: string): boolean {
   return note.startsWith('Whitewater ships a list');
 }
 
-/** A note about files on the command line that have no test of the suite. */
+/** A note that names the files given to `suite` whose tests are all only for the built-in Raft. */
 export function nonSuiteFileNotes(files: readonly string[]): string[] {
   if (files.length === 0) return [];
   return [`the suite leaves out what is only for the built-in Raft: ${files.join(', ')}`];

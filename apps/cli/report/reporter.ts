@@ -22,13 +22,13 @@ export interface RunHeader {
   readonly files: number;
   /** The seed for tests without a `seed` line. */
   readonly seed: string;
-  /** Whether the seed was drawn for this run, so that the report must name it. */
+  /** Whether the seed came from `--seed random`, so that the report must name it. */
   readonly drawn: boolean;
-  /** What is tested, if not the built-in Raft. */
+  /** The library under test, as its adapter declares it. Absent for the built-in Raft. */
   readonly implementation?: Implementation | undefined;
   /** The folder of a planted bug. */
   readonly bug?: string | undefined;
-  /** The command's stage. A test can declare an earlier stage. */
+  /** The value of `--stage`. A test can declare an earlier stage. */
   readonly stage?: Stage | undefined;
 }
 
@@ -47,18 +47,18 @@ export interface TestOutcome {
   /** Reasons why this run may differ from the run that its replay id names. */
   readonly warnings?: readonly string[];
   /**
-   * The code under test that changed during the command. Only `replay`, which has no summary, sets
-   * it.
+   * The files of the code under test that changed during the command. Only `replay` sets this
+   * field, because the other commands report such changes in their summaries.
    */
   readonly codeChanged?: readonly Change[] | undefined;
   /** The text of the test's file and of all files that it imports with `use`, by path. */
   readonly sources: ReadonlyMap<string, string>;
   readonly difference?: RunDivergence | undefined;
-  /** With `--request`: what happened to that request. */
+  /** With `--request`: the steps that the named client request went through. */
   readonly path?: RequestPath | undefined;
   /**
-   * With `--seeds`: the seeds that ran, and how many passed. `result` is that of a failing seed, if
-   * any.
+   * With `--seeds`: the seeds that ran, and how many passed. If a seed failed, `result` is that
+   * seed's result.
    */
   readonly seeds?: SeedRange & { readonly passed: number };
   readonly shrunk?: ShrunkFailure | undefined;
@@ -70,11 +70,13 @@ export interface TestOutcome {
   /** For a test that did not pass: its statements up to the failure. */
   readonly statements?: readonly string[];
   /**
-   * Whether this is the suite's first failure or a later one. It is set only on a server, where
-   * only the first failure gets a search for its cause.
+   * Whether this is the suite's first failure or a later one. Set only when a whole server is
+   * tested, because then only the first failure gets a search for its cause.
    */
   readonly turn?: 'first' | 'later' | undefined;
-  /** In the text report: the other tests of this test's group, which get no report of their own. */
+  /**
+   * In the text report: the other tests that failed in the same way, and get no report themselves.
+   */
   readonly sameCause?: readonly TestOutcome[];
 }
 
@@ -106,8 +108,8 @@ export interface SuiteSummary {
     readonly statement: string;
   })[];
   /**
-   * The tests that count as passed although an `aim for` timed out, with a remark on each such
-   * line.
+   * The tests that count as passed although an `aim for` line timed out before its state was
+   * reached, with a remark on each such line.
    */
   readonly missedAims: readonly (SuitePlace & {
     readonly test: string;
@@ -135,7 +137,10 @@ export interface CaseCoverage {
     readonly sentence: string;
     readonly source: string;
   }[];
-  /** How many more cases need a feature or a report that the adapter does not declare. */
+  /**
+   * How many more cases of the protocol cannot be reached, because they need a capability or node
+   * state that the adapter does not provide.
+   */
   readonly unsupported: number;
 }
 
@@ -166,7 +171,7 @@ export interface RunSummary extends ResultCaveats {
   readonly badFiles: number;
   /** The number of tests whose two runs differed under `--check-determinism`. */
   readonly different: number;
-  /** Whether every test was run twice, to compare. */
+  /** Whether every test was run twice, for `--check-determinism`. */
   readonly runTwice: boolean;
   /**
    * The number of tests that did not run in files already begun, because the command ended early.
@@ -178,20 +183,21 @@ export interface RunSummary extends ResultCaveats {
   /** The files in which `--update` rewrote the expected output of `show` statements. */
   readonly updated: readonly string[];
   /**
-   * With `--seeds`: the range, the number of `runs`, and the number of tests that were `pinned` to
-   * one run by a `seed` line.
+   * With `--seeds`: the range of seeds, the number of `runs`, and the number of tests that ran only
+   * once (`pinned`) because they have a `seed` line.
    */
   readonly seeds?: SeedRange & { readonly runs: number; readonly pinned: number };
   readonly suite?: SuiteSummary | undefined;
   /**
-   * The default edition, if any test ran with it because no line, flag or project file named one.
+   * The default edition. Present only if some test used it, because no `edition` line, flag or
+   * project file named an edition.
    */
   readonly defaultEdition?: EditionName;
   readonly milliseconds: number;
   readonly status: ExitStatus;
 }
 
-/** A file with its diagnostics. */
+/** A parsed scenario file's path, sources, and errors and warnings. */
 export type FileWithDiagnostics = Pick<ParsedFile, 'path' | 'diagnostics' | 'sources'>;
 
 /** Writes the report of a run. */
@@ -199,7 +205,9 @@ export interface Reporter {
   begin(header: RunHeader): void;
   /** Called for a file that cannot be read. */
   unreadable(file: string, problem: string): void;
-  /** Called for a file with diagnostics. `refusals` say why a `use` line was not allowed. */
+  /**
+   * Called for a file with errors or warnings. `refusals` say why a `use` line may not read a file.
+   */
   diagnosed(parsed: FileWithDiagnostics, refusals: readonly string[]): void;
   /**
    * Called with each batch of trace events, which may be empty. `test` is the same object for all
@@ -235,7 +243,8 @@ export function knownBugText({ known, result }: TestOutcome): string {
 }
 
 /**
- * A key that identifies a run within one command. It is the same before and after the cause search.
+ * A key that identifies a test's run within one command. The key is the same before and after the
+ * search for the failure's cause.
  */
 export function runKeyOf({ result: { file, line, test, seed } }: TestOutcome): string {
   return JSON.stringify([file, line, test, seed]);

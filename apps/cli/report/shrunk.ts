@@ -14,7 +14,7 @@ import type { TestOutcome } from './reporter.ts';
 /** The most lines of a scenario that are printed. */
 const SHOWN_LINES = 30;
 
-/** What `--seeds` adds below a failure: the seed that failed first, and the shrunk test. */
+/** The lines that `--seeds` adds below a failure: the first failing seed, and the shrunk test. */
 export function seedRangeFailureLines(
   { result, seeds, shrunk }: TestOutcome,
   width: number,

@@ -30,7 +30,10 @@ export class StartScreenReporter implements Reporter {
   private readonly out: Output;
   private readonly usual: Reporter;
   private subject = { seed: '', raft: '' };
-  /** Files run in the order of their paths, so a topic is complete when the next one begins. */
+  /**
+   * The topic (folder) whose scenarios are running. Files run in the order of their paths, so a
+   * topic is complete when the next topic begins.
+   */
   private topic: Topic | undefined;
 
   constructor(out: Output, usual: Reporter) {

@@ -36,12 +36,14 @@ export function stageAdvice(
   return { ...suggested, command, hasProject: tested.project !== undefined };
 }
 
-/** The sentence that introduces the suggested command. */
+/** The sentence that suggests an earlier `--stage`, printed above the command to type. */
 export function stageSentence(suggested: StageSuggestion): string {
   return suggestionText(suggested).replace(/^./, (letter) => letter.toUpperCase());
 }
 
-/** The advice as lines of the text summary, ending with an empty line. */
+/**
+ * Formats the advice to use an earlier `--stage` for the text summary, ending with an empty line.
+ */
 export function stageLines(advice: StageAdvice | undefined, style: Style, width: number): string[] {
   if (advice === undefined) return [];
   const keep = `To stay at that stage, set "stage": "${advice.stage}" in ${PROJECT_FILE}.`;
@@ -53,7 +55,7 @@ export function stageLines(advice: StageAdvice | undefined, style: Style, width:
   ];
 }
 
-/** The advice as plain sentences, for reports that have no sections. */
+/** The advice to use an earlier `--stage` as plain sentences, for reports that have no sections. */
 export function stageSentences(advice: StageAdvice | undefined): string[] {
   return advice === undefined ? [] : [`${suggestionText(advice)} ${advice.command}`];
 }

@@ -12,7 +12,9 @@ import { commandLabel, warningGroups, warningText } from './warnings.ts';
 const SUMMARY_BYTES_MAX = 1024 * 1024;
 /** The fraction of the remaining space that one report may use, because a step may append many. */
 const SPACE_FRACTION_PER_REPORT = 1 / 32;
-/** Bytes reserved for the frame of the collapsed list, and for the note on what was cut. */
+/**
+ * Bytes reserved for the `<details>` markup around the caveats, and for the note on what was cut.
+ */
 const FRAME_BYTES = 400;
 
 /**
@@ -25,7 +27,10 @@ interface StepSummaryContent {
   readonly account: ResultCaveats;
 }
 
-/** Renders a page, and drops the blocks that do not fit. The title and the counts are never cut. */
+/**
+ * Renders a GitHub step summary, and drops the blocks that do not fit. The title and the counts are
+ * never cut.
+ */
 export function summaryPage(
   { title, blocks: own, account }: StepSummaryContent,
   host: Host,
@@ -90,7 +95,10 @@ function cutNote(results: number, items: number): string[] {
   return ['', `> Cut for GitHub's limit of 1 MiB: ${cut}. \`--reporter text\` prints all.`];
 }
 
-/** Collapses the list of gaps, waivers and known bugs under one line of counts. */
+/**
+ * Wraps the list of waivers, known bugs and what was not checked in a collapsed `<details>` block,
+ * whose visible line has their counts.
+ */
 function collapsedCaveats(account: ResultCaveats, items: readonly string[]): string[] {
   const { gaps, waivers = [], knownFindings: known } = account;
   const stale = known ? staleCasesIn(known) : [];

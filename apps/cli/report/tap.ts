@@ -1,5 +1,6 @@
-// The TAP reporter: test points as they finish, and the plan at the end. It declares version 13,
-// because `prove` fails every run that declares version 14. Source: testanything.org.
+// The TAP reporter: a line for each test as it finishes, and the TAP plan (`1..N`) at the end. It
+// declares version 13, because `prove` fails every run that declares version 14. Source:
+// testanything.org.
 
 import { pathLines } from '../../../sim/index.ts';
 import { EXIT } from '../../system/exit.ts';
@@ -116,7 +117,7 @@ export class TapReporter implements Reporter {
     const tooMany = tooManyInconclusive(summary.suite);
     if (tooMany !== undefined) this.point(false, 'the suite', { message: tooMany });
     for (const line of caveatSentences(summary)) this.write(`# ${escaped(line)}`);
-    // Bail out instead of writing a plan, which would make the run count as complete.
+    // Write `Bail out!` instead of the TAP plan (`1..N`), which would mark the run as complete.
     if (summary.interrupted) this.write('Bail out! interrupted');
     else if (summary.status !== EXIT.ok && !this.hasFailed) {
       this.write('Bail out! the command could not do its job; standard error says why');

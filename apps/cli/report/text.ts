@@ -93,7 +93,9 @@ const VERBOSE_ONLY_NOTE =
  */
 const INEXACT_MATCH_NOTE = /^only the signature matched/;
 
-/** More unchecked properties than this are only counted. */
+/**
+ * If more properties than this are not checked, the report gives their number and not their names.
+ */
 const UNCHECKED_NAMED_MAX = 5;
 
 export class TextReporter implements Reporter {
@@ -114,8 +116,8 @@ export class TextReporter implements Reporter {
   /** The number of `print` calls so far, which shows whether anything followed a given report. */
   private printed = 0;
   /**
-   * For each failure that was reported before its cause search: the value of `printed` at that
-   * time.
+   * For each failure that was reported before the search for its cause, by `runKeyOf`: the number
+   * of `print` calls up to and including that report.
    */
   private readonly unexplained = new Map<string, number>();
   private seed = '';
@@ -173,7 +175,8 @@ export class TextReporter implements Reporter {
   }
 
   /**
-   * Reports a failure before its cause search. A verbose report includes the cause, so it waits.
+   * Reports a failure before the search for its cause. With `--verbose` it does nothing, because
+   * the verbose report includes the cause.
    */
   failing(outcome: TestOutcome): void {
     if (this.options.verbose === true) return;
@@ -261,13 +264,16 @@ export class TextReporter implements Reporter {
       this.print([...(this.endsInBlankLine || isFirst ? [] : ['']), ...report]);
       this.endsInReport = true;
     } else if (outcome.suite === undefined || isTraced || outcome.path !== undefined) {
-      // `suite` prints no line for its remaining tests, because its summary counts them.
+      // `suite` prints no line for a test without a failure report, because its summary counts
+      // them.
       this.print([...testLines(outcome, style, this.width), ...indented(details, '    ')]);
     }
     return report.length > 0;
   }
 
-  /** Reports briefly a new kind of failure that comes after a server's first failure. */
+  /**
+   * When a whole server is tested: briefly reports a new kind of failure after the first failure.
+   */
   later(outcome: TestOutcome): void {
     const { style, out, verbose = false } = this.options;
     if (verbose) return this.tested(outcome);
@@ -340,7 +346,10 @@ export class TextReporter implements Reporter {
     this.print(lines);
   }
 
-  /** Why tests were skipped: the most frequent reason first, each with its places. */
+  /**
+   * The lines that say why tests were skipped. `--verbose` lists every reason with the tests'
+   * locations, the most frequent reason first.
+   */
   private skipLines(): string[] {
     if (this.skipped.length === 0) return [];
     const places = new Map<string, string[]>();
@@ -444,7 +453,7 @@ export function diagnosticLines(
   return [...lines, ...notes.map((line) => line.replace(/^note:/, style.remark))];
 }
 
-/** Draws the events of one test as they come. */
+/** Renders the trace events of one test as text, while the test runs. */
 interface TraceDrawing {
   /** Adds events, and returns the lines that are now complete. */
   take(events: readonly TraceEvent[]): string[];

@@ -13,7 +13,7 @@ import {
   type Style,
 } from '../../../sim/view/index.ts';
 
-/** A rule, how many runs it warned in, and one of them as an example. */
+/** A rule whose violations were only warnings, with the number of such runs and one example run. */
 export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
   readonly runs: number;
   /** The number of the example run. */
@@ -25,9 +25,12 @@ export interface CountedWarning extends Omit<RuleWarning, 'tick'> {
   readonly after: readonly string[];
 }
 
-/** A rule's warning as a summary shows it. */
+/** A rule's warning for a command's summary, with a command line that reproduces it. */
 export interface ShownWarning extends Omit<CountedWarning, 'index' | 'after'> {
-  /** A command that makes the example fail by this rule or, with `onlyWarns`, just repeats it. */
+  /**
+   * A command that makes the example run fail by this rule. If the rule can never fail a run
+   * (`onlyWarns`), the command just repeats the run.
+   */
   readonly command: string;
 }
 
@@ -126,7 +129,7 @@ export function warningSentences(all: readonly ShownWarning[] = []): string[] {
   );
 }
 
-/** The words that introduce a warning's command. */
+/** The label before the command line that reproduces a warning. */
 export function commandLabel({ onlyWarns }: ShownWarning): string {
   return onlyWarns ? 'to see it' : 'to make it fail';
 }
