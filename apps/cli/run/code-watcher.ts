@@ -20,7 +20,8 @@ interface PatternTree {
   /** How many levels below `root` the pattern reaches. */
   readonly depth: number;
   /**
-   * Whether to enter hidden folders and those such as node_modules, because the pattern names one.
+   * Whether to watch inside hidden folders and folders such as node_modules. True if the pattern
+   * itself names such a folder.
    */
   readonly entersAll: boolean;
   /** Folder names that `sources` excludes at every level. */
@@ -126,7 +127,10 @@ function treeOf(pattern: string, folder: string): PatternTree {
   return { root, depth: isDeep ? Infinity : rest.length, entersAll };
 }
 
-/** Whether a path is an ancestor of the tree's root, or may be or contain one of its files. */
+/**
+ * Whether a path must be watched for a glob pattern: the path leads to the pattern's root, or may
+ * be or contain a file that the pattern matches.
+ */
 function mayMatch({ root, depth, entersAll, skipped = [] }: PatternTree, path: string): boolean {
   if (isWithin(path, root)) return true;
   if (!isWithin(root, path)) return false;

@@ -67,8 +67,8 @@ export async function runCommand(
   callSaver(options, host);
   beginStderrFile(options, host.folder);
   if (watch) {
-    // Reject a missing path now, as a typo. Later, it may only have been renamed or deleted
-    // briefly.
+    // Reject a missing path now, because it is probably a typo. Once watching has begun, a missing
+    // path may only have been renamed or deleted briefly.
     await collectFiles(paths, host.folder, { picksTests: true });
     const { watchFiles } = await import('./watch.ts');
     const { createProjectRereader } = await import('./reread-project.ts');

@@ -1,4 +1,5 @@
-// `--watch` and `suite --bail`: the tests that failed when they last ran. They run first.
+// For `--watch` and `suite --bail`: remembers the tests that failed last time, so that they run
+// first.
 
 import type { TestCase } from '../../../dsl/index.ts';
 import { isFailure, type TestOutcome } from '../report/reporter.ts';

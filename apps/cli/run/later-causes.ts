@@ -1,5 +1,5 @@
-// `--watch`: defers the cause searches until every test has its verdict, because the next edit may
-// make them needless.
+// `--watch`: defers the search for each failure's cause until all tests have run, because the user
+// may change a file meanwhile, which makes the searches needless.
 
 import type { TestCase, TestResult } from '../../../dsl/index.ts';
 import { grouped } from '../../../sim/view/index.ts';
@@ -11,14 +11,15 @@ import type { RunOptions } from './options.ts';
 import type { RunTools } from './tools.ts';
 
 /**
- * The most failures whose headlines are printed at once. Later ones are only counted until their
- * reports come.
+ * The most failures whose headlines are printed as they occur. Further failures are only counted
+ * until their reports come.
  */
 const ANNOUNCED_MAX = 10;
 
 /**
- * Whether cause searches are deferred. They are not with a trace, `--html`, `--seeds` or
- * `--update`, which need a test's whole report before the next test runs.
+ * Whether the searches for the failures' causes wait until all tests have run. They do with
+ * `--watch`, unless a trace, `--html`, `--seeds` or `--update` needs each test's whole report
+ * before the next test runs.
  */
 export function defersCauses(options: RunOptions): boolean {
   const { watch, cause, trace, traceForm, traceOut, request, html, seeds, update } = options;

@@ -64,7 +64,7 @@ export function hasErrors(parsed: ParsedFile): boolean {
 export function pickTests({ file, parsed }: LoadedFile, grep = ''): TestCase[] {
   const { tests } = parsed;
   const called = file.lines?.flatMap((line) => testsAt(parsed, line)) ?? tests;
-  // The match ignores case, and includes the path, so that tests without a name can be found.
+  // `--grep` ignores case, and also matches the file's path, so that unnamed tests can be selected.
   const wanted = grep.toLowerCase();
   const isWanted = (test: TestCase): boolean =>
     called.includes(test) && `${test.file} ${test.name}`.toLowerCase().includes(wanted);

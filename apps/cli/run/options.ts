@@ -2,11 +2,11 @@
 
 import type { EngineOptions } from '../../system/engine-loader.ts';
 
-/** Formats of a report. */
+/** The values of `--reporter` for `run` and `suite`. */
 export const REPORTERS = ['text', 'json', 'junit', 'tap', 'markdown'] as const;
 export type ReporterName = (typeof REPORTERS)[number];
 
-/** Formats in which `fuzz` reports. */
+/** The values of `--reporter` for `fuzz`. */
 export const FUZZ_REPORTERS = ['text', 'json', 'markdown'] as const;
 export type FuzzReporterName = (typeof FUZZ_REPORTERS)[number];
 
@@ -15,13 +15,13 @@ export const TRACE_FORMS = ['columns', 'lines'] as const;
 export type TraceForm = (typeof TRACE_FORMS)[number];
 
 export interface TraceOptions {
-  /** Whether the report has every event. */
+  /** `--trace`: whether the report prints every event of a run. */
   readonly trace?: true | undefined;
-  /** How events are printed. It implies `trace`. */
+  /** `--trace-form`: how trace events are printed. Giving it implies `--trace`. */
   readonly traceForm?: TraceForm | undefined;
-  /** A file for all events, as JSON lines. */
+  /** `--trace-out`: the file that gets all trace events, as JSON lines. */
   readonly traceOut?: string | undefined;
-  /** The name of a request to follow. */
+  /** `--request`: the name of a client request, such as `c1.3`, whose steps the report shows. */
   readonly request?: string | undefined;
 }
 
@@ -35,11 +35,13 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly seed: string;
   /** Whether the seed came from `--seed random`, so that the report must name it. */
   readonly isDrawn?: boolean;
-  /** Run each test with these seeds instead, until one fails. */
+  /**
+   * `--seeds`: run each test with every seed of this range instead of `seed`, until a seed fails.
+   */
   readonly seeds?: SeedRange | undefined;
   /** Whether the files are those of the suite. */
   readonly isSuite?: true | undefined;
-  /** The topics of the suite that were typed. */
+  /** The suite's topics that were named on the command line. */
   readonly topics?: readonly string[];
   /** The number of threads. The default is one per core for `suite`, and 1 for `run`. */
   readonly jobs?: number | undefined;
@@ -52,11 +54,14 @@ export interface RunOptions extends TraceOptions, EngineOptions {
   readonly output?: string | undefined;
   /** The folder for the HTML overview and the viewers of failures. */
   readonly html?: string | undefined;
-  /** List the rules as on, waived or off. */
+  /** `--coverage`: list each rule as checked, waived or off. */
   readonly coverage?: true | undefined;
   /** Print stacks, library logs, waivers and skips in full. */
   readonly verbose?: true | undefined;
-  /** Fail a test on every warning, and look for more by leaving out lines. */
+  /**
+   * `--strict`: fail a test on every warning about its lines, and rerun it with lines left out to
+   * find lines that have no effect.
+   */
   readonly strict?: true | undefined;
   readonly checkDeterminism?: true | undefined;
   readonly watch?: true | undefined;

@@ -1,5 +1,6 @@
-// `--watch`: decides when to compare the files again. File system events make that prompt. Polling
-// makes it reliable, because events stop silently when a folder is deleted or replaced.
+// `--watch`: decides when to check the watched files for changes. File system events trigger a
+// check at once. Polling is the fallback, because events stop silently when a folder is deleted or
+// replaced.
 
 import { dirname } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
@@ -25,7 +26,7 @@ const WATCH_LIMIT_HINTS: Readonly<Partial<Record<string, readonly [string, strin
 };
 
 export interface WatchListener {
-  /** Called with a path as messages show it. */
+  /** Called with the path of a changed file, in the form that messages show. */
   readonly onChange: (file: string) => void;
   /** Called with the reason why watching cannot go on. */
   readonly onFailure: (error: unknown) => void;
@@ -46,8 +47,9 @@ export class PathWatcher {
   }
 
   /**
-   * Watches `places` instead of the earlier paths, and resolves when ready. `filter` is the data
-   * that `ignored` depends on: if neither it nor the paths changed, the old watcher is kept.
+   * Watches the paths in `places` instead of the earlier paths, and resolves when ready. `filter`
+   * is the data that `ignored` depends on: if `filter` and the paths are unchanged, the old watcher
+   * is kept.
    */
   async watch(
     places: readonly string[],

@@ -43,13 +43,15 @@ export interface RunFilesResult {
   readonly status: ExitStatus;
   /** The error in the command line, if any, such as a `FILE:LINE` at which there is no test. */
   readonly mistake: UsageError | undefined;
-  /** Absolute paths of all files that were read by `use`. */
+  /**
+   * The absolute paths of the scenario files that were read, including those imported with `use`.
+   */
   readonly used: readonly string[];
   /** The first test that did not pass, with its file. */
   readonly failed: FailedTest | undefined;
   /**
-   * The first test that did not pass, or else the last test that ran. `--calls-out` saves its
-   * calls.
+   * The test whose adapter calls `--calls-out` saves: the first test that did not pass, or else the
+   * last test that ran.
    */
   readonly notable?: { readonly test: TestCase; readonly seed: string } | undefined;
 }
@@ -207,8 +209,8 @@ class RunOfFiles {
   }
 
   /**
-   * Runs first the tests that failed last time. Not with `--update`, which runs each file as a
-   * whole.
+   * Runs the tests that failed last time, before all others. Does nothing with `--update`, which
+   * runs each file as a whole.
    */
   private async runLastFailures(): Promise<void> {
     const { lastFailures } = this.tools;
@@ -269,8 +271,8 @@ class RunOfFiles {
 
   private async commonCause(): Promise<CommonCause | undefined> {
     const { raft, commandWith, host } = this.tools;
-    // For a server, one failure is enough to look for a fault in its adapter, so this search also
-    // runs after `--bail` has stopped the tests.
+    // For a server, one failure is enough reason to look for a mistake in its adapter, so the
+    // search for a common cause also runs after `--bail` has stopped the tests.
     const isOver = raft?.about.server
       ? this.interrupted || this.unansweredInARow > 0
       : this.stopped;
@@ -300,9 +302,9 @@ class RunOfFiles {
   }
 
   /**
-   * Yields, file by file, the tests that worker threads may run in advance: those from the current
-   * file on that have not run early. A file with errors is skipped here, and reported when the run
-   * reaches it.
+   * Yields, file by file, the tests that worker threads may run in advance. It starts at the
+   * current file, and leaves out the last failures, which have already run. A file with errors is
+   * skipped here, and reported when its turn comes.
    */
   private async *allTests(): AsyncGenerator<TestCase[]> {
     const { engine, host } = this.tools;

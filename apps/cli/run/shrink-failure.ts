@@ -22,8 +22,8 @@ import type { ShrunkFailure } from '../report/reporter.ts';
 import { shrinkWatcher } from '../shrink-watcher.ts';
 
 /**
- * The folder for shrunk tests. It is hidden, so that `run` does not find them and shrink them
- * again.
+ * The folder for the tests that `run --seeds` has shrunk. The folder is hidden, so that `run` does
+ * not find those tests and shrink them again.
  */
 const FOLDER = 'whitewater-out/.seeds';
 

@@ -1,4 +1,5 @@
-// Makes the reruns of `run --strict` in slices, so that signals are handled and progress is shown.
+// `run --strict` reruns a passed test with lines left out. This file does that in short time
+// slices, so that signals are handled and progress is shown.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { yieldToEventLoop } from '../../system/host.ts';

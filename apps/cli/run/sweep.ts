@@ -1,4 +1,4 @@
-// `run --seeds`: one test with one seed after the other, until one fails.
+// `run --seeds`: runs a test with each seed of a range in turn, until a seed fails.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { yieldToEventLoop } from '../../system/host.ts';
@@ -10,8 +10,8 @@ import type { SeedRange } from './options.ts';
 const NOTES_MAX = 20;
 
 /**
- * Notes, grouped if they differ only in their numbers. Each group has its first text, that text's
- * seed, and the number of seeds with such a note.
+ * The notes from a test's runs with several seeds, grouped if they differ only in numbers. Each
+ * group has its first note's text and seed, and the number of seeds with such a note.
  */
 type NoteGroups = Map<string, { readonly text: string; readonly seed: string; count: number }>;
 

@@ -68,8 +68,8 @@ export class ResultTotals {
   /** Whether any run applied a write. */
   appliedWrite = false;
   /**
-   * For each kind of data that the adapter does not report: the number of skipped tests that lack
-   * nothing else.
+   * For each kind of data that the adapter does not report: the number of skipped tests that would
+   * run if the adapter reported it.
    */
   private readonly unlocked: Partial<Record<AdapterReport, number>> = {};
   /** The number of inconclusive tests of the suite that do not count as failures. */
@@ -89,7 +89,10 @@ export class ResultTotals {
     this.started = now();
   }
 
-  /** Counts one run of a test, which has several with `--seeds`. */
+  /**
+   * Adds one run's warnings, waivers, coverage and known bugs to the totals. With `--seeds`, a test
+   * has several runs.
+   */
   countRun({ result, known, replay }: TestOutcome): void {
     const warnings = countedWarnings(result, this.runs).map((one) => ({ ...one, replay }));
     if (warnings.length > 0) this.warnings = joinedWarnings([...this.warnings, ...warnings]);

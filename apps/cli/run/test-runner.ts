@@ -37,7 +37,8 @@ export class TestRunner {
   /** The settings for runs. With `--seeds`, the seed changes from run to run. */
   settings: RunSettings;
   /**
-   * With `--seeds`: the number of runs so far, and of tests that a `seed` line pinned to one run.
+   * With `--seeds`: the number of runs so far, and the number of tests that ran only once
+   * (`pinned`) because they have a `seed` line.
    */
   readonly swept = { runs: 0, pinned: 0 };
   /** With `--watch`: the failures whose cause is searched for after the last test. */
@@ -111,7 +112,8 @@ export class TestRunner {
     if (failure === undefined || failure.doubt !== undefined || this.tools.host.interrupted.aborted)
       return outcome;
     if (failedOnlyByKnownBug(outcome) || isSilent(outcome.result)) return outcome;
-    // Do not shrink: outside the suite, the saved scenario would fail at an earlier line.
+    // Do not shrink a run that relied on the suite's leniency. The saved scenario would run outside
+    // the suite, and fail at an earlier line.
     if (dependsOnSuiteLeniency(outcome.result)) return outcome;
     progress.hide();
     return { ...outcome, shrunk: await shrink?.({ ...test, suite: undefined }, seed) };

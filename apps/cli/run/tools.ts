@@ -18,13 +18,13 @@ export interface RunTools {
   readonly reporter: Reporter;
   readonly progress: Progress;
   readonly secondRun: SecondRun;
-  /** Shrinks what `--seeds` finds. */
+  /** Shrinks and saves a test that failed with one of the seeds of `--seeds`. */
   readonly shrink?: (test: TestCase, seed: string) => Promise<ShrunkFailure | undefined>;
   /** The implementation behind `--adapter`; undefined for the built-in Raft. */
   readonly raft?: RaftFactory | undefined;
   /**
-   * Builds the current command line with other options. Without it, no common cause is searched
-   * for.
+   * Builds the current command line with other options, for advice such as `--waive`. If this is
+   * absent, the search for a common cause of the failures is skipped.
    */
   readonly commandWith?: (tested: TestTargetOptions) => string;
   /** The list of known bugs from `--known`. */

@@ -21,7 +21,7 @@ import type { TraceOptions } from './options.ts';
 
 /** Distributes the trace events of one test. */
 export class Tracing {
-  /** The path of the request that `--request` names, if any. */
+  /** Collects the steps of the client request that `--request` names, if any. */
   readonly path: RequestPath | undefined;
   private readonly test: TestCase;
   private readonly isPrinted: boolean;

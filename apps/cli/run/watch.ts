@@ -118,8 +118,8 @@ class WatchLoop {
   }
 
   /**
-   * Rereads the project file, and builds. An edit does not cancel the build, which would have to
-   * start from scratch.
+   * Rereads the project file, and builds the adapter. A file change does not cancel the build,
+   * which would then have to start from scratch.
    */
   private async prepare(): Promise<{ options: RunOptions; codeChanged: Host['codeChanged'] }> {
     const { code, host, watched } = this;
@@ -155,8 +155,8 @@ class WatchLoop {
 }
 
 /**
- * The `Host` for one run, which `outdated` interrupts. From then on, text output is muted, but a
- * machine-readable report is still completed.
+ * Returns the `Host` for one run of the tests, which is interrupted when the signal `outdated`
+ * aborts. From then on, text output is muted, but a machine-readable report is still completed.
  */
 function hostUntil(outdated: AbortSignal, { json, reporter }: RunOptions, host: Host): Host {
   const muted = (output: Output): Output => ({
