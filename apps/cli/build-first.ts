@@ -31,7 +31,7 @@ export async function buildFirst(
   host: Host,
 ): Promise<CodeChangeDetector | undefined> {
   const options: TestTargetOptions & { readonly watch?: boolean } = command.opts();
-  // `--watch` builds before each run itself, and keeps watching after a failed build.
+  // Do not build for `--watch`, which builds before each of its runs and survives a failed build.
   if (options.watch === true || (await showsTrace(command, host))) return;
   return buildAndTrackCode(options, host);
 }
@@ -73,8 +73,8 @@ async function buildAndTrackSources(
 }
 
 /**
- * Returns a function that lists changes to the programs in the adapter's command line. It is the
- * fallback for a project file without `sources`.
+ * Returns a function that lists which programs in the adapter's command line have changed since
+ * this call. It lists none if the project file has `sources`, which are tracked instead.
  */
 function trackProgramChanges(
   { adapter, project }: TestTargetOptions,
@@ -82,7 +82,7 @@ function trackProgramChanges(
 ): () => Change[] {
   if (adapter === undefined || project?.sources !== undefined) return () => [];
   const programs = filesAmong(programsIn(adapter), folder);
-  // Checksums take longer to compute than a file's size and time. A project with a build needs
+  // Comparing file metadata is faster than comparing checksums. But a project with a build needs
   // checksums, because another command's build may rewrite the program with the same content.
   const describe = project?.build === undefined ? stampsOf : checksumsOf;
   const before = describe(programs, folder);

@@ -87,8 +87,8 @@ export async function checkAdapterCommand(
     } else if (isRepeated) {
       repeated.push(result.name);
     } else if (result.outcome !== 'skipped') {
-      // For a server's adapter, the protocol calls are shown only with `--trace`: the server kit
-      // answers them, so the adapter's author never sees them.
+      // Show the protocol calls of the first failed check. For a server's adapter, show calls only
+      // with `--trace`: the server kit answers them, so the adapter's author never sees them.
       const lines = trace || (isFirstFailure && !hasView) ? transcript(result.exchanges) : [];
       const shown = trace
         ? lines
@@ -115,8 +115,8 @@ export async function checkAdapterCommand(
     out.write(`    ${truncated(repeated.join('; '), width - 4)}\n`);
   }
   const status = counts.passed === 0 || firstFailure !== undefined ? EXIT.failed : EXIT.ok;
-  // An earlier `--stage` is suggested only after the whole set of checks, because only all of them
-  // together show which parts of Raft are not implemented.
+  // Suggest a lower `--stage` only if all conformance checks ran, because only all checks together
+  // show which parts of Raft are not implemented.
   const { failure } = results.at(-1) ?? {};
   const isWhole =
     grep === '' &&
@@ -145,8 +145,8 @@ export async function checkAdapterCommand(
 }
 
 /**
- * Yields the result of each conformance check. If none failed, it then yields the result of one
- * more check, which plants a loss of the log and expects Whitewater to notice.
+ * Yields the result of each conformance check. If none failed, a last check makes restarting nodes
+ * lose their logs, and expects Whitewater to detect that loss.
  */
 function* runAdapterChecks(
   open: () => Connection,

@@ -1,4 +1,4 @@
-// `whitewater check`: parses and validates, runs nothing.
+// `whitewater check`: parses and validates `.raft` files, without running their tests.
 
 import { projectEngine } from '../system/engine-loader.ts';
 import { EXIT, type ExitStatus, noTests } from '../system/exit.ts';

@@ -75,8 +75,9 @@ export async function runProgram(
 }
 
 /**
- * Makes reports spell the command as the user started it, such as `node bin/whitewater.js`, and
- * returns that name. Its imports are lazy, so that `--help` stays fast.
+ * Sets the command name that reports print to the one that the user typed, such as
+ * `node bin/whitewater.js`, and returns that name. The imports are lazy, so that `--help` stays
+ * fast.
  */
 export async function adoptInvokedCommandName({
   folder,

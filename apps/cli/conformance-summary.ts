@@ -21,8 +21,8 @@ import {
 } from '../../sim/view/index.ts';
 
 /**
- * The reasons to skip a conformance check. Each is a field of the check's result, and the words
- * that the summary prints before that field's values.
+ * Why a conformance check can be skipped. Each pair has a field of `ConformanceResult`, and the
+ * phrase that the summary prints before that field's values.
  */
 const SKIP_REASONS = [
   ['beyond', 'they come after the stage'],
@@ -48,7 +48,8 @@ export function conformanceSummaryOf(
   const { unseenSyncs } = about;
   const ofServer = results.map((result) => serverSkipReasonOf(result, about));
   const usual = results.filter((_, offset) => ofServer[offset] === undefined);
-  // An adapter that declares `unseenSyncs` gets no disk faults, even if its fault model has them.
+  // An adapter declares `unseenSyncs` if it cannot observe when its storage calls fsync. Such an
+  // adapter gets no disk faults, even if its fault model includes them.
   const unsynced = usual.filter(
     ({ excluded }) => excluded === 'disk-faults' && unseenSyncs !== undefined,
   );
@@ -93,8 +94,8 @@ function serverSkipReasonOf(
 }
 
 /**
- * The command to type next, below a sentence that says why. `isComplete` is true if all checks were
- * selected, without `--grep`.
+ * Returns the command that the user should type next, below a sentence that says why. `isComplete`
+ * is true if all conformance checks were selected, without `--grep`.
  */
 export function nextCommandAdvice(
   tested: TestTargetOptions,
@@ -138,7 +139,8 @@ export function nextCommandAdvice(
   }
   if (!isComplete) return step('To make all checks:', check);
   const missing = addableReports(about).at(0);
-  // Most tests of the stage `elections` only need the adapter to report each node's `status`.
+  // Suggest `suite` if the adapter reports all that it can. At the stage `elections`, reporting
+  // each node's `status` is enough for most tests.
   if (missing === undefined || (tested.stage === 'elections' && missing !== 'status'))
     return step('Now the adapter can run scenarios:', suite);
   // Suggest `fuzz`, because most tests of the suite need data that this adapter does not report.

@@ -67,7 +67,10 @@ const SEARCH_TARGET_TEXT = {
 const LIMITS_NOTE =
   '`explore` tries sequences of lines, not every order of messages. Timers, reads and liveness are left to fuzzing';
 
-/** Explores from each test of a file, or from a new cluster, and stops at the first failure. */
+/**
+ * Runs `whitewater explore`: searches exhaustively from each test of a file, or from a new cluster,
+ * and stops at the first failure.
+ */
 export async function exploreCommand(
   path: string | undefined,
   typed: TypedExploreOptions,
@@ -120,8 +123,8 @@ function defaultTestToExplore({ parseFile, withoutLacks, raft }: Modules, nodes 
 }
 
 /**
- * Returns the test with `--scope` in its `explore` lines. A test without such a line gets one at
- * its end.
+ * Returns the test with the search bounds from `--scope` in its `explore` statements. A test
+ * without an `explore` statement gets one at its end.
  */
 function withScope(test: TestCase, { modules, typed }: ExploreContext): TestCase {
   const plain = { ...test, convergence: false, expectedViolation: null };

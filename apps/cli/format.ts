@@ -65,7 +65,8 @@ function formatFile(
     createNamedReporter(host.err, 'text', engine).diagnosed(parsed, []);
     return 'bad';
   }
-  // Ambiguous lines cannot be formatted, so they are reported. Other mistakes are left to `check`.
+  // A line with an ambiguous meaning cannot be formatted, so report it here. Other errors are left
+  // to `whitewater check`.
   const parsed = engine.parseFile(shown, read.text, fileReaderFor(file, host.folder));
   const diagnostics = parsed.diagnostics.filter((one) => one.file === shown && isAmbiguity(one));
   if (diagnostics.length > 0)
@@ -76,7 +77,8 @@ function formatFile(
   const laidOut = formatted.text.replace(/\r?\n/g, ending);
   const isSame = laidOut === read.text;
   if (text !== undefined && !onlyCheck) {
-    // An editor replaces the file with this output, so it must be written verbatim.
+    // The input came from stdin. An editor replaces its file with this output, so write the output
+    // verbatim, without escaping text that looks like a CI command.
     if (host.out.writeCommand === undefined) host.out.write(laidOut);
     else host.out.writeCommand(laidOut);
   } else if (!isSame) {
@@ -92,7 +94,8 @@ function formatFile(
  */
 function writeFormattedFile({ path, shown }: FoundFile, text: string, host: Host): boolean {
   try {
-    // A folder search skips symbolic links, so the user named any link here, and it is followed.
+    // Follow symbolic links. Searching a folder skips links, so if this path is a link, the user
+    // named it explicitly.
     replaceFile(followLinks(path), text, shown);
     return true;
   } catch (error) {

@@ -42,8 +42,8 @@ export async function fuzzCommand(
   // `--edition` applies only to the generated runs. Saved failures keep their own edition.
   const { edition, ...options } = readFuzzOptions(typed);
   const given = subjectOptionsOf(options, host);
-  // Open the workers early, so that their adapters start while the main thread queries its own.
-  // With a list of known bugs, the workers must wait until the list is loaded.
+  // Start the worker threads early, so that their adapter processes start in parallel with the main
+  // thread's adapter. With a list of known bugs, the workers must wait until the list is loaded.
   const isEarly = given.adapter !== undefined && given.known === undefined && !options.queue;
   const early = isEarly
     ? setup.openWorkers(
@@ -54,8 +54,9 @@ export async function fuzzCommand(
       )
     : undefined;
   try {
-    // Rerunning the known bugs' scenarios cannot be put off with `--queue` or `--shard`: other
-    // machines cannot run them, and all shards must agree on which bugs still occur.
+    // Each known bug's scenario is rerun to see whether the bug still occurs. With `--queue` or
+    // `--shard`, do these reruns up front: other machines cannot run the scenarios, and all shards
+    // must agree on which bugs still occur.
     const verifiesLater = !options.queue && options.shard === undefined;
     const subject = await loadSubject({ ...options, verifiesLater }, host, setup, given);
     return await runFuzzSession(subject, { typed, options, edition, host, setup, early });
@@ -138,8 +139,8 @@ async function runFuzzSession(
       ...settings,
       ...(repeated && { tests: repeated.tests }),
     });
-    // If the stored fuzz session has no sample runs, all of its runs may have to be repeated to see
-    // whether it is still valid. So reject too low a `--runs` before that work.
+    // Resuming repeats a sample of the stored runs, to detect changed code. Without a stored
+    // sample, all runs may have to be repeated, so reject too low a `--runs` before that slow step.
     if (stored.samples === undefined) refuseLowerRunLimit(stored, options);
     const resumption = { progress: stored, session: sessionOf(stored), code, options };
     const { upgradedFrom } = folder;

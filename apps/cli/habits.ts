@@ -1,5 +1,5 @@
-// Translates commands and flags that users know from other tools into ours. The result is only a
-// hint, not an alias, because every accepted word must be supported for ever.
+// Translates commands and flags that users know from other tools into Whitewater's. The translation
+// is only printed as a hint, because an accepted alias would have to be supported for ever.
 
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 
@@ -20,8 +20,8 @@ const COMMAND_SYNONYMS: Readonly<Record<string, string>> = {
 };
 
 /**
- * For each of our flags, its names in other tools, without dashes. If several flags match, the
- * first that the command has is used.
+ * For each Whitewater flag, its names in other tools, without dashes. If a name is listed under
+ * several flags, the first flag that the command supports is suggested.
  */
 const FLAG_SYNONYMS: Readonly<Record<string, string>> = {
   grep: 't k run filter match name only pattern test testNamePattern test-name-pattern',

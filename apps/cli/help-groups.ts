@@ -3,7 +3,7 @@
 
 import type { Command, Option } from '@commander-js/extra-typings';
 
-/** The commands that most people need. */
+/** The commands that `--help` lists first, because most users need them. */
 const MAIN_COMMANDS = ['init', 'run', 'fuzz', 'replay', 'view', 'suite', 'check-adapter', 'lab'];
 
 /** The heading of the first group, which has all flags that `FLAG_GROUPS` does not list. */

@@ -22,7 +22,7 @@ const host = {
 // `--no-color` is removed here, so that it also works after a command: `whitewater run --no-color`.
 const rest = words.filter((word) => word !== '--no-color');
 void runCommandLine(rest, host).then((status) => {
-  // Do not call `process.exit`: the process ends by itself once all output is written. If an output
-  // failed, its handler has already set the exit code.
+  // Do not call `process.exit`: the process ends by itself once all output is written. If a write
+  // to stdout or stderr failed, the stream's error handler has already set the exit code.
   process.exitCode ??= status;
 });

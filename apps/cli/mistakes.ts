@@ -18,7 +18,7 @@ export async function printErrorForUser(
   error: unknown,
   write: (text: string) => void,
 ): Promise<ExitStatus> {
-  // Imported lazily, so that `--help` does not wait for it.
+  // Import the report code lazily, so that `--help` does not have to load it.
   const { printable } = await import('../../sim/view/index.ts');
   if (error instanceof UsageError) {
     const hint = error.hint.map((line, at) => (at === 0 ? `hint: ${line}` : line));

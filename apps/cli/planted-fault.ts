@@ -17,8 +17,8 @@ import {
 const FILE = 'planted-fault.raft';
 
 /**
- * The scenario in which the loss of the log is planted. Its `tick 100` lets the messages from
- * before the crash get lost, which would otherwise give a node its lost entries back.
+ * The scenario in which restarting nodes are made to lose their logs. `tick 100` lets the messages
+ * from before the crash get dropped, since they could give a node its lost entries back.
  */
 const SCENARIO = `
 client 1 writes x = 5
@@ -39,9 +39,10 @@ export const PLANTED_FAULT = {
 type StartCall = Call<'start'>;
 
 /**
- * Two ways to remove the commands from a restarting node's log. Both keep the initial
- * configuration, without which a node would only wait, and break no rule. That configuration is
- * either entry 1, or several entries that take effect only once they are committed.
+ * Two ways to remove the client commands from a restarting node's log. Both keep the initial
+ * configuration, because a node without one would only wait, and break no rule. The first way suits
+ * a library that stores this configuration in entry 1. The second suits a library that stores it in
+ * several entries, which take effect only once they are committed.
  */
 const LOG_LOSSES: readonly ((start: StartCall) => StartCall)[] = [
   (start) => ({ ...start, commit: 0, entries: start.entries.filter(isInitialConfiguration) }),
@@ -56,11 +57,14 @@ const LOG_LOSSES: readonly ((start: StartCall) => StartCall)[] = [
 const loseState = ({ state: _, ...start }: StartCall): StartCall => start;
 
 export interface CheckResult extends ConformanceResult {
-  /** The run without the planted fault, if even that run failed. */
+  /** The result of the control run, which has no planted fault. Set only if that run failed. */
   readonly run?: TestResult;
 }
 
-/** Tests whether Whitewater's checks notice the planted fault. `open` starts the adapter. */
+/**
+ * Makes restarting nodes lose their logs, and tests whether Whitewater detects the loss through
+ * this adapter. `open` starts the adapter.
+ */
 export function checkPlantedFault(open: () => Connection): CheckResult {
   const exchanges: Exchange[] = [];
   const failed = { ...PLANTED_FAULT, outcome: 'failed', exchanges } as const;
@@ -97,8 +101,8 @@ export function checkPlantedFault(open: () => Connection): CheckResult {
 /** Runs a scenario on the adapter, and then ends the adapter. */
 function runScenario(scenario: string, adapter: Adapter): TestResult {
   const [test] = parseFile(FILE, scenario).tests;
-  // Turn off the rule on confirmed reads: it tests the library and not its adapter, and the suite
-  // checks it.
+  // Turn off the check `confirmed-reads`. It tests the library and not the adapter, and the suite
+  // covers it.
   const disabled = ['confirmed-reads'];
   const run = new TestRun(test, { raft: adapter, random: createRandomPort(), disabled });
   while (!run.advance(1000));

@@ -56,11 +56,15 @@ function summaryBytes(): number {
   }
 }
 
-/** The first signal asks the command to stop in an orderly way. The second exits at once. */
+/**
+ * Handles Ctrl-C and other termination signals. The first signal asks the command to stop in an
+ * orderly way, and the second exits at once.
+ */
 function listenForSignals(interruption: AbortController, isDebugged: boolean): void {
-  // With `--debugger`, no signal handler can run while the adapter is at a breakpoint. So SIGTERM
-  // and SIGHUP get no handler, and end this process at once; the guard process that watches each
-  // adapter then ends that adapter. Ctrl-C reaches the guard process too, which ends the wait.
+  // With `--debugger`, this process blocks while the adapter is at a breakpoint, so no signal
+  // handler could run. SIGTERM and SIGHUP therefore keep their default, and kill this process; the
+  // adapter's watchdog process then ends the adapter. Ctrl-C also reaches the watchdog, which ends
+  // the wait.
   for (const signal of isDebugged ? ['SIGINT'] : ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(signal, () => {
       if (interruption.signal.aborted) process.exit(EXIT.interrupted);
@@ -70,9 +74,9 @@ function listenForSignals(interruption: AbortController, isDebugged: boolean): v
 }
 
 /**
- * Interrupts the command if an output stream fails, so that a report file is still completed. A
- * closed pipe, as in `whitewater … | head`, is not an error, so nothing is printed. The exit status
- * set here replaces the command's.
+ * If a write to `stream` fails, interrupts the command instead of crashing, so that a report file
+ * is still completed. A closed pipe, as in `whitewater … | head`, prints no error. The exit status
+ * set here overrides the command's.
  */
 function interruptOnWriteError(stream: NodeJS.WriteStream, interruption: AbortController): void {
   let isLost = false;

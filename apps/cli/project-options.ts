@@ -15,8 +15,8 @@ type TypedTargetOptions = TestTargetOptions & {
 };
 
 /**
- * The oldest edition that `suite` takes from the project file. In a project of an older edition,
- * the suite keeps the results that it had in that release.
+ * `suite` uses the project file's edition only if it is at least this one. Older projects ran the
+ * suite without their edition, and so keep the same results.
  */
 const SUITE_USES_PROJECT_EDITION_SINCE: EditionName = '1.0';
 
@@ -49,8 +49,8 @@ export function useProjectFile(command: CommandUnknownOpts, folder: string): str
 
 function useEdition(command: CommandUnknownOpts, edition: EditionName | undefined): void {
   if (command.name() !== 'suite') command.setOptionValue('projectEdition', edition);
-  // `suite` takes the project's edition as if `--edition` were typed, because the `run` and `view`
-  // commands that it suggests need that flag for a file of the suite.
+  // For `suite`, set the project's edition as if the user had typed `--edition`. The `run` and
+  // `view` commands that its report suggests then include the flag, which the suite's files need.
   else if (edition !== undefined && !isNewerVersion(SUITE_USES_PROJECT_EDITION_SINCE, edition))
     command.setOptionValue('edition', edition);
 }

@@ -1,5 +1,6 @@
-// Building blocks for the schemas of stored data, and the types that follow from them.
-// TypeBox is slow to load, so the code of a plain `run` or `fuzz` imports only types from a file with schemas.
+// Building blocks for the TypeBox schemas of stored data, and for the types derived from them.
+// TypeBox is slow to load, so the code of a plain `run` or `fuzz` imports only types from a file
+// with schemas.
 
 import {
   type Static,
@@ -20,8 +21,8 @@ type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReado
 export type Data<Schema extends TSchema> = DeepReadonly<Static<Schema>>;
 
 /**
- * Use this with `satisfies` for a type that is declared elsewhere. The compiler then requires a
- * schema for each field of that type.
+ * An object with one schema for each field of `T`. Use it with `satisfies`, so that the compiler
+ * reports a field of `T` that has no schema.
  */
 export type FieldsOf<T> = Record<keyof T, TSchema>;
 
@@ -41,7 +42,7 @@ export function orNull<Schema extends TSchema>(schema: Schema): TUnion<[Schema, 
   return Type.Union([schema, Type.Null()]);
 }
 
-/** A field that may be left out, or be undefined, which JSON leaves out. */
+/** Makes a field's schema optional. Its type also allows undefined, which JSON leaves out. */
 export function optional<Schema extends TSchema>(
   schema: Schema,
 ): TOptional<TUnsafe<Static<Schema> | undefined>> {

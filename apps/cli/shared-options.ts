@@ -9,8 +9,8 @@ import { nonEmpty, wholeNumber } from './commander.ts';
 export const RUNS_MAX = 1_000_000_000;
 
 /**
- * Adds the options that shape a random run, except `--profile`. It is not generic, because its type
- * declaration would be huge.
+ * Adds the options that configure a random run, such as `--nodes`, except for `--profile`. The
+ * function is not generic in the command's type, because its type declaration would be huge.
  */
 export function withShapeOptions(command: Command) {
   const pace = new Option(
@@ -55,7 +55,10 @@ export function stageOption() {
   return new Option('--stage <name>', help).argParser((typed) => typed as Stage);
 }
 
-/** Validates `--stage` just before a command runs, so that `--help` need not load the language. */
+/**
+ * Validates `--stage` just before a command runs. An option parser could do that only if `--help`
+ * loaded the scenario language too, which is slow.
+ */
 export async function checkStage(typed: unknown): Promise<void> {
   if (typed === undefined) return;
   const mistake = (await import('../../dsl/index.ts')).stageMistake(typed);

@@ -1,4 +1,4 @@
-// Which versions' replay ids and fuzz sessions this version can run.
+// Decides whether this release can repeat a replay id or fuzz session from another release.
 
 import { isNewerVersion } from '../../sim/index.ts';
 import { UsageError } from '../system/exit.ts';
@@ -9,8 +9,8 @@ import { commandName } from '../../sim/view/index.ts';
 const OLDEST_REPLAYABLE_VERSION = '0.5.0';
 
 /**
- * The releases that have corrected the built-in Raft, its client or its host, so that some earlier
- * runs have another hash. docs/reference/upgrading.md says which.
+ * The releases that fixed bugs in the built-in Raft, its client or its host, and so changed the
+ * hash of some earlier runs. docs/reference/upgrading.md lists the changes.
  */
 const BEHAVIOUR_CHANGED_IN = ['0.6.0', '0.7.0', '0.9.0', '1.1.0'];
 

@@ -154,7 +154,10 @@ function withRunOptions(command: Command<[string[]]>, coverageHelp: string) {
     .addOption(callsOption());
 }
 
-/** `--debugger` conflicts with every flag that would run a test twice, or in another process. */
+/**
+ * Builds the `--debugger` option. It conflicts with every flag that would run a test twice, or in
+ * another process.
+ */
 function debuggerOption() {
   return new Option(
     '--debugger',

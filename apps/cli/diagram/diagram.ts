@@ -37,14 +37,14 @@ import { findTestToDraw, type TestToDraw } from './subject.ts';
 /** The default of `--margin`: the ticks drawn before and after `--around`. */
 const MARGIN = 30;
 
-/** The row limit of each format that is rendered as a whole, not streamed. */
+/** The most rows that a diagram can have, for each format that is built in memory. */
 const ROWS_MAX: Readonly<Record<Exclude<DiagramFormat, 'text' | 'shiviz'>, number>> = {
   svg: 3000,
   mermaid: 1000,
   plantuml: 1000,
 };
 
-/** The column limit of the formats in `ROWS_MAX`. */
+/** The most columns, one per node or client, of an SVG, Mermaid or PlantUML diagram. */
 const LANES_MAX = 40;
 
 /** The width of a text diagram, in characters, if the output is not a terminal. */
@@ -89,7 +89,7 @@ export async function diagramCommand(
   return EXIT.ok;
 }
 
-/** How many characters are buffered before they are written. */
+/** How many characters of a diagram are buffered before they are written to the output. */
 const CHUNK_LENGTH = 1 << 16;
 
 /**
@@ -137,13 +137,13 @@ interface DrawingInputs {
   readonly host: Host;
   readonly survey: DiagramSurvey;
   readonly window: DiagramWindow;
-  /** The result of the first run of the test. */
+  /** The test's result, from the run that precedes drawing and finds the nodes and clients. */
   readonly result: TestResult;
   /** The file argument, as the user typed it. */
   readonly file: string;
 }
 
-/** The range of ticks to draw. Throws a `UsageError` if the run does not reach it. */
+/** The range of ticks to draw. Throws a `UsageError` if the run ends before that range. */
 function tickRangeOf(options: DiagramOptions, result: TestResult): DiagramWindow {
   const { from = 0, to = Infinity, around, margin = MARGIN } = options;
   const last = result.ticks;
@@ -312,7 +312,7 @@ function titleOf({ options, result }: DrawingInputs): string {
   return options.title ?? testTitle(result);
 }
 
-/** Prints the test's failure to stderr, because the diagram shows only what happened. */
+/** Prints the test's failure message to stderr, if it failed. The diagram shows only events. */
 function reportFailure({ verdict, failure, test }: TestResult, host: Host): void {
   if (verdict === 'passed' || failure === undefined) return;
   const { file, span, message } = failure;

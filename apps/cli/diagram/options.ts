@@ -25,7 +25,7 @@ export interface DiagramOptions extends TestTargetOptions {
   readonly to?: number | undefined;
   /** Draws only what is near a tick, or near the failure of the test. */
   readonly around?: number | 'failure' | undefined;
-  /** Ticks before and after `around`. */
+  /** How many ticks to draw before and after the tick that `around` names. */
   readonly margin?: number | undefined;
   readonly heartbeats?: true | undefined;
   readonly title?: string | undefined;

@@ -17,7 +17,10 @@ export interface TestToDraw {
   readonly run: (events: (events: readonly TraceEvent[]) => Promise<void>) => Promise<TestResult>;
 }
 
-/** Finds the run that the argument names. Throws a `UsageError` unless there is exactly one. */
+/**
+ * Finds the test to draw, given a file or a replay id. Throws a `UsageError` unless the argument
+ * and the options select exactly one test.
+ */
 export async function findTestToDraw(
   typed: string,
   options: DiagramOptions,

@@ -123,8 +123,8 @@ function writeHistoryReport(
 }
 
 /**
- * The most "not checked" or "ignored" lines for one history. Without a limit, a history whose
- * events all have different unknown fields would fill the screen.
+ * The most "not checked" or "ignored" lines that are printed for one history. Without a limit, a
+ * history in which every event has a different unknown field would fill the screen.
  */
 const REMARKS_MAX = 12;
 

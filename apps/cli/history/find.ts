@@ -16,8 +16,8 @@ const HISTORY_EXTENSIONS = ['.edn', '.json', '.jsonl', '.log', '.txt'].flatMap((
   `${ending}.gz`,
 ]);
 /**
- * The names of the files to which Jepsen writes copies of one history. The first that exists is
- * read.
+ * The files in which Jepsen stores a run's history, in order of preference. They are copies of one
+ * history, so only the first that exists is read.
  */
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
 /** Matches a file or folder name that belongs to one client, such as `client-3`. */
@@ -158,8 +158,8 @@ function clientFilesAmong(files: readonly FoundFile[]): readonly FoundFile[] {
     if (clients !== undefined) timed.set(file, clients);
     if (clients !== undefined && isSingleClientFile(file)) patterns.add(patternOf(file));
   }
-  // A client's file is included even if it is damaged, because the other files alone could show a
-  // false violation.
+  // Include a client's file even if it cannot be parsed. Without that client's operations, the
+  // history could show a false linearizability violation.
   if (patterns.size > 0) return files.filter((file) => patterns.has(patternOf(file)));
   const all = [...timed.values()].flatMap((clients) => [...clients]);
   return new Set(all).size === all.length ? [...timed.keys()] : [];

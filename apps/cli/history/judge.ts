@@ -1,4 +1,5 @@
-// Checks one history. For a violation, it also looks for flags under which the history would pass.
+// Checks one client history for linearizability. After a violation, it also looks for flags, such
+// as `--any-initial`, with which the history would pass.
 
 import {
   checkHistoryFrom,
@@ -20,7 +21,7 @@ import { GZIP, TOO_LARGE_HINT, textOfFile } from './text.ts';
  */
 const DECOMPRESSED_LENGTH_MAX = 100_000_000;
 
-/** The result for a history that could be read. */
+/** The result of the linearizability check, for a history that could be read and parsed. */
 export interface CheckedHistory {
   readonly kind: 'checked';
   readonly check: HistoryCheck;
@@ -141,8 +142,8 @@ function nilOrInitialValueHint(
   words: readonly string[] = [],
 ): string | undefined {
   const found = valueFound(culprit);
-  // A response with a key's version number proves whether the key exists, so no flag about nil
-  // reads or initial values can help.
+  // Give no hint if the offending operation observed no value, or if its response has the key's
+  // version number. A version proves whether the key exists, so none of these flags can help.
   if (found === undefined || culprit.versions !== undefined) return undefined;
   let tried: HistoryReadOptions;
   if (found === null && culprit.call.kind === 'read' && options.ignoreNilReads !== true) {

@@ -5,12 +5,11 @@ import { decoded, FILE_BYTES_MAX, type FileText, readText } from '../../system/f
 import type { Host } from '../../system/host.ts';
 
 /**
- * The extension of a gzipped file. It is for finding files: a file's first bytes decide whether it
- * is decompressed.
+ * Matches the extension `.gz`. Whether a file is decompressed depends on its first bytes, and not
+ * on its extension.
  */
 export const GZIP = /\.gz$/i;
 
-/** The hint for a history that is too large. */
 export const TOO_LARGE_HINT = 'record a shorter run, or split the history by key';
 
 export function textOfFile(path: string, shown: string): FileText {

@@ -95,7 +95,8 @@ export const EDITION_NOTE =
 const OLDER_TESTS = `A test without an \`edition\` line then has edition ${NEWEST_EDITION}; \`edition ${DEFAULT_EDITION}\` in its first line keeps its meaning.`;
 
 /**
- * A note that the new project file changes the edition of existing tests. Empty if it changes none.
+ * Returns a note that the new project file changes the edition of the user's existing tests.
+ * Returns no lines if every existing test names its own edition.
  */
 export function olderTestsNote(cwd: string, files: ReadonlyMap<string, string>): string[] {
   const older = globSync('**/*.raft', { cwd, ignore: ['**/node_modules', '**/whitewater-out'] })
@@ -105,8 +106,8 @@ export function olderTestsNote(cwd: string, files: ReadonlyMap<string, string>):
 }
 
 /**
- * The additions that make the project's own build work with the kit's subfolder: a workspace entry
- * for Go, and an exclusion for Rust and TypeScript.
+ * Returns the lines that the user must add to existing build files if the kit is in a subfolder: a
+ * workspace entry for Go, or an exclusion of the subfolder for Rust and TypeScript.
  */
 function buildAdditions(
   folder: string,
@@ -133,8 +134,8 @@ function buildAdditions(
 }
 
 /**
- * What the user must add so that an adapter in a subfolder can use the project's library. `init`
- * leaves this out of the files that it writes, because the example needs no library.
+ * Returns the lines that the user must add so that an adapter in a subfolder can import the user's
+ * Raft library. `init` does not write these lines, because its example needs no library.
  */
 export function linkToLibrary(folder: string, language: Language, below: string): LinesToAdd {
   const nameIn = (file: string, pattern: RegExp, otherwise: string): string =>

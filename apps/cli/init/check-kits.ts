@@ -11,8 +11,8 @@ import { type Language, LANGUAGES } from './languages.ts';
 import { undoKilledSwap } from './swap.ts';
 
 /**
- * The only release whose server kits have no file guard, and so let a server under test change real
- * files and databases.
+ * The only release whose server kits do not block access to real files, so that a server under test
+ * can change the user's files and databases.
  */
 const UNGUARDED_RELEASE = '1.0.0';
 

@@ -21,8 +21,8 @@ import { writeProject } from './write.ts';
 interface Guide {
   readonly page: string;
   /**
-   * The file that becomes the project's `src/raft.ts`, as a path below the kit's folder in
-   * adapters/.
+   * The source file that is copied to the new project's `src/raft.ts`, as a path relative to
+   * adapters/javascript.
    */
   readonly raft: string;
   readonly about: string;

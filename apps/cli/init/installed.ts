@@ -21,13 +21,13 @@ import { UNSTAMPED_CHECKSUMS } from './unstamped.ts';
 import { textAt } from './write.ts';
 
 export interface InstalledKit {
-  /** The parent folder of the kit's own folders. */
+  /** The folder that contains the kit's folders, such as `kit` or `protocol`. */
   readonly root: string;
   readonly language: Language;
   readonly stamp: KitStamp | undefined;
   /**
-   * The release that wrote the kit, as its stamp file records. Without that file, it is the release
-   * whose files match best.
+   * The Whitewater release that wrote the kit, as its manifest whitewater-kit.json records. Without
+   * a manifest, this is the release whose files match best.
    */
   readonly release: string;
   /**
@@ -98,8 +98,8 @@ function namesIn(folder: string): string[] {
 }
 
 /**
- * The language's kit in `root`, if there is one. If the user named the language (`isNamed`), an
- * emptied kit folder also counts as a kit.
+ * Finds the language's kit in the folder `root`, if there is one. If the user named the language
+ * (`isNamed`), a kit folder whose files were all deleted also counts as a kit.
  */
 export function kitIn(root: string, language: Language, isNamed = false): InstalledKit | undefined {
   const has = (file: string): boolean => existsSync(join(root, file));
@@ -122,9 +122,9 @@ export function kitIn(root: string, language: Language, isNamed = false): Instal
 }
 
 /**
- * Whether a kit is only a compiler's copy of a kit in another of the `roots`, as tsc writes to
- * `dist/kit`. Such a copy has the kit's file names, but other contents and no stamp file. An edited
- * kit in a folder where `init` writes kits is never taken for a copy.
+ * Whether a kit is only a compiler's copy of the kit in another of the `roots`, as tsc writes to
+ * `dist/kit`. Such a copy has the kit's file names, but other contents and no whitewater-kit.json.
+ * A kit in a folder where `init` writes kits never counts as a copy.
  */
 export function isBuildOutput(
   { root, language, stamp, known }: InstalledKit,
@@ -146,8 +146,8 @@ export function holdsFiles(folder: string): boolean {
 }
 
 /**
- * The checksums of the kit's files, oldest first, in this release and in each release that wrote no
- * stamp file.
+ * Returns the checksums of the kit's files by release, oldest first: for each release that wrote no
+ * whitewater-kit.json, and for this release.
  */
 function kitVersionsOf(language: Language): KitVersion[] {
   let files: Checksums = {};
@@ -161,8 +161,8 @@ function kitVersionsOf(language: Language): KitVersion[] {
 }
 
 /**
- * For a kit without a stamp file, returns the release that its files match best. Returns undefined
- * if the files are the user's own, such as a package that is also called `protocol`.
+ * For a kit without a whitewater-kit.json, returns the release that its files match best. Returns
+ * undefined if the files are the user's own, such as a package that is also called `protocol`.
  */
 function likeliestRelease(
   root: string,

@@ -1,5 +1,6 @@
-// Tells a kit's files from the user's, and reads and writes the kit's stamp file, which records the
-// release that wrote the kit and the checksums of its files.
+// Tells a kit's files from the user's, and reads and writes the kit's manifest,
+// whitewater-kit.json. The manifest records the release that wrote the kit, and the checksums of
+// the kit's files.
 
 import { createHash } from 'node:crypto';
 import { packageVersion } from '../../system/version.ts';
@@ -23,12 +24,14 @@ export function isKitPath({ kitFolders, shims = [] }: Language, file: string): b
   return shims.includes(file) || kitFolders.some((folder) => file.startsWith(`${folder}/`));
 }
 
-/** The path of the stamp file. It is inside the kit, so that a copy of the kit has it too. */
+/** The path of the kit's manifest. It is inside the kit, so that a copy of the kit has it too. */
 export function stampPath({ kitFolders }: Language): string {
   return `${kitFolders[0]}/whitewater-kit.json`;
 }
 
-/** Returns the files plus a stamp file, which has the checksums of those that belong to the kit. */
+/**
+ * Returns `files` plus a manifest, which records this release and the checksums of the kit's files.
+ */
 export function withStamp(
   language: Language,
   files: readonly [string, string][],
@@ -41,7 +44,7 @@ export function withStamp(
   return [...files, [stampPath(language), `${JSON.stringify(stamp, null, 2)}\n`]];
 }
 
-/** Reads a stamp file. Undefined if it is missing or damaged. */
+/** Reads a kit's manifest, whitewater-kit.json. Returns undefined if it is missing or damaged. */
 export function stampAt(path: string): KitStamp | undefined {
   const { kit, release, files } = readJsonObject(path);
   const isRelease = typeof release === 'string' && /^\d+\.\d+\.\d[\w.+-]*$/.test(release);

@@ -13,8 +13,8 @@ export interface BuildTool {
   readonly needed: string;
   readonly from: string;
   /**
-   * Advice for a tool that is older than `needed` but at least version `since`, from which on it
-   * can download a newer version of itself.
+   * From version `since` on, the tool can download a newer version of itself. `advice` is printed
+   * if the installed version is at least `since`, but older than `needed`.
    */
   readonly download?: { readonly since: string; readonly advice: string };
 }
@@ -40,7 +40,7 @@ export interface Language {
   /** The name of the kit's folder in adapters/. */
   readonly folder: string;
   readonly tools: readonly BuildTool[];
-  /** If the kit does not work on a platform, returns the system that it needs, and why. */
+  /** If the kit does not work on `platform`, returns which operating system it needs, and why. */
   readonly lacks?: (platform: NodeJS.Platform) => string | undefined;
   /**
    * The example adapters. The first is a black-box adapter, which the workflows, the suggested next
@@ -52,7 +52,10 @@ export interface Language {
    * project file, and run without a shell. `below` is the kit's subfolder, or empty.
    */
   readonly commands: (below: string) => AdapterCommands;
-  /** The `sources` globs of the project file. They also match a library above the kit's folder. */
+  /**
+   * The `sources` globs for the project file. They match the whole project, so they also cover the
+   * user's library if the kit is in a subfolder.
+   */
   readonly sources: readonly string[];
   /** A file whose presence shows that a folder has this kit. */
   readonly kitFile: string;
@@ -64,8 +67,8 @@ export interface Language {
   /** Files outside `kitFolders` that only re-export the kit. Not every project has them. */
   readonly shims?: readonly string[];
   /**
-   * Names that make `init` put the kit into a subfolder, although it would not overwrite them:
-   * files of another build system, or modules with the same name as one of ours.
+   * If the project has a file or folder with one of these names, `init` puts the kit into a
+   * subfolder. They are files of another build system, or modules named like one of the example's.
    */
   readonly clashes?: readonly string[];
   /** The build outputs, as lines of .gitignore. */
@@ -73,7 +76,7 @@ export interface Language {
   /** The step of a GitHub workflow that installs the language's tools. */
   readonly setUp?: string | undefined;
   /**
-   * If the project in `folder` names a supported version of the language's tools, returns a
+   * If the project in `folder` pins a supported compiler version, as in go.mod, returns a GitHub
    * workflow step that installs that version. The step replaces `setUp`.
    */
   readonly ownSetUp?: (folder: string) => string | undefined;
@@ -296,8 +299,8 @@ export const LANGUAGES: Readonly<Record<string, Language>> = {
 };
 
 /**
- * Returns the language with the server's adapter as its only program. Undefined if the kit does not
- * support servers.
+ * Returns the language's settings for `init --server`, in which the example server's adapter is the
+ * only example. Returns undefined if the kit does not support servers.
  */
 export function languageForServer(language: Language): Language | undefined {
   if (language.server === undefined) return undefined;
@@ -361,8 +364,8 @@ export function languageForPlatform(platform: NodeJS.Platform, language: Languag
 }
 
 /**
- * Returns the language with its paths and commands rewritten for a kit in the subfolder `below`.
- * Only the first example adapter is kept, because the others' commands cannot be rewritten.
+ * Returns the language's settings with paths and commands rewritten for a kit in the subfolder
+ * `below`. Only the first example adapter is kept, because only its commands can be rewritten.
  */
 export function languageInSubfolder(below: string, language: Language): Language {
   if (below === '') return language;

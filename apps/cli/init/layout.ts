@@ -1,5 +1,5 @@
-// Decides where the kit and its example go. In a project that has code of its own, they get a
-// subfolder, in which they build unchanged.
+// Decides where `init` writes the kit and its example adapter. In a project that has code of its
+// own, both go into a subfolder, where they build without changes.
 
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,9 +13,10 @@ import { hasText, isPathTaken, textAt } from './write.ts';
 export const FALLBACK_README_NAME = 'ADAPTER.md';
 
 /**
- * Chooses whether the kit goes into `folder` itself or into a subfolder. Without a project file,
- * the user's scripts name the adapter by a path such as `adapter.py`, so the kit then goes into a
- * subfolder only if one of its files conflicts with an existing file.
+ * Chooses whether the kit goes into `folder` itself or into a subfolder. A conflict with an
+ * existing file forces a subfolder. Other existing code does so only with a project file
+ * (`hasConfig`), because without one the user's scripts name the adapter by a fixed path such as
+ * `adapter.py`.
  */
 export function layoutIn(folder: string, language: Language, hasConfig: boolean): KitLayout {
   const has = (...path: string[]): boolean => existsSync(join(folder, ...path));
@@ -40,7 +41,8 @@ export function layoutIn(folder: string, language: Language, hasConfig: boolean)
   for (let count = 1; ; count++) {
     const below = count === 1 ? ADAPTER_FOLDER : `${ADAPTER_FOLDER}-${count}`;
     if (!isPathTaken(join(folder, below))) return { below, readme: 'README.md' };
-    // A kit from `--server` lacks the library examples, so a library project cannot reuse it.
+    // Skip a subfolder that `init --server` wrote, unless this command has `--server` too: that
+    // subfolder lacks the example adapters for libraries.
     const isOnlyForServer = has(below, SERVER_FOLDER) && !has(below, language.programs[0].edit);
     if (isOnlyForServer && !isForServer(language)) continue;
     if (has(below, language.kitFile) && !isSeparateProject(join(folder, below)))
@@ -49,8 +51,8 @@ export function layoutIn(folder: string, language: Language, hasConfig: boolean)
 }
 
 /**
- * Whether a subfolder is a separate project, whose kit must not be reused. The sign is that its
- * guide does not link to the first test in the parent folder.
+ * Whether a subfolder is a separate Whitewater project, whose kit must not be reused. It is
+ * separate if its WHITEWATER.md does not link to scenarios/first.raft in the parent folder.
  */
 function isSeparateProject(folder: string): boolean {
   return textAt(join(folder, GUIDE))?.includes(`](../${FIRST_TEST})`) === false;

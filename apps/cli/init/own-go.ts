@@ -3,12 +3,15 @@
 import { join } from 'node:path';
 import { textAt } from './write.ts';
 
-/** The oldest Go that `simgo` can patch. Older modules build with the workflow's default Go. */
+/**
+ * The oldest Go 1.x whose runtime the kit's tool `simgo` can patch to be deterministic. A project
+ * that names an older Go is built with the CI workflow's default version.
+ */
 const GO_MINOR_VERSION_MIN = 25;
 
 /**
- * The setup-go step, or undefined if the project names no supported Go. go.work is preferred,
- * because its version is at least that of each module.
+ * Returns the workflow's actions/setup-go step, or undefined if the project names no supported Go
+ * version. go.work takes priority over go.mod, because its version is at least that of each module.
  */
 export function setupGoStepFor(folder: string): string | undefined {
   const file = ['go.work', 'go.mod'].find(

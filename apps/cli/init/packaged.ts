@@ -26,7 +26,7 @@ export function packagedKit(language: Language): Map<string, string> {
   ]);
 }
 
-/** The kit with its examples and pages, except for the paths that match `omitted`. */
+/** Reads the kit's code, examples and documentation, except for the paths that match `omitted`. */
 export function packagedProject(
   { folder }: Language,
   omitted?: RegExp,

@@ -25,12 +25,15 @@ const PAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   rust: { 'rust.md': 'README.md' },
 };
 
-/** A kit's pages, by their paths in a project. `omitted` matches paths that the project lacks. */
+/**
+ * Reads a kit's documentation pages, each with the path that it gets in a project. Pages whose path
+ * matches `omitted` are left out.
+ */
 export function kitPages(kit: string, omitted?: RegExp): [path: string, text: string][] {
   return Object.entries(PAGES[kit]).flatMap(([name, path]) => {
     const file = join(packageRoot(), FOLDER, name);
-    // A missing page is no error: container images often prune the docs of packages, and every
-    // command with an adapter may read the packaged kit.
+    // Skip a missing page without an error: container images often delete the docs of packages, and
+    // any command that uses an adapter may call this function.
     if (omitted?.test(path) || !existsSync(file)) return [];
     return [[path, withProjectLinks(readFileSync(file, 'utf8'), path, kit, omitted)]];
   });

@@ -1,4 +1,4 @@
-// The files of a new project.
+// Builds the contents of the files that `init` writes for a new project.
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -44,7 +44,8 @@ export interface KitLayout {
 export const TOP_LEVEL_LAYOUT: KitLayout = { below: '', readme: 'README.md' };
 
 /**
- * The text of each file of a new project, by path. The workflows are for Linux on every platform.
+ * Returns the text of each file of a new project, by path. The commands in the files suit
+ * `platform`, except in the CI workflows, which always run on Linux.
  */
 export function projectFiles(
   language: Language,
@@ -59,8 +60,8 @@ export function projectFiles(
   const [onLinux] = languageInSubfolder(below, language).programs;
   const config = { adapter, build, sources: language.sources, edition: NEWEST_EDITION };
   return new Map([
-    // A kit that is already installed keeps its files. It only gains the example server, and the
-    // script that the project file's `build` runs, which a kit of an earlier release may lack.
+    // If the kit is already installed, keep its files. Add only the example server, and the script
+    // that the project file's `build` command runs, which an older kit may lack.
     ...placedInLayout(
       isForServer(language) ? serverFiles(language) : kitFiles(language),
       language,
@@ -126,7 +127,7 @@ function withParentSources(tsconfig: string): string {
     .replace('"include": [', '$&"package.json", "../package.json", ');
 }
 
-/** The files that `init` writes without a language: only the first test. */
+/** The files that `init` writes if no language is named: only the example scenarios/first.raft. */
 export function firstTestFiles(): Map<string, string> {
   return new Map([[FIRST_TEST, readFileSync(join(packageRoot(), 'adapters/first.raft'), 'utf8')]]);
 }

@@ -15,8 +15,8 @@ import { LANGUAGES } from './languages.ts';
 import { isPathTaken, textAt } from './write.ts';
 
 /**
- * The folder that holds the old and new files during a kit's update. It exists only then, so it
- * also serves as a lock.
+ * The folder that holds the old and new files during a kit's update. It exists only during an
+ * update, so it also serves as a lock.
  */
 const WORK_FOLDER = '.whitewater-update';
 const PID_FILE = `${WORK_FOLDER}/pid`;
@@ -58,8 +58,8 @@ export async function swapFiles(
     await setImmediate();
     await setImmediate();
     if (interrupted.aborted) return false;
-    // Deleting the list of files to restore commits the update: `rollBackSwap` then only removes
-    // the work folder.
+    // Deleting the undo journal commits the update. Without the journal, `rollBackSwap` restores
+    // nothing, and only removes the work folder.
     rmSync(join(root, UNDO_LIST_FILE));
     return true;
   } catch (error) {
@@ -98,8 +98,8 @@ function rollBackSwap(root: string): boolean {
   const files = areChecksums(journal) ? Object.entries(journal) : [];
   try {
     for (const [file, sum] of files) {
-      // The list of files to restore is untrusted: it may have come with somebody else's
-      // repository.
+      // Restore only a kit's files, and follow no links. The undo journal is untrusted input,
+      // because it may have come with a cloned repository.
       if (!Object.values(LANGUAGES).some((language) => isKitPath(language, file))) continue;
       if ((linkOnPath(root, file) ?? linkOnPath(root, `${OLD_FILES_FOLDER}/${file}`)) !== undefined)
         continue;

@@ -1,9 +1,9 @@
 // Checksums that identify the kits of releases up to 1.0.0. Later releases need no entry, because
-// they write a stamp file with their version and checksums into each kit.
+// they write their version and checksums into each kit's manifest, whitewater-kit.json.
 
 /**
- * By language and release, the checksums of the files that were new or changed in that release. A
- * README has several, because its links depend on the project's layout.
+ * The checksums of the kit files that were new or changed in each release, by language and release.
+ * A README has several checksums, because its links depend on the project's layout.
  */
 export const UNSTAMPED_CHECKSUMS: Readonly<Record<string, Record<string, Record<string, string>>>> =
   {

@@ -1,4 +1,4 @@
-// What `init --update` would change in a kit, or why it must not.
+// Works out which files of a kit `init --update` must write or remove, and rejects unsafe updates.
 
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -16,8 +16,8 @@ import { type KitFileChanges, linkOnPath } from './swap.ts';
 import { isPathTaken } from './write.ts';
 
 /**
- * Lists the files to write and to remove. Throws a `UsageError` if the kit must not be updated; its
- * paths are relative to the folder `current`.
+ * Lists the files to write and to remove in order to update a kit. Throws a `UsageError` if the
+ * update is unsafe, with paths in its message relative to the folder `current`.
  */
 export function planUpdate(kit: InstalledKit, current: string): KitFileChanges {
   const { root, language, known } = kit;
@@ -74,7 +74,7 @@ export function planUpdate(kit: InstalledKit, current: string): KitFileChanges {
 }
 
 /**
- * Returns the files of this release's kit, including the stamp file with their checksums, as `init`
+ * Returns the files of this release's kit, including its manifest whitewater-kit.json, as `init`
  * would write them into this project.
  */
 function currentKitFiles(kit: InstalledKit): Map<string, string> {
@@ -86,8 +86,8 @@ function currentKitFiles(kit: InstalledKit): Map<string, string> {
     ? { ...TOP_LEVEL_LAYOUT, readme: FALLBACK_README_NAME }
     : TOP_LEVEL_LAYOUT;
   const project = projectFiles(variant, process.platform, false, layout);
-  // A file that only re-exports the kit lies among the user's files, so its name alone does not
-  // show that it belongs to the kit.
+  // A shim is a file outside the kit's folders that only re-exports the kit. A user's file could
+  // have the same name, so write a shim only if the installed kit evidently includes it.
   const isWanted = (file: string): boolean =>
     language.shims?.includes(file) !== true ||
     matchesReleasedFile(kit, file) ||

@@ -51,8 +51,8 @@ export function packageFile(): string {
 }
 
 /**
- * The steps of a workflow, as YAML. They use the action in the installed package, so that the
- * action and the command have the same version.
+ * Returns the steps of a GitHub workflow, as YAML. The steps use the GitHub action from the
+ * installed Whitewater package, so that the action and the CLI have the same version.
  */
 function steps(
   { setUp }: Language,

@@ -1,4 +1,4 @@
-// Writes a project without replacing anything.
+// Writes the files of a new project, without overwriting any existing file.
 
 import { lstatSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,17 +1,17 @@
-// Divides the budget for shrinking among the findings of `lab`, which are the bugs and warnings
-// that it reports. Together they get what one bug of an equally long fuzz session would get. One
-// mistake of a student can cause many findings, so more findings do not raise the budget.
+// Divides the shrinking budget among the bugs that `lab` reports. The total is what a single bug
+// would get in an equally long fuzz session. The total does not grow with the number of bugs,
+// because one mistake of a student can show as many bugs.
 
 import { allotShrinkBudgets } from '../../../fuzz/index.ts';
 import { statementsIn } from '../../system/failures/statements.ts';
 import type { BugGroup } from './found.ts';
 
-/** The size of a search, and how many of its runs ended in a failure. */
+/** The runs and ticks that `lab` spent searching for bugs, and how many of the runs failed. */
 export type SearchTotals = Parameters<typeof allotShrinkBudgets>[0];
 
 /**
- * The fraction of its share of the shrinking budget that a reported bug is sure to get, however
- * much the bugs before it use.
+ * Each bug is guaranteed this fraction of its share of the shrinking budget, even if shrinking the
+ * earlier bugs has used up the rest.
  */
 const RESERVED_FRACTION = 1 / 4;
 
@@ -52,7 +52,8 @@ export class ShrinkBudget {
   }
 
   /**
-   * The most shrinking work that the current bug can still use, leaving later bugs their reserve.
+   * The most shrinking work that the current bug can still use, after setting aside the guaranteed
+   * minimum of each later bug.
    */
   get availableWork(): number {
     return Math.max(0, Math.floor(this.left - this.laterShares * RESERVED_FRACTION));

@@ -21,8 +21,8 @@ export interface BuiltAdapter {
     readonly electionMaxMs: number;
     readonly heartbeatMs: number;
     /**
-     * The milliseconds in the student's code that correspond to a scenario's shortest election
-     * timeout.
+     * How many milliseconds on the student's clock equal a scenario's minimum election timeout.
+     * This sets the length of a tick.
      */
     readonly timeoutMs: number;
   };
@@ -39,8 +39,8 @@ export interface BuiltAdapter {
 }
 
 /**
- * A panic, deadlock or endless loop of the student's Raft in a trial run. The build makes such runs
- * to infer which of the student's fields holds which variable of Raft.
+ * A panic, deadlock or endless loop of the student's Raft in a trial run. The build makes trial
+ * runs to infer which of the student's fields holds which of Raft's variables.
  */
 export interface TrialFailure {
   readonly kind: string;

@@ -27,8 +27,8 @@ import { chooseGo } from './toolchain.ts';
 import { trialFindings } from './trials.ts';
 
 /**
- * The most events that a failure's timeline shows, and also the most lines of the student's own log
- * output, without and with `--verbose`.
+ * The most events in a failure's timeline, without and with `--verbose`. The same limit applies to
+ * the lines that the student's code printed.
  */
 const TIMELINE_LENGTH = { usual: 5, verbose: 60 };
 
@@ -127,8 +127,8 @@ async function testStudentRaft(lab: LabContext) {
     results.markFixed(key);
     report.add({ type: 'fixed', id: key, title: titleOf(key) });
   }
-  // The scenario still fails, but an edit has moved the failure to another place in the code. It is
-  // saved again under a new key, so remove the old file.
+  // These saved scenarios still fail, but the student's changes moved the failure to another line
+  // of code. Each is saved again under a key with the new line, so remove the old file.
   for (const [key, answer] of gone) if (answer === 'still-fails') results.remove(key);
   const levels = [...inTrials, ...found.map(({ examples }) => examples[0].observation)].map(
     ({ level }) => level,
@@ -180,7 +180,8 @@ async function rerunSavedFailures(
     const path = results.fileOf(key);
     const read = loadFile(engine, { path, shown: results.shown(path) }, host.folder);
     const { tests = [], diagnostics = [], text = '' } = read.ok ? read.loaded.parsed : {};
-    // A truncated or edited file may pass, which would not show that the bug is fixed.
+    // Rerun only an intact scenario file: a truncated or edited one could pass although the bug is
+    // still there.
     const isWhole =
       tests.length === 1 &&
       diagnostics.every(({ severity, code }) => severity !== 'error' && code !== 'changed');

@@ -5,10 +5,12 @@ import type { Action } from '../../../dsl/index.ts';
 
 const COURSE_MESSAGES = /^(vote|append|snapshot|client)-(request|response)$/i;
 
-/** Statements that end a kind of fault that the course does not have. */
+/** Statements that resume a node or its apply loop. The course's fault model pauses neither. */
 const ENDS_OF_OTHER_FAULTS: readonly Action['kind'][] = ['resume', 'resumeApply'];
 
-/** Whether a line is about a message, a fault or a setting that the course lacks. */
+/**
+ * Whether a statement concerns a message, fault or setting that the course's Raft does not have.
+ */
 export function isOutsideCourse(action: Action): boolean {
   if ('statement' in action) return isOutsideCourse(action.statement.action);
   if (action.kind === 'set') return settingOf(action) === 'snapshot.keep';

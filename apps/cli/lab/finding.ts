@@ -18,8 +18,8 @@ export interface LabFinding extends RunProblem {
   /** How many tests and random runs have shown this finding. */
   readonly runs: number;
   /**
-   * A run that shows the finding. It has a trace if `scenario` or `hiddenBy` is set, unless the
-   * command was interrupted.
+   * The result of a run that shows this bug or warning. The result has a trace if `scenario` or
+   * `hiddenBy` is set, unless the command was interrupted.
    */
   readonly result: language.TestResult;
   /** A scenario that fails with this finding. */
@@ -27,11 +27,11 @@ export interface LabFinding extends RunProblem {
   /** Whether `scenario` pauses goroutines, and passes without those pauses. */
   readonly needsPause?: boolean;
   /**
-   * The key of another finding that ends every replay of this one first. If set, `scenario` is
-   * absent.
+   * The key of another finding that masks this one: a replay fails at the other finding first. If
+   * this field is set, `scenario` is absent.
    */
   readonly hiddenBy?: string | undefined;
-  /** The test that fails with the `hiddenBy` finding. */
+  /** The replayed test, which fails at the masking finding that `hiddenBy` names. */
   readonly hidingTest?: language.TestCase;
   readonly inSuite?: string | undefined;
 }
@@ -40,15 +40,21 @@ interface ShrinkTools extends LabTools {
   readonly budget: ShrinkBudget;
 }
 
-/** A scenario with more statements than this may use the shrinking budget of later findings. */
+/**
+ * If a scenario still has more statements than this when its shrinking budget ends, shrinking
+ * continues with the budget of later bugs.
+ */
 const SHORT_SCENARIO_LINES = 15;
 /**
- * The longest scenario in which pauses are replaced by late messages. A longer one can have too
- * many pauses to try each.
+ * The most statements of a scenario in which `lab` tries to replace goroutine pauses with message
+ * delays. A longer scenario can have too many pauses to try each.
  */
 const LATE_MESSAGE_LINES_MAX = 40;
 
-/** Whether a finding gets a scenario that is shrunk. */
+/**
+ * Whether `lab` shrinks a scenario for this finding. It does so only for bugs, and not for a failed
+ * assertion of the suite.
+ */
 export function isShrinkable({ examples: [{ observation }] }: BugGroup): boolean {
   return observation.level === 'bug' && observation.topic !== SUITE_ASSERTION_TOPIC;
 }
@@ -81,9 +87,9 @@ export async function findingOf(found: BugGroup, tools: ShrinkTools): Promise<La
 }
 
 /**
- * Finds the other finding, if any, at which a replay of this example ends. A run of the search can
- * continue past two rules that break in one step, but a saved scenario ends at the first. Both
- * findings then share one timeline.
+ * Replays an example run, and returns the other finding, if any, at which the replay fails first.
+ * During the search, a run can continue after two rules break in one step, but a saved scenario
+ * stops at the first. Both findings then show the same timeline.
  */
 function hidingFindingOf(example: ExampleRun, tools: LabTools): Partial<LabFinding> {
   const { level, wasTolerated, key } = example.observation;
@@ -97,8 +103,8 @@ function hidingFindingOf(example: ExampleRun, tools: LabTools): Partial<LabFindi
 }
 
 /**
- * The example's scenario. If its run continued past the violated rule, `fail on` and `waive` lines
- * are added, so that the scenario fails at that rule.
+ * Returns the scenario text of an example run. If that run continued after the rule violation,
+ * `fail on` and `waive` lines are added, so that the scenario fails at the violated rule.
  */
 function scenarioEndingAtRule({ text, observation, result, isSmall }: ExampleRun): string {
   if (!observation.wasTolerated || (isSmall && text.includes('fail on convention'))) return text;
@@ -115,9 +121,9 @@ function scenarioEndingAtRule({ text, observation, result, isSmall }: ExampleRun
 }
 
 /**
- * Simpler variants of a scenario, simplest first. They omit the statements and settings that the
- * course lacks, which the run skipped anyway. The preferred variants also omit the check that a
- * majority recovers alone, because a failure in the final recovery is easier to understand.
+ * Returns simplified copies of a scenario, simplest first, without the statements and settings that
+ * have no effect on a course's Raft. The preferred copies also omit `check … recover alone`,
+ * because a failure in the final check is easier to understand.
  */
 function simplerScenarioTexts(text: string, about: Implementation): string[] {
   const [test] = language.parseFile('scenario.raft', text).tests;
@@ -140,8 +146,8 @@ function simplerScenarioTexts(text: string, about: Implementation): string[] {
 }
 
 /**
- * Shrinks a scenario, and replaces pauses that only delay a message. After an interruption, it
- * returns the smallest scenario so far.
+ * Shrinks a scenario, and replaces goroutine pauses with message delays where the bug still shows.
+ * After Ctrl-C, it returns the smallest scenario so far.
  */
 async function simplestScenario(
   text: string,
@@ -195,8 +201,8 @@ async function shrinkScenario(
 }
 
 function needsPause({ scenario }: Pick<LabFinding, 'scenario'>, { raft, host }: LabTools): boolean {
-  // A long scenario gets no such claim, because only in short ones has `lab` tried to replace the
-  // pauses with delayed messages.
+  // For a long scenario, never claim that the bug needs a goroutine pause: only in short scenarios
+  // has `lab` tried to replace the pauses with message delays.
   if (scenario === undefined || statementsIn(scenario.text) > LATE_MESSAGE_LINES_MAX) return false;
   const { test } = scenario;
   const statements = test.statements.filter(({ action }) => action.kind !== 'pauseGoroutines');
@@ -228,8 +234,8 @@ function tracedFinding(
 }
 
 /**
- * Finds the example's bug in a result. After shrinking, the same bug may show at another line of
- * the student's code, so its bug id is compared too.
+ * Finds the bug of an example run in another run's result. Shrinking can move the failure to
+ * another line of the student's code, which changes its key, so an equal bug id also matches.
  */
 function sameBugIn(
   result: language.TestResult,

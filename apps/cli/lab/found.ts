@@ -1,6 +1,5 @@
-// Groups and ranks the bugs of a `lab` search as `fuzz` does. Bugs of one topic, which is a rule as
-// the course words it, are reported as one finding, because several of the simulator's rules can
-// belong to one topic.
+// Groups and ranks the bugs that `lab` finds, as `fuzz` does. Several of the simulator's rules can
+// map to one rule of the course, and their violations are then reported as one finding.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type RunsOfOneBug, bugIdOfSymptom, mergeGroupsByName } from '../../../sim/index.ts';
@@ -31,8 +30,8 @@ export interface BugGroup {
 }
 
 /**
- * How many examples a finding keeps. Spares are needed, because a test of the suite may not fail in
- * the same way when it runs as a plain scenario.
+ * How many failing runs are kept for each reported bug. More than one is needed, because a test of
+ * the suite may fail differently when it is replayed as a plain scenario.
  */
 const EXAMPLES_MAX = 3;
 
@@ -49,8 +48,8 @@ export function withExample(bugs: readonly Bug[], example: ExampleRun, runs: num
 }
 
 /**
- * Groups bugs into findings, in report order: those that fail many of the `total` runs, then the
- * other failures with the worst first, then warnings.
+ * Groups bugs into the findings that `lab` reports, in report order: first the findings that fail a
+ * large share of the `total` runs, then the other failures by severity, then the warnings.
  */
 export function bugGroupsOf(bugs: readonly Bug[], total: number): BugGroup[] {
   const failing = bugs.filter(({ smallest }) => smallest.observation.level !== 'warning');

@@ -11,9 +11,15 @@ export interface ScenarioRunner {
   shows(text: string): boolean;
 }
 
-/** Matches a pause statement as the shrinker writes it. It captures the place and the duration. */
+/**
+ * Matches a statement that pauses goroutines, as the shrinker writes it. The groups capture the
+ * code location and the duration.
+ */
 const PAUSE = /pause (?:next goroutine|goroutines) at "([^"]+)" on .*?( for .*)?$/;
-/** The most messages that are tried as a delayed message in place of one goroutine pause. */
+/**
+ * Of the messages that one goroutine pause held back, at most this many are tried as the message to
+ * delay instead of pausing.
+ */
 const HELD_MESSAGES_MAX = 3;
 
 /** A message that a pause has delayed, and the tick in which it was sent or would have been. */
@@ -22,7 +28,10 @@ interface DelayedMessage {
   readonly tick: number;
 }
 
-/** Replaces each pause that the bug does not need. Returns the same text if it needs them all. */
+/**
+ * Replaces each goroutine pause in a scenario with a message delay, if the bug still shows then.
+ * Returns the same text if no pause can be replaced.
+ */
 export function withLateMessages(text: string, runner: ScenarioRunner): string {
   let lines = text.split('\n');
   // A replacement keeps the array's length, so the offsets of later lines stay valid.
@@ -108,8 +117,8 @@ function messagesHeldByPause(
 }
 
 /**
- * A message filter for a packet, such as `vote-request from 0 to 1`. With `server`, only that end
- * is named.
+ * Returns the scenario syntax that selects a message, such as `vote-request from 0 to 1`. With
+ * `server`, the filter names only that node, and not the other end of the link.
  */
 function messageFilterOf({ kind, from, to }: Packet, server?: number): string {
   const isNamed = (end: number): boolean => !isClient(end) && end === (server ?? end);

@@ -4,8 +4,8 @@ import type { BuiltAdapter } from './build.ts';
 
 export interface NotChecked {
   /**
-   * What could not be read from the student's Raft: one of the three kinds of data that an adapter
-   * reports, or `commitIndex`, the only variable that a node's status may lack.
+   * What could not be read from the student's Raft: a node's status, its writes to disk, the
+   * contents of its messages, or only its `commitIndex`.
    */
   readonly code: 'status' | 'writes' | 'messages' | 'commitIndex';
   readonly what: string;

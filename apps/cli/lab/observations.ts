@@ -14,8 +14,8 @@ import {
 
 export interface RunProblem {
   /**
-   * Identifies the student's mistake: the problem's topic, followed by `_` and its place in the
-   * student's code if that is known.
+   * Identifies the student's mistake: the `topic` field, followed by `_` and the failure's file and
+   * line in the student's code if they are known.
    */
   readonly key: string;
   /** The problem's level, evidence and signature, by which problems are grouped and ranked. */
@@ -38,9 +38,9 @@ export interface RunProblem {
   readonly wasTolerated: boolean;
 }
 
-/** The topic of a run in which the adapter did not answer in time. */
+/** The `RunProblem.topic` for a run in which the adapter did not answer in time. */
 export const NO_ANSWER_TOPIC = 'no-answer';
-/** The topic of a failed assertion in a test of the suite. */
+/** The `RunProblem.topic` for a failed assertion in a test of the suite. */
 export const SUITE_ASSERTION_TOPIC = 'suite-test';
 
 export function problemsInRun(result: TestResult): RunProblem[] {
@@ -64,7 +64,7 @@ export function failedSuiteAssertion(result: TestResult, { message }: Failure): 
  */
 export const NEVER_SETTLES = 'endless-exchange';
 
-/** The fact of a failure in which a server sends a leader's messages, but is not the leader. */
+/** Marks a failure in which a server sends a leader's messages although it is not the leader. */
 const SENDER_NOT_LEADER_FACT = 'sender-does-not-lead';
 
 function problemsOfFailure(result: TestResult, failure: Failure): RunProblem[] {
@@ -94,9 +94,9 @@ function problemsOfFailure(result: TestResult, failure: Failure): RunProblem[] {
 }
 
 /**
- * Converts a rule's warning into a problem for `lab` to report. A rule that does not guard safety
- * is ignored if it has no topic, or if its evidence is `outcome`: the course does not require such
- * things as prompt answers to clients.
+ * Converts a violation that did not end the run into a problem for `lab` to report. A rule that
+ * does not guard safety is ignored if the course has no matching rule, or if its evidence is
+ * `outcome`: the course does not require such things as prompt answers to clients.
  */
 function problemsOfWarning(warning: RuleWarning): RunProblem[] {
   const { rule, message, guardsSafety } = warning;
@@ -131,7 +131,8 @@ function slug(text: string): string {
 }
 
 /**
- * Returns the topic with which a `RunProblem.key` begins, without the place in the student's code.
+ * Returns the part of a `RunProblem.key` that names the broken rule, without the location in the
+ * student's code.
  */
 export function topicIn(key: string): string {
   return key.split('_')[0];

@@ -4,7 +4,7 @@
 import { endpointName, type TraceEvent } from '../../../sim/index.ts';
 import type { StudentWording } from './wording.ts';
 
-/** The goroutines of one server that wait at one place together. */
+/** One pause of a server's goroutines, which all wait at the same line of the student's code. */
 interface GoroutinePause {
   readonly first: TraceEvent;
   readonly place: string;
@@ -34,7 +34,7 @@ export function pauseDescriptions(
   return lastPauses(events).map((pause) => describePause(pause, events, wording));
 }
 
-/** The events that begin and end the pauses that `pauseDescriptions` describes. */
+/** Returns the trace events that begin and end the goroutine pauses that the report describes. */
 export function pauseEvents(events: readonly TraceEvent[]): TraceEvent[] {
   return lastPauses(events).flatMap(({ first, end }) => (end ? [first, end] : [first]));
 }
@@ -74,8 +74,9 @@ function pausesIn(events: readonly TraceEvent[]): GoroutinePause[] {
       else if (same !== undefined) same.end = event;
     } else if (change.code === 'crash') for (const pause of open) pause.isCut = true;
     else {
-      // A `goroutines none` fault event also ends a pause. It is the only record of the end if the
-      // goroutine then panics, because the adapter's answer is lost.
+      // The fault event `goroutines none PLACE` releases the goroutines paused at PLACE. If a
+      // released goroutine panics, the adapter's answer is lost, and only this event shows that the
+      // pause ended.
       const same = open.find(({ place }) => change.code === `goroutines none ${place}`);
       if (same !== undefined) same.end = event;
     }
@@ -120,7 +121,10 @@ function changesDuringPause(
   return changesIn(events, first.node, ({ i }) => i >= from && i < (end?.i ?? Infinity));
 }
 
-/** The index of the first event of the server's next adapter call: a message, timer or fault. */
+/**
+ * Returns the index of the trace event that starts the next adapter call on the same server as
+ * `event`, such as a delivery, timer or fault. Returns Infinity if there is none.
+ */
 function endOfAdapterCall(event: TraceEvent, events: readonly TraceEvent[]): number {
   const next = events.find((one) => one.i > event.i && beginsNextAdapterCall(one, event));
   return next?.i ?? Infinity;

@@ -25,8 +25,8 @@ export type LabReportItem =
       readonly passes: number;
       readonly unknown: number;
       /**
-       * The saved failures that cannot be rechecked now, each with the reason. `unknown` is their
-       * number.
+       * The saved failures that cannot be rechecked now, each with the reason. The field `unknown`
+       * counts them.
        */
       readonly undecided: readonly Readonly<Record<'id' | 'file' | 'reason', string>>[];
     }

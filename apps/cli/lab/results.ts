@@ -56,8 +56,8 @@ export class LabResultsFolder {
   }
 
   /**
-   * Saves a scenario under the course's title, without the simulator's title and comments. Returns
-   * the reason if it could not be saved.
+   * Saves a failure's scenario with `title` as its test name, replacing the simulator's test name
+   * and most comments. Returns the reason if the file could not be saved.
    */
   save(key: string, title: string, text: string, remarks: Remarks): string | undefined {
     const lines = text
@@ -100,8 +100,8 @@ export class LabResultsFolder {
 }
 
 /**
- * The root of the course repository, above `src`. Results go there, so that they are in the same
- * place from every folder, and are not handed in with `src`.
+ * Returns the root of the course repository, above `src`. Results are saved there, so that their
+ * path does not depend on the current folder, and the student does not submit them with `src`.
  */
 function courseRootOf(tested: string): string {
   for (let folder = tested; folder !== dirname(folder); folder = dirname(folder)) {

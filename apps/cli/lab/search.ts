@@ -59,8 +59,8 @@ interface RecordedRun {
 }
 
 /**
- * The kinds of statement that only assert, and are dropped when a run is saved as a scenario. They
- * do not affect the run, and outside the suite their failure would end it early.
+ * The kinds of statement that only assert. They are dropped when a run is saved as a scenario: they
+ * do not affect the run, and outside the suite a failed assertion would end the run early.
  */
 const CHECK_STATEMENTS = ['check', 'always', 'never', 'show'];
 
@@ -155,9 +155,9 @@ export class LabSearch {
   }
 
   /**
-   * Counts a test of the suite. The suite's time limits are tighter than the course's, and some
-   * statements fit only one design. So a test with a failed statement is rerun without that
-   * statement, and the cluster must then recover.
+   * Records the result of a test of the suite. A failed statement need not be a bug: the suite's
+   * time limits are tighter than the course's, and some statements assume one design. So the test
+   * is rerun without the failed statement, to see whether the cluster recovers.
    */
   private async countTest(test: TestCase, run: TestRun, result: TestResult): Promise<void> {
     const inSuite = `${placeOf(test, this.tools.host.folder).scenario}:${test.line}`;
@@ -276,9 +276,8 @@ export class LabSearch {
 }
 
 /**
- * Returns the label that is saved with a bug's rate, to say in which search it was measured. It
- * includes the adapter's version, which names the tested parts of the course, because the rate
- * depends on them.
+ * Returns a label for the search settings under which a bug's failure rate was measured. Rates are
+ * comparable only if their labels are equal. The adapter's version names the tested course parts.
  */
 export function rateSearchLabel({ version }: Implementation): string {
   return `lab, ${version}, edition ${NEWEST_EDITION}`;
@@ -294,9 +293,9 @@ export function isShrunk(text: string): boolean {
 }
 
 /**
- * Chooses the rule to recheck for a failure that was saved before 0.8.0, whose file records only
- * the topic. If one of the topic's rules cannot be checked, because the adapter reports too little,
- * it returns that rule, so that a pass is not taken for a fix.
+ * Chooses the simulator's rule to recheck for a failure saved before 0.8.0, whose file names only
+ * the course's rule (`topic`). If the adapter reports too little to check one of the matching
+ * rules, that rule is returned, so that a passing run is not mistaken for a fix.
  */
 function ruleOfTopic(topic: string, implementation: Implementation): RuleId {
   const codes = topic in LAB_TOPIC_CODES ? LAB_TOPIC_CODES[topic] : [topic];

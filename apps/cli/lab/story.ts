@@ -20,8 +20,8 @@ export interface FindingDescription {
   readonly scenario: readonly { readonly line: string; readonly remark: string }[];
   readonly timeline: readonly TimelineEntry[];
   /**
-   * Stack traces of the student's code at the violation. Absent if they are unknown, or if
-   * `happened` includes them.
+   * Stack traces of the student's code at the violation. Absent if there are none, or if the text
+   * in `happened` already includes them.
    */
   readonly stacks?: readonly { readonly title: string; readonly frames: readonly string[] }[];
 }
@@ -39,8 +39,8 @@ export function titleOf(key: string): string {
 }
 
 /**
- * Describes a bug or warning for the student. `most` is roughly the most events, and the most log
- * lines, in its timeline.
+ * Describes a bug or warning for the student. The timeline gets about `most` events, and about as
+ * many of the student's log lines.
  */
 export function describeFinding(
   finding: LabFinding,
@@ -90,8 +90,8 @@ function whatHappened(
   if (topic === SUITE_ASSERTION_TOPIC)
     return [`In “${test}”, \`${statement}\` is not true: ${wording.sentence(observed)}`];
   if (verdict !== 'stalled') return [wording.sentence(message)];
-  // Add the first reason only if the failure has its rule's general topic. The more specific topics
-  // of a stall already say which server does what.
+  // Add the stall's first explanation only under a general title, such as "No leader is elected".
+  // The more specific titles already say which server does what.
   const details = labTopicOf([rule ?? '']) === topic ? why.slice(0, 1) : [];
   return [`${message}: ${observed}`, ...details].map((text) => wording.sentence(text));
 }

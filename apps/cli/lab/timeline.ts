@@ -154,8 +154,8 @@ function milestoneText({ change, tick }: TraceEvent): string | undefined {
 }
 
 /**
- * Whether a crash event comes from the check that a majority recovers alone. That check crashes the
- * other servers, but the timeline shows them as cut off.
+ * Whether a crash event comes from `check … recover alone`, which tests that a majority recovers
+ * without the other servers. The check crashes those servers, but the timeline calls them cut off.
  */
 function isRecoverAloneCrash(
   { change, line, tick }: TraceEvent,
@@ -183,8 +183,8 @@ function lastRpcExchange(events: readonly TraceEvent[], lastTick: number): Trace
 }
 
 /**
- * For a stall: the last rejected RPC or snapshot, with its reply. Empty unless such replies recur
- * in the second half of the run.
+ * Returns the last rejected RPC or InstallSnapshot of a stalled run, together with its reply.
+ * Returns no events unless the second half of the trace has at least three such replies.
  */
 function repeatedRpcExchange(events: readonly TraceEvent[]): TraceEvent[] {
   const late = events.slice(events.length >> 1);

@@ -1,5 +1,5 @@
 // The topics under which `lab` reports bugs. A topic is a rule of Raft in the words of the paper's
-// Figures 2 and 13, with a title. It explains what must be true, and never how to implement it.
+// Figures 2 and 13, with a title. Its text says what must be true, and never how to implement it.
 
 export interface Topic {
   readonly title: string;

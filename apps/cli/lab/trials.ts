@@ -1,5 +1,5 @@
 // Reports panics, deadlocks and endless loops from the trial runs, which the build makes to infer
-// the meaning of a student's fields. Only those runs call GetState, PersistBytes and Kill.
+// the meaning of a student's fields. Only trial runs call GetState, PersistBytes and Kill.
 
 import { labTopicOf } from '../../../sim/index.ts';
 import type { BuiltAdapter, TrialFailure } from './build.ts';
@@ -10,8 +10,9 @@ const NO_SCENARIO =
   'This happened in a trial run, before the tests, so there is no scenario. The same command repeats it';
 
 /**
- * Returns one finding for each kind of failure in the build's trial runs, except for the kinds in
- * `shownTopics`, which a scenario already shows.
+ * Returns one report item for each kind of failure, such as a panic, in the trial runs that the
+ * build makes of the student's Raft. Kinds in `shownTopics` are left out, because a scenario shows
+ * them.
  */
 export function trialFindings(
   { trialFailures = [] }: Pick<BuiltAdapter, 'trialFailures'>,

@@ -33,8 +33,8 @@ export class StudentWording {
   private readonly tickMs: number;
 
   /**
-   * The length of a tick in milliseconds follows from the election timeout in ticks, which `test`
-   * may set.
+   * Computes the milliseconds per tick from the student's election timeout and the scenario's.
+   * `test` is needed if the scenario sets its own election timeout.
    */
   constructor({ rpcs, timing }: BuiltAdapter, test?: TestCase) {
     const { electionTimeoutTicksMin } = {

@@ -23,8 +23,8 @@ import type { AnalysisJob, ParsedDocument } from './messages.ts';
 import type { FileDiagnostics } from './diagnostics.ts';
 
 /**
- * The most simulation steps that the editor runs for one test, and for all tests of a file. See
- * `runLive`.
+ * The most simulation steps that the language server runs for one test, and for all tests of a
+ * file. `runLive` counts the steps.
  */
 const TEST_STEPS = 100_000;
 const FILE_STEPS = 1_000_000;
@@ -38,8 +38,8 @@ const CAUSES_MAX = 5;
 type AnalysisStep = ParsedDocument | 'show' | undefined;
 
 /**
- * Fills in the diagnostics. Tests run only on the built-in Raft, so no document can start a
- * program.
+ * Parses a document, runs its tests, and adds the results to `diagnostics`. Tests run only on the
+ * built-in Raft, so opening a document can never start a program.
  */
 export function* analyse(
   job: AnalysisJob,
@@ -115,7 +115,8 @@ interface Files extends FilePort {
 }
 
 /**
- * File access for `use`, with the same limits as in `run`, but with the editor's unsaved changes.
+ * Returns the file reader for a document's `use` lines. It allows the same folders as
+ * `whitewater run`, but returns the editor's unsaved text for a file that is open.
  */
 function filesFor({ path, folder, open }: AnalysisJob): Files {
   const refusals = new Map<string, string>();

@@ -14,8 +14,8 @@ const JOB_SECONDS_MAX = 30;
 const CANCEL_MS = 500;
 
 /**
- * The callbacks for the analysis of one document. It ends with a message that has `isDone`, or with
- * `onBreak`.
+ * The callbacks for the analysis of one document. The analysis ends either with a message that has
+ * `isDone`, or with a call of `onBreak`.
  */
 export interface AnalysisListener {
   onReport(report: AnalysisMessage): void;

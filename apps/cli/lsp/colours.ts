@@ -1,4 +1,4 @@
-// Colours as semantic tokens, for editors that read no TextMate grammar.
+// Syntax highlighting as LSP semantic tokens, for editors that read no TextMate grammar.
 
 import { type SemanticTokens, SemanticTokensBuilder } from 'vscode-languageserver/node';
 import type { TextDocument } from 'vscode-languageserver-textdocument';

@@ -30,11 +30,11 @@ import { failureText, stateText, type TestRunCounts, verdictText, withHint } fro
 /** LSP's `DiagnosticSeverity` values. The LSP library is not loaded in this thread. */
 const SEVERITY = { error: 1, warning: 2, note: 3 } as const;
 
-/** The results of one test, over all combinations of its `for` values. */
+/** The results of one test. A test with `for` lines has one run per combination of values. */
 interface TestRunResults extends TestRunCounts {
   /**
-   * The run that is shown: the first that failed, or else the first that exceeded its step budget,
-   * or else the first.
+   * The run that the editor shows: the first failed run, or else the first run that exceeded its
+   * step budget, or else the first run.
    */
   shown?: { readonly test: TestCase; readonly run: LiveRun };
 }
@@ -60,8 +60,8 @@ export class FileDiagnostics {
   }
 
   /**
-   * Adds a document's parse errors and warnings. One that is in an imported file is shown at the
-   * `use` line that imports the file. `refusals` say why a file was not read.
+   * Adds a document's parse errors and warnings. An error in an imported file is shown at the `use`
+   * line that imports the file. `refusals` has the reason for each file that may not be read.
    */
   addMistakes(
     mistakes: readonly Diagnostic[],
@@ -197,8 +197,8 @@ export class FileDiagnostics {
       }));
     const later = cause?.later?.line;
     const waits = later === undefined ? [] : this.fixes({ span, fixes: [{ span, text: later }] });
-    // Accepting new output and waiting longer both change what the test requires, so no editor
-    // should apply these fixes automatically.
+    // Mark no fix as preferred, so that no editor applies one automatically: accepting new `show`
+    // output and waiting longer both change what the test requires.
     return [...updates, ...waits.map((fix) => ({ ...fix, isPreferred: false }))];
   }
 
@@ -227,7 +227,7 @@ export class FileDiagnostics {
     relatedInformation: Lsp.DiagnosticRelatedInformation[] = [],
   ): DiagnosticWithFixes {
     const range = rangeOf(span);
-    // A span beyond the end of the line, for something missing there, marks the last character.
+    // An error about a missing word points past the end of its line, so mark the last character.
     const { length } = this.lines[span.line - 1] ?? '';
     if (span.line === span.endLine && range.end.character > length) {
       range.end.character = length;

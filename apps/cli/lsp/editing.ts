@@ -124,7 +124,10 @@ export function quickFixesIn(
     );
 }
 
-/** A line without its line ending. A line that is too long is replaced by an empty comment. */
+/**
+ * Returns a line of the document, without its line ending. An overlong line is returned as `#`, an
+ * empty comment, so that it gets no completion or hover.
+ */
 function lineOf(document: TextDocument, line: number): string {
   const text = document.getText({
     start: { line, character: 0 },

@@ -19,13 +19,13 @@ export interface AnalysisJob {
   readonly folder: string;
   /** The texts of other open files, by their absolute paths. */
   readonly open: ReadonlyMap<string, string>;
-  /** The line that was edited last. Its test runs first. */
+  /** The line that the user edited last. The test that contains this line runs first. */
   readonly editedLine: number;
 }
 
 /** What parsing a document yields, before any test runs. */
 export interface ParsedDocument extends FileOutline {
-  /** The absolute paths that `use` has asked for, whether they exist or not. */
+  /** The absolute paths of the files that the document's `use` lines import, even if missing. */
   readonly uses: ReadonlySet<string>;
   /**
    * The URI and text of each file that the document's calls and `use` lines refer to, by file name.
@@ -72,7 +72,7 @@ export function linesIn(text: string): string[] {
   return text.split(/\r\n|\n|\r/);
 }
 
-/** The line ending of a text. */
+/** The first line ending in a text, or LF if the text has none. */
 export function lineEndingOf(text: string): string {
   return /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
 }

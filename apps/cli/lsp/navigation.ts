@@ -37,7 +37,9 @@ export function definitionAt(
   return target && file ? { uri: file.uri, range: rangeOf(target.span) } : null;
 }
 
-/** The source of the definition that is called at a position, with the comment above it. */
+/**
+ * Returns the source of the `define` block that is called at `position`, with the comment above it.
+ */
 export function definitionTextAt(
   reading: ParsedDocument | undefined,
   position: Position,

@@ -1,9 +1,9 @@
-// The texts that an editor shows about runs.
+// Formats test results as the texts of the editor's diagnostics and inlay hints.
 
 import type { Failure, ClusterStateAfterLine, LiveRun, TestCase } from '../../../dsl/index.ts';
 import { counted, reportFactsOf, grouped, printable } from '../../../sim/view/index.ts';
 
-/** The runs of one test, one for each combination of its `for` values. */
+/** Counts the runs of one test. A test with `for` lines has one run per combination of values. */
 export interface TestRunCounts {
   readonly all: number;
   ran: number;
@@ -34,10 +34,14 @@ export function verdictText(
   return passed === all ? `✓ all ${all} pass` : `${passed} of ${all} pass so far`;
 }
 
-/** The diagnostic message of a failure: the headline and the facts of its report. */
+/**
+ * Returns the editor's diagnostic message for a failure: its headline, then the labelled detail
+ * lines of its report.
+ */
 export function failureText(failure: Failure, test: TestCase): string {
   const { cause, symptom, message, difference, property } = failure;
-  // If no property was violated, the first fact only quotes the marked line, so skip it.
+  // If no Raft property was violated, the first detail line only quotes the failing statement,
+  // which the editor already underlines. Skip that detail line.
   const facts = reportFactsOf(failure).slice(property === undefined ? 1 : 0);
   const lines = [
     cause?.sentence ?? symptom ?? message,

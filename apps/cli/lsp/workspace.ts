@@ -28,7 +28,8 @@ export class DocumentVersion {
   readonly document: TextDocument;
   readonly editedLine: number;
   /**
-   * The newest parse result of this or an earlier version. Completion can use it while it is stale.
+   * The newest parse result of this or an earlier version of the document. Completion uses it even
+   * if it is outdated.
    */
   lastReading: ParsedDocument | undefined;
   reading: ParsedDocument | undefined;
@@ -136,8 +137,8 @@ export class Workspace {
     if (document.getText().length > TEXT_MAX)
       return this.giveUp(version, 'it has more than a million characters');
     if (old === undefined) return;
-    // If the old version had no diagnostics yet, clear the editor's at once. Otherwise steady
-    // typing would restart the delay for ever.
+    // Clear the outdated diagnostics after `STALE_MS`. If the previous version got no results
+    // either, clear them at once, or steady typing would restart the delay for ever.
     const delay = old.findings === undefined ? 0 : STALE_MS;
     version.timer = setTimeout(() => this.take(version, { findings: NO_FINDINGS }), delay);
   }

@@ -94,7 +94,8 @@ export async function viewCommand(
 }
 
 /**
- * Whether the argument is a replay id or a run's seed. A file with the seed's name takes priority.
+ * Whether the argument is a replay id, or a fuzz run's seed such as `1.47`. If a file has the same
+ * name as the seed, the argument means the file.
  */
 function isRandomRun(typed: string, { folder }: Host): boolean {
   return looksLikeReplayId(typed) || (isRunSeed(typed) && !existsSync(resolve(folder, typed)));

@@ -72,7 +72,10 @@ function optionLines(options: CommandHelp['options'], title: string, room: numbe
   return [title, ...lines];
 }
 
-/** The commands that a help topic refers to: an exact match, or else matches by the first words. */
+/**
+ * Finds the statements that `help TOPIC` should explain: those named exactly TOPIC, or else those
+ * that start with the same words.
+ */
 function commandsMatching(wanted: string): readonly CommandHelp[] {
   const exact = commands.filter(({ name }) => name.toLowerCase() === wanted);
   if (exact.length > 0) return exact;

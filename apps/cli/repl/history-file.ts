@@ -12,12 +12,12 @@ import { counted } from '../../../sim/view/index.ts';
 
 /** The most lines that the history keeps. */
 const LINES_MAX = 1_000;
-/** Longer lines are not kept. */
+/** The longest line that the REPL's history keeps, in characters. */
 const LINE_MAX = 1_000;
-/** The most bytes that are read, from the end of the file. */
+/** The most bytes that are read from the history file, counted from its end. */
 const BYTES_MAX = 1_000_000;
 
-/** Earlier lines, and a way to add more. */
+/** The REPL's history: the lines that were typed in earlier sessions, and a way to append more. */
 export interface HistoryFile {
   /** The lines of earlier sessions, oldest first. */
   readonly lines: readonly string[];
@@ -47,7 +47,7 @@ function homeOf(): string | null {
   }
 }
 
-/** Opens a history. Never throws. */
+/** Opens the REPL's history file. Never throws: a problem is returned in `remarks`. */
 export function openHistory(path: string): HistoryFile {
   const read = readFileTail(path);
   if (typeof read === 'string') {
@@ -85,7 +85,9 @@ export function openHistory(path: string): HistoryFile {
 // eslint-disable-next-line no-control-regex -- control characters are exactly what this is about
 const UNTYPEABLE = /[\u0000-\u001f\u007f-\u009f\ufffd]/;
 
-/** Whether a line can be typed and is worth keeping. */
+/**
+ * Whether a line belongs in the history: not blank, not too long, and without control characters.
+ */
 function isKeepable(line: string): boolean {
   return line.trim() !== '' && line.length <= LINE_MAX && !UNTYPEABLE.test(line);
 }
@@ -117,6 +119,6 @@ function rewriteHistoryFile(path: string, lines: readonly string[]): void {
   try {
     replaceFile(path, `${lines.join('\n')}\n`, path);
   } catch {
-    // The next REPL session tries again.
+    // Ignore the error: the file only stays too long, and the next REPL session shortens it.
   }
 }

@@ -24,7 +24,7 @@ export function failedStatementReport(
   ];
 }
 
-/** The output of `verdict`, which runs a copy of the test to its end. */
+/** The output of the REPL command `verdict`, which runs a copy of the test to its end. */
 export function verdictLines(result: TestResult, tools: PromptTools, columns: number): string[] {
   const { style } = tools;
   const { verdict, ticks, hash, failure } = result;
@@ -33,7 +33,7 @@ export function verdictLines(result: TestResult, tools: PromptTools, columns: nu
   return [line, ...reportLines(result, tools, columns)];
 }
 
-/** The failure and the notes of a result. */
+/** Formats a test result's failure report, followed by its notes. */
 function reportLines(result: TestResult, tools: PromptTools, columns: number): string[] {
   const { style, host } = tools;
   const notes = [

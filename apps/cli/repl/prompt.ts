@@ -35,8 +35,8 @@ import { REPL_COMMANDS, type ReplCommandName, replCommandIn } from './words-of-p
 const NARROW_COLUMNS = 50;
 
 /**
- * Once an unfinished block has more lines than this, the REPL first checks each new line without
- * the block's earlier statements, which is faster.
+ * Once an unfinished block has more lines than this, the REPL checks a new line together with only
+ * the opening lines of the enclosing blocks. That is faster than checking the whole block.
  */
 const LONG_BLOCK_LINES = 50;
 
@@ -56,7 +56,7 @@ export interface PromptTools {
 export class Prompt {
   /** Whether the user has quit. */
   hasEnded = false;
-  /** The exit status: 2 after a mistake in a line, otherwise 1 after a failure. */
+  /** The exit status so far: 2 if a line was invalid, or else 1 if a statement or test failed. */
   status: ExitStatus = EXIT.ok;
   private readonly tools: PromptTools;
   private readonly session: Session;
@@ -207,7 +207,7 @@ export class Prompt {
     return isDefined ? undefined : word;
   }
 
-  /** Gives a bare `explore` the default scope of the `whitewater explore` command. */
+  /** If the line is `explore` alone, adds the default search bounds of `whitewater explore`. */
   private withScope(line: string): string {
     if (!/^\s*explore\s*$/i.test(line) || this.session.status.tick === null) return line;
     const scoped = `explore ${defaultScope(this.session.currentRun.scope.world)}`;
@@ -426,7 +426,7 @@ function watchText({ text, holds }: { readonly text: string; readonly holds: boo
   return `${text}: ${holds ? 'true' : 'false'}`;
 }
 
-/** A file name, which may be typed in quotes. */
+/** Removes the double quotes around a typed file name, if it has any. */
 function unquoted(typed: string): string {
   return /^"(.*)"$/.exec(typed.trim())?.[1] ?? typed.trim();
 }

@@ -70,12 +70,13 @@ function atTerminal(
   let isTaking = false;
   let isClosed = false;
   const ask = (): void => {
-    // Drawing a prompt now would resume the input, so the command would never end.
+    // Draw no prompt after the reader has closed: that would resume stdin, and keep the process
+    // alive.
     if (isClosed) return;
     reader.setPrompt(prompt.text);
     reader.prompt();
   };
-  /** Takes one line at a time. Lines typed or pasted meanwhile wait. */
+  /** Passes the queued lines to the REPL one at a time. Lines typed meanwhile join the queue. */
   const takeAll = async (): Promise<void> => {
     if (isTaking) return;
     isTaking = true;
@@ -96,7 +97,7 @@ function atTerminal(
   reader.on('SIGINT', () => {
     const hadText = reader.line !== '';
     output.write('^C\n');
-    // Drop the queued lines, because they were typed for a state that will not be reached.
+    // On Ctrl-C, drop the queued lines, because they assume that the running statement completes.
     lines.length = 0;
     const stopped = prompt.interrupt();
     // Readline has no method that clears the line without redrawing the prompt.

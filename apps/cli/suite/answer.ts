@@ -3,8 +3,8 @@
 import { yieldToEventLoop } from '../../system/host.ts';
 
 /**
- * Resolves to the thread's answer, or to undefined as soon as `signal` is aborted. It does not wait
- * for the thread then, because a thread that is blocked on its adapter notices the signal late.
+ * Resolves to a worker thread's answer, or to undefined as soon as `signal` is aborted. After an
+ * abort it stops waiting, because a thread that is blocked on its adapter notices the signal late.
  */
 export async function awaitThreadAnswer<Answer>(
   asked: Promise<Answer | undefined>,

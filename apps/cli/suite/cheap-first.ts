@@ -7,11 +7,14 @@ import type { FoundFile } from '../../system/files/collect.ts';
 
 const TICKS_PER_LINE = 4;
 const TICKS_PER_TIMEOUT = 20;
-/** A tick with random faults and clients costs as much as this many quiet ones. */
+/**
+ * A tick with random faults and client requests takes about this many times as long as an idle
+ * tick.
+ */
 const RANDOM_TICK_COST = 5;
 /**
- * Matches single-node scenarios, which run last on a server. Many servers never elect a leader
- * alone; that matters least, so it must not be their first failure.
+ * Matches single-node scenarios, which run last on a server. Many servers never elect a leader in a
+ * cluster of one, and that minor problem should not be the first failure that the user sees.
  */
 const SINGLE_NODE_CLUSTER = /^cluster of 1\b/m;
 
@@ -31,8 +34,8 @@ export function cheapFirst(files: readonly FoundFile[], about?: Implementation):
 }
 
 /**
- * Estimates the ticks of a bundled scenario from the words in its text. That works because those
- * files are formatted, and parsing all of them would delay the first test.
+ * Estimates the ticks of a suite's scenario from the first words of each line, because parsing all
+ * files would delay the first test. This is reliable enough, since the suite's files are formatted.
  */
 export function estimatedTicksOf(text: string): number {
   let cost = 0;

@@ -1,4 +1,5 @@
-// `whitewater suite`: `run` on the scenarios that ship, without the tests of the built-in Raft.
+// `whitewater suite`: runs the bundled scenarios as `whitewater run` would, except for the tests
+// that apply only to the built-in Raft.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

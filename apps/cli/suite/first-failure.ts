@@ -1,5 +1,6 @@
-// On a server, one bug fails hundreds of tests by several rules, and each search for a cause is slow. So the
-// suite reports its first failure at once, with its cause, and only lists the later ones.
+// On a server, one bug can fail hundreds of tests under several rules, and each search for a cause
+// is slow. So the suite reports its first failure at once, with its cause, and only lists the later
+// failures.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import { type Implementation, isServer } from '../../../sim/index.ts';
@@ -20,7 +21,8 @@ export function explainsOnlyFirstFailure(
 }
 
 /**
- * If a server's adapter fails a conformance check, adds that as the first reason of the failure.
+ * Given a failed test on a server, runs conformance checks on its adapter. If a check fails, the
+ * returned result's explanation starts with advice to check the adapter first.
  */
 export async function withServerViewMismatch(
   result: TestResult,
@@ -31,8 +33,9 @@ export async function withServerViewMismatch(
   if (failure === undefined || raft?.about.server === undefined || !engine.findCause) return result;
   const { adapterOf, findServerViewMismatch } = await import('../causes/declarations.ts');
   const adapter = adapterOf(raft);
-  // After a durability failure, skip the conformance check of `fixed.noOp`. That check looks for a
-  // new leader's no-op entry on the disk, so it would misjudge a server that stores too little.
+  // After a durability failure, skip the conformance check of the adapter's `fixed.noOp`
+  // declaration. That check looks for a new leader's no-op entry on disk, so it would blame the
+  // adapter for a server that persists too little.
   const isOfDisk =
     failure.finding?.property === 'durable-promises' ||
     failure.finding?.property === 'commit-durability';

@@ -1,7 +1,6 @@
-// Reruns the scenarios in the list of known bugs in worker threads, to see whether each bug still
-// occurs. The suite reruns a scenario when a test hits its bug, and the other scenarios at the end.
-// The threads are faster at that, because they have already compiled the simulator, and the main
-// thread has not.
+// Reruns the scenarios of known bugs in worker threads, to see whether each bug still occurs. The
+// suite reruns a bug's scenario when a test hits that bug, and the remaining scenarios at the end.
+// Worker threads are faster here than the main thread, because their JIT is already warm.
 
 import type { TestResult } from '../../../dsl/index.ts';
 import type { KnownFindings } from '../../system/known/list.ts';
@@ -14,8 +13,8 @@ export class KnownBugRunsInThreads {
   private readonly workers: Workers;
   private readonly asked = new Map<string, Promise<TestResult | undefined>>();
   /**
-   * Returns the runs of known bugs' scenarios that are still to be made. It is unset once `askRest`
-   * has requested them.
+   * Lists the known bugs' scenarios that have not been rerun yet. `askRest` sends them to the
+   * worker threads, and then sets this field to undefined.
    */
   private openRuns: (() => readonly ScenarioRun[]) | undefined;
 

@@ -1,7 +1,7 @@
-// `--jobs` of `suite` and `run`. The main thread always goes through the tests one by one, and
-// worker threads only run upcoming tests in advance. The main thread uses such a result if it was
-// made with the known bugs that apply by then, and otherwise runs the test itself. So the report
-// and the list of known bugs depend neither on the number of jobs nor on a thread's failure.
+// Implements `--jobs` for `suite` and `run`. The main thread goes through the tests one by one,
+// while worker threads run upcoming tests speculatively. The main thread uses a worker's result
+// only if the known bugs for that test have not changed since, and otherwise runs the test itself.
+// So neither the number of jobs nor a failed thread affects the report or the list of known bugs.
 
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
@@ -90,8 +90,9 @@ export class TestRunsInThreads {
   }
 
   /**
-   * Given a result that `resultOf` returned, returns it with its cause or with the outcome of the
-   * `--strict` reruns. Returns undefined if the thread did neither.
+   * Given a result from `resultOf`, returns the version to which the worker thread added the
+   * failure's cause or the outcome of the `--strict` reruns. Returns undefined if the thread added
+   * neither.
    */
   examinedOf(result: TestResult): TestResult | undefined {
     return this.examined.get(result);
@@ -104,8 +105,8 @@ export class TestRunsInThreads {
   }
 
   /**
-   * Moves the lookahead to the run that the main thread has reached, and returns that run's
-   * request.
+   * Drops the requests for runs before the given test and seed, and sends more upcoming runs to the
+   * worker threads. Returns the request for the given run, if there is one.
    */
   private advanceTo(test: TestCase, seed: string): RequestedRun | undefined {
     const place = {
@@ -147,8 +148,8 @@ export class TestRunsInThreads {
   }
 
   /**
-   * Keeps two requests per thread in flight, because the main thread may be busy when a thread
-   * answers the first.
+   * Sends upcoming runs to the worker threads, up to two per thread. The second run keeps a thread
+   * busy if it finishes the first while the main thread is occupied.
    */
   private askMore(): void {
     const { workers, tests, jobs, options, tools } = this;
@@ -182,7 +183,7 @@ export class TestRunsInThreads {
     const answered = await workers.ask('suiteTest', order);
     this.unanswered -= 1;
     const answer = answered.kind === 'answer' ? (answered.answer ?? undefined) : undefined;
-    // A test's range of seeds ends if the test is skipped, or at its first new failure.
+    // With `--seeds`, request no more seeds of a test once it is skipped or shows a new failure.
     const endsSeries =
       answer !== undefined &&
       (isSkippedAsWhole(answer.result) || answer.examined?.failure !== undefined);
@@ -197,8 +198,8 @@ export class TestRunsInThreads {
     return {
       seed: seeds === undefined ? seed : String(seeds.first + round),
       suite: isSuite && (known?.inSuite(test).suite ?? { knownLines: [] }),
-      // Blank the test's name in each known bug. Rerunning a known bug's scenario only fills in
-      // that name, which must not invalidate a run that was made in advance.
+      // Clear the `test` field of each known bug. Rerunning a known bug's scenario fills in that
+      // field, and this change must not invalidate a result that a thread computed in advance.
       known:
         known && knownIn(known.patterns, host.folder, test).map((one) => ({ ...one, test: '' })),
       // Skip the cause search for a failure that the list of known bugs is about to accept.
@@ -231,11 +232,11 @@ function compare(one: RunPosition, other: RunPosition): number {
 }
 
 /**
- * A key for the inputs of a run that can change during the suite. If it has changed, the result
- * that was computed in advance is discarded.
+ * Returns a key for the inputs of a run that can change while the suite runs, such as the known
+ * bugs. A result that a thread computed in advance is discarded if its key no longer matches.
  */
 function runInputsKey({ suite, known }: Omit<TestRunRequest, 'test'>): string {
-  // Leave out where in the code a known panic occurs. A panic ends its run whether it is known or
-  // not, so that location cannot change the run.
+  // Leave out the code location of a known bug that is a panic. A panic ends the run whether or not
+  // it is a known bug, so the location cannot change the run.
   return JSON.stringify([suite, known?.map(({ site: _site, line: _line, ...rest }) => rest)]);
 }

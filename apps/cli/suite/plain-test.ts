@@ -1,4 +1,5 @@
-// A parsed test as plain data, so that a thread need not read its file again.
+// Converts a parsed test to and from data without functions, which can be sent to a worker thread.
+// The thread then need not read the test's file again.
 
 import { reachableStatements, type TestCase } from '../../../dsl/index.ts';
 

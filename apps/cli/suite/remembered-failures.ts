@@ -36,8 +36,8 @@ export async function withRememberedFailures<Result>(
 }
 
 /**
- * Reads the stored failures. Undefined if Whitewater did not write the file, which must then be
- * kept.
+ * Reads the last command's failed tests from a file. Returns undefined if the file is not in
+ * Whitewater's format, in which case the caller must not overwrite it.
  */
 function readStoredFailures(path: string): TestName[] | undefined {
   try {

@@ -1,4 +1,5 @@
-// Which tests are in the suite, and how an implementation does in each topic.
+// Decides which bundled tests belong to the suite, and counts an implementation's results by topic,
+// such as `elections`.
 
 import { resolve, sep } from 'node:path';
 import {
@@ -33,14 +34,17 @@ export function isInSuite({ needs }: TestCase): boolean {
 }
 
 /**
- * Removes from the list of what was not checked the `for core` lines, which apply only to the
- * built-in Raft and so are not part of the suite.
+ * Filters the report's "not checked" list: drops the scenario lines marked `for core`, which apply
+ * only to the built-in Raft and so are not part of the suite.
  */
 export function suiteGaps(gaps: readonly CountedGap[]): CountedGap[] {
   return gaps.filter(({ code }) => !code.endsWith('/for-core'));
 }
 
-/** The remarks about `aim for` lines that timed out, and about faults that affected nothing. */
+/**
+ * Returns the notes that say that a test did not reach its intended state: an `aim for` statement
+ * timed out, or a fault affected nothing.
+ */
 export function missedAimsOf({ gaps = [] }: TestResult): string[] {
   return gaps.filter(isMissedAim).map(({ text }) => text);
 }
@@ -108,8 +112,8 @@ export class SuiteScore {
   }
 
   /**
-   * Returns the features that a skipped test needs and the implementation lacks: all that the
-   * test's text requires, or else the one that stopped its run.
+   * Returns the features that a skipped test needs and the implementation lacks. They are found
+   * from the test's statements, or else from the reason for which its run was skipped.
    */
   private lacksOf(test: TestCase, { result: { gaps = [], skipped } }: TestOutcome): Lack[] {
     const written =

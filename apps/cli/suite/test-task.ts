@@ -90,9 +90,9 @@ function listenerForThread(heartbeat: Heartbeat): { signal: AbortSignal; progres
 }
 
 /**
- * Returns the test to give to the search for a failure's cause. In the suite, some failed
- * statements do not end a test. That leniency is turned off unless the result depends on it,
- * because the search learns from the lines that fail in edited copies of the test.
+ * Returns the test to use in the search for a failure's cause. In the suite, some failed statements
+ * do not end a test. The returned test ends at them, unless `result` depends on continuing, because
+ * the search needs to see which statements fail in modified copies of the test.
  */
 export function testForCauseSearch(test: TestCase, result: TestResult): TestCase {
   return dependsOnSuiteLeniency(result) ? test : { ...test, suite: undefined };
